@@ -109,13 +109,6 @@ export const DEFAULT_NUMBERING: readonly string[] = ['一、', '（一）', '1. 
 /** Headings of English plans have no numbers. */
 export const ENGLISH_NUMBERING: readonly string[] = ['', '', '1. ', '(1) ']
 
-/** Whether one click can turn this block into a goal or a monthly item: plain text, an item of a list, or a numbered line read as a low heading. */
-export const canMakeBlock = (block: Block | undefined): boolean =>
-  block !== undefined &&
-  (block.kind === 'paragraph' ||
-    (block.kind === 'listItem' && block.list?.depth === 0) ||
-    (block.kind === 'heading' && (block.level ?? 0) >= 3))
-
 /** Whether the user gave this block the 落款 style. */
 export const isSetSignature = (block: Block): boolean =>
   block.kind === 'paragraph' && hasSignatureLayout(block) && block.text.trim() !== ''

@@ -36,3 +36,9 @@ export const rejectedBlocks = (verdicts: Verdicts = {}): ReadonlySet<string> =>
       .filter((key) => verdicts[key] === 'wrong')
       .map((key) => key.slice(0, key.indexOf(' '))),
   )
+
+/** A verdict that a block lost a dash in copying. It keeps the plan's other figures in doubt once that one is rewritten. */
+export const lostDashKey = (block: string): string => `${block} lostDash`
+
+export const notesLostDash = (verdicts: Verdicts = {}): boolean =>
+  Object.keys(verdicts).some((key) => key.endsWith(lostDashKey('')))

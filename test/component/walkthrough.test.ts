@@ -31,7 +31,7 @@ test('[R5] questions are answered and undone by keyboard, and skipped ones are n
   await walkthrough.step(2, 4).waitFor()
   await focus(plan).toBe('35')
   await plan.press('ArrowDown', 'Enter')
-  await editor.readings('3–5项').waitFor()
+  await editor.block('完成调研3—5项').waitFor()
   await walkthrough.step(3, 4).waitFor()
   await plan.press('ControlOrMeta+z')
   await walkthrough.step(2, 4).waitFor()
@@ -60,7 +60,7 @@ test('[R5] questions are answered and undone by keyboard, and skipped ones are n
   await walkthrough.step(1, 1).waitFor()
   await expect
     .poll(() => walkthrough.root.locator('.walk-choice, .walk-others button').allInnerTexts())
-    .toEqual(['对', '不对', '跳过'])
+    .toEqual(['对', '不对', '更正…', '跳过'])
   await plan.press('Enter')
   await walkthrough.end.waitFor()
 })
@@ -260,11 +260,12 @@ test('[R5] a month heading that may start with a list number is resolved by one 
   await focus(plan).toBe('4月')
   await plan.press('Enter')
   await walkthrough.end.waitFor()
-  await editor.readings(/^4月$/u).waitFor()
+  const months = () => expect.poll(async () => (await editor.monthlyItems())[0]?.months)
+  await months().toBe('4')
   await expect.poll(() => editor.questionChips().count()).toBe(0)
   await plan.press('ArrowLeft')
   await walkthrough.button('3月、4月').click()
-  await editor.readings(/^3月、4月$/u).waitFor()
+  await months().toMatch(/3.4/u)
 })
 
 test('[R6] a confirmed reading does not count as skipped, and Enter skips a question without choices', async () => {
@@ -322,6 +323,15 @@ test('Enter confirms a task in prose as previewed and leaves its paragraph uncha
   await table.text(preview, { exact: true }).first().waitFor()
   await expect.poll(() => table.root.textContent()).not.toContain('安心工作')
   await expect.poll(() => paragraphHtml()).toBe(before)
+})
+
+test('a field that is entered from a question about prose answers it', async () => {
+  const plan = await mount('2026年工作计划\n一、措施\n每学期召开一次职工座谈会。')
+  await plan.check.startWalkthrough(1)
+  await plan.walkthrough.button('更正…').click()
+  await plan.correction.correct('owners', '王芳')
+  await plan.walkthrough.end.waitFor()
+  await plan.editor.block('负责人：王芳').waitFor()
 })
 
 test('[R5][R9] two uncertain figures in one block are resolved in turn, by key and by form', async () => {

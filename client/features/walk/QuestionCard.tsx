@@ -1,11 +1,9 @@
 import type { Editor } from '@tiptap/core'
 import { ChevronLeft, X } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef } from 'react'
-import { correct } from '#shared/plan/fix.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
-import { isMarked } from '#shared/plan/readAs.ts'
-import type { Question } from '#shared/reading/reader/questions.ts'
-import { refOf, shownReadings } from '../../editor/readings/entryRefs.ts'
+import { type Question, unconfirmed } from '#shared/reading/reader/questions.ts'
+import { readingsIn, refOf, shownReadings } from '../../editor/readings/entryRefs.ts'
 import { requestFix, type FixField } from '../../editor/readings/fixRequest.ts'
 import { highlightRange } from '../../editor/navigation/goToBlock.ts'
 import { isImeKey } from '../../lib/ime.ts'
@@ -17,12 +15,11 @@ import { walkWords } from './messages.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { Button } from '../../ui/Button.tsx'
 import { judge } from '../../editor/commands/judge.ts'
-import { uncorrectedReadings } from '../fieldEditor/automatic.ts'
-import { currentFix, writeFix } from '../fieldEditor/writeFix.ts'
-import { choicesOf, chosenFields } from './choices.ts'
+import { choicesOf } from './choices.ts'
 import { GapQuestion } from './GapQuestion.tsx'
 import { ReadingPreview } from './ReadingPreview.tsx'
 import type { Walk } from './useWalk.ts'
+import { noteLostDash, writeChoice } from './writeChoice.ts'
 import { writeYear } from './writeYear.ts'
 
 /** The choices of a question about what was found in prose. */
@@ -52,6 +49,8 @@ export function QuestionCard({ walk, question, typed, editor, onPickMonth, onClo
   const { back, next, isSettled } = walk
   const doubt = doubtOf(question)
   const at = question.kind === 'doubt' ? question.at : 0
+  // A revisited question has the entries from before its answer.
+  const found = 'found' in question ? unconfirmed(question.quote, readingsIn(typed.plan, block)) : []
   const choices = choicesOf(question, isSettled, words, reading)
   // For a doubtful amount focus 更正, so that a stray Enter cannot confirm it.
   const defaultIndex =
@@ -91,20 +90,15 @@ export function QuestionCard({ walk, question, typed, editor, onPickMonth, onClo
       onPickMonth({ item, anchor: button })
       return
     }
-    if (question.kind === 'prose' || question.kind === 'cell' || question.kind === 'tasks') {
+    if ('found' in question) {
       judge(editor, walk.judgedBy(question), VERDICTS[index] ?? 'right')
       walk.markJudged(question)
       return
     } else if (question.kind === 'year') {
       const year = question.choices[index]
       if (year !== undefined) asOneUndo(editor, () => writeYear(editor, question.quote, year))
-    } else if (!('passages' in question)) {
-      const fix = currentFix(editor, block)
-      const fields = chosenFields(question, index)
-      const uncorrected = uncorrectedReadings(typed, block)
-      // The text may have changed since a revisited question was answered. If so, write nothing.
-      if (fix !== null && fields !== null && uncorrected[at]?.quote === quote)
-        asOneUndo(editor, () => writeFix(editor, block, correct(fix, fields, uncorrected, at)))
+    } else if (question.kind === 'doubt' || question.kind === 'months' || question.kind === 'amount') {
+      writeChoice(editor, question, index)
     }
     walk.settle(question)
   }
@@ -112,10 +106,11 @@ export function QuestionCard({ walk, question, typed, editor, onPickMonth, onClo
   const fix = (): void => {
     const [anchor] = answerButtons(card.current)
     const readings = shownReadings(typed.plan, block)
-    const asked = readings[at] ?? readings[0]
+    const asked = found[0] ?? readings[at] ?? readings[0]
     if (anchor === undefined || asked === undefined) return
     walk.markVisited(question)
-    requestFix(anchor, refOf(asked, readings), INITIAL_FIELD[kind] ?? 'figure')
+    noteLostDash(editor, question)
+    requestFix(anchor, refOf(asked, readings), INITIAL_FIELD[kind] ?? null)
   }
   const skipOrNext = isSettled && next !== null ? next : () => walk.skip(question)
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -163,12 +158,9 @@ export function QuestionCard({ walk, question, typed, editor, onPickMonth, onClo
             {doubt !== null && ` ${reading.why(doubt.reason, doubt.readings)}`}
             {choices.length === 0 && !isSettled && ` ${kind === 'year' ? words.noYear : words.inText}`}
           </p>
-          {/* A year has nothing to do with the goals and tasks around it. */}
-          {kind !== 'year' && (
+          {found.length > 0 && (
             <ReadingPreview
-              found={[...typed.plan.goals, ...typed.plan.monthly].filter(
-                (one) => one.block === block && one.source === 'prose' && !isMarked(one),
-              )}
+              found={found}
               onReject={(one) => {
                 judge(editor, [one], 'wrong')
                 buttons()[0]?.focus()
@@ -239,13 +231,13 @@ const answerButtons = (card: HTMLElement | null): HTMLButtonElement[] => [
 const doubtOf = (question: Question): Goal['doubt'] =>
   question.kind === 'doubt' ? question.goal.doubt : question.kind === 'amount' ? question.item.doubt : null
 
-/** The field that the correction form focuses. The default is the figure. */
+/** The field that the form focuses. */
 const INITIAL_FIELD: Partial<Record<Question['kind'], FixField>> = {
+  doubt: 'figure',
   undated: 'months',
   months: 'months',
   amount: 'amount',
 }
 
-/** Whether the correction form applies. A year is edited in the text, and the other kinds can only be confirmed. */
-const hasFix = ({ kind }: Question): boolean =>
-  !['year', 'prose', 'cell', 'tasks', 'unread', 'column', 'lines', 'figures'].includes(kind)
+/** Whether a question is about an entry, whose form can then be opened. */
+const hasFix = (question: Question): boolean => question.kind !== 'year' && !('passages' in question)

@@ -12,7 +12,6 @@ type Props = { found: readonly Reading[]; onReject: (reading: Reading) => void }
 export function ReadingPreview({ found, onReject }: Props) {
   const words = useMessages(walkWords)
   const lang = usePlanLang()
-  if (found.length === 0) return null
   return (
     <ul className="list divided walk-found">
       {found.map((one, index) => {

@@ -1,22 +1,7 @@
-import { type FixFields, sumFix } from '#shared/plan/fix.ts'
-import { fieldsOf, type Question } from '#shared/reading/reader/questions.ts'
+import type { Question } from '#shared/reading/reader/questions.ts'
 import type { readingWords } from '../../i18n/readings.ts'
 import type { walkWords } from './messages.ts'
 import { amountWords } from '../../editor/readings/targetWords.ts'
-
-/** The correction for a choice: a figure, months or an amount. */
-export function chosenFields(
-  question: Question & { kind: 'doubt' | 'months' | 'amount' },
-  index: number,
-): FixFields | null {
-  if (question.kind === 'amount') return { amount: sumFix(question.amount) }
-  if (question.kind === 'months') {
-    const months = question.choices[index]
-    return months === undefined ? null : { months: [...months] }
-  }
-  const chosen = question.choices[index]
-  return chosen === undefined ? null : fieldsOf(chosen, question.goal)
-}
 
 /** The labels of a question's choices. Choices that edit the text are offered only once. A gap has its own. */
 export function choicesOf(

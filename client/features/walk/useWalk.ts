@@ -3,7 +3,7 @@ import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { readSkipped, writeSkipped } from '../../lib/skipped.ts'
 import type { Judged } from '#shared/plan/verdicts.ts'
 import type { Gap } from '#shared/reading/reader/gaps/gap.ts'
-import { judgedBy, type Question } from '#shared/reading/reader/questions.ts'
+import type { Question } from '#shared/reading/reader/questions.ts'
 import { questionQueue } from '#shared/reading/reader/queue.ts'
 import { withDefaultYears } from './defaultYears.ts'
 
@@ -77,11 +77,7 @@ export function useWalk(typed: TypedPlanState, storageId: string): Walk {
     answer(question)
   }
   const readingsOf = (question: Question): Judged[] =>
-    judged.get(question.key) ??
-    judgedBy(
-      question,
-      [...typed.plan.goals, ...typed.plan.monthly].filter(({ block }) => block === question.block),
-    )
+    judged.get(question.key) ?? ('found' in question ? [...question.found] : [])
   const previous = past[isRevisiting ? cursor - 1 : past.length - 1]
   return {
     open: open.length,

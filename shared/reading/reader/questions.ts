@@ -1,18 +1,17 @@
-import { type Block, canMakeBlock, type Front } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/block.ts'
 import type { FixFields } from '#shared/plan/fix.ts'
 import { hashOf } from '#shared/plan/hash.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { maskedYearIn, proposedYears, yearsNamed } from '#shared/plan/maskedYear.ts'
 import type { Amount, Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
-import { type Judged, verdictKey } from '#shared/plan/verdicts.ts'
+import { verdictKey } from '#shared/plan/verdicts.ts'
+import { hasOwnField, type Reading } from './fields/spans.ts'
 import type { Gap } from './gaps/gap.ts'
 import { gapsOf } from './gaps/gaps.ts'
 import { cellContexts } from './items/cells.ts'
 import { withoutStruck } from './text/struck.ts'
-import { isOpenAnswer } from './values/open.ts'
-import { parseTime } from './values/time.ts'
-import { isYear } from './values/time/dateList.ts'
+import { isCompleteTime } from './values/time.ts'
 
 /**
  * A place that a member should confirm:
@@ -20,7 +19,7 @@ import { isYear } from './values/time/dateList.ts'
  * - `months`: an item whose month heading may start with a list number (三、四月份：). Each choice is a list of months.
  * - `amount`: an item whose amount may have lost a dash, is one of several, or may be no budget. It can be confirmed as written.
  * - `undated`: an item without a month.
- * - `prose`: a goal or item found in running text, which can be confirmed or rejected.
+ * - `prose`: a goal or item found in running text, which can be confirmed or rejected. A field of its own confirms it.
  * - `cell`: the same in a table that is not a schedule.
  * - `tasks`: the same for several items in one block.
  * - `column`, `lines`, `figures`, `unread`: a table or run that should have given data (gaps/gap.ts).
@@ -37,9 +36,7 @@ export type Question = {
   | { kind: 'months'; choices: readonly (readonly number[])[] }
   | { kind: 'amount'; item: MonthlyItem; amount: Amount }
   | { kind: 'undated'; item: MonthlyItem }
-  | { kind: 'prose' }
-  | { kind: 'cell' }
-  | { kind: 'tasks' }
+  | { kind: 'prose' | 'cell' | 'tasks'; found: readonly Reading[] }
   | Gap
   | { kind: 'year'; choices: readonly string[] }
 )
@@ -48,11 +45,8 @@ export type Question = {
 const keyOf = (kind: Question['kind'], block: BlockId, words: string): string =>
   `${kind} ${block} ${hashOf(words).toString(36)}`
 
-/** 全年 and 待定 are complete answers. */
-const isAnswered = (due = ''): boolean => isOpenAnswer(due) || parseTime(due)?.dates.every(isYear) === true
-
 const isUndated = ({ source, months, recurrence, words }: MonthlyItem): boolean =>
-  source === 'block' && months.length === 0 && recurrence === null && !isAnswered(words?.due)
+  source === 'block' && months.length === 0 && recurrence === null && !isCompleteTime(words?.due)
 
 function doubtQuestions(block: Block, goal: Goal, goals: readonly Goal[]): Question[] {
   const { doubt, quote, start } = goal
@@ -97,13 +91,13 @@ function amountQuestions({ id, text }: Block, items: readonly MonthlyItem[]): Qu
   ]
 }
 
-/** The blocks in which several tasks were found. They cannot be converted to one item block. */
-export const multiTaskBlocks = ({ monthly }: Plan): ReadonlySet<BlockId> =>
-  new Set(
-    monthly.flatMap(({ block, source }, index) =>
-      source === 'prose' && monthly[index - 1]?.block === block ? [block] : [],
-    ),
-  )
+/** The entries in a block's prose that no member has marked, or given a field in brackets. */
+export const unconfirmed = (text: string, entries: readonly Reading[]): Reading[] =>
+  entries.filter((one) => one.source === 'prose' && !isMarked(one) && !hasOwnField(text, one))
+
+/** A low heading is often a numbered sentence. */
+const isRunningText = ({ kind, level = 0 }: Block): boolean =>
+  kind === 'paragraph' || kind === 'listItem' || (kind === 'heading' && level >= 3)
 
 function questionsOfBlock(
   block: Block,
@@ -112,13 +106,13 @@ function questionsOfBlock(
   isSchedule: boolean,
 ): readonly Question[] {
   const place = { block: block.id, quote: block.text, start: 0 }
-  const isFromProse = [...goals, ...items].some((one) => one.source === 'prose' && !isMarked(one))
-  if (isFromProse && canMakeBlock(block)) {
-    const kind = goals.length > 0 || items.length === 1 ? 'prose' : 'tasks'
-    return [{ kind, key: keyOf(kind, block.id, block.text), ...place }]
+  const isAsked = block.kind === 'cell' ? !isSchedule : isRunningText(block)
+  const found = isAsked ? unconfirmed(block.text, [...goals, ...items]) : []
+  if (found.length > 0) {
+    const inText = found.length === 1 || found.some((one) => 'metric' in one) ? 'prose' : 'tasks'
+    const kind = block.kind === 'cell' ? 'cell' : inText
+    return [{ kind, key: keyOf(kind, block.id, block.text), found, ...place }]
   }
-  if (isFromProse && block.kind === 'cell' && !isSchedule)
-    return [{ kind: 'cell', key: keyOf('cell', block.id, block.text), ...place }]
   const [item] = items.filter(isUndated)
   return [
     ...goals.flatMap((goal) => doubtQuestions(block, goal, goals)),
@@ -146,13 +140,6 @@ const gapQuestion = (gap: Gap): Question => ({
   start: gap.passages[0]?.start ?? 0,
 })
 
-/** What 对 or 不对 would be about, given the readings of the question's block. Other questions take corrections. */
-export function judgedBy(question: Question, readings: readonly (Goal | MonthlyItem)[]): Judged[] {
-  return ['prose', 'cell', 'tasks'].includes(question.kind)
-    ? readings.filter((one) => one.source === 'prose' && !isMarked(one))
-    : []
-}
-
 /** All open questions about a plan, in document order. A duplicated block is asked about once. */
 export function questionsOf({
   plan,
@@ -169,13 +156,8 @@ export function questionsOf({
   const gaps = Map.groupBy(gapsOf(plan, blocks, front), ({ block }) => block)
   let years: readonly string[] | null = null
   const namedYears = (): readonly string[] => (years ??= yearsNamed(plan, blocks))
-  const isOpen = (question: Question): boolean => {
-    const judged = judgedBy(question, [
-      ...(goals.get(question.block) ?? []),
-      ...(items.get(question.block) ?? []),
-    ])
-    return judged.length === 0 || judged.some((one) => front?.verdicts?.[verdictKey(one)] === undefined)
-  }
+  const isOpen = (question: Question): boolean =>
+    !('found' in question) || question.found.some((one) => front?.verdicts?.[verdictKey(one)] === undefined)
   return [...new Map(blocks.map((block) => [block.id, block])).values()]
     .flatMap((block) => [
       ...yearQuestions(block, namedYears),

@@ -11,7 +11,7 @@ import { langOfBlocks } from '#shared/plan/lang.ts'
 import { mastheadOf } from '#shared/plan/masthead.ts'
 import { type BlockLabel, blockLabels, memoizedBlockLabels } from '#shared/plan/numbering.ts'
 import type { MonthlyItem, Plan, Section } from '#shared/plan/plan.ts'
-import { withoutRejected } from '#shared/plan/verdicts.ts'
+import { notesLostDash, withoutRejected } from '#shared/plan/verdicts.ts'
 import { type BlockRun, type PlanText, readRun, type SectionCounts } from './blockRun.ts'
 import { withDates } from './entryDates.ts'
 import { hasOwnField, type Reading } from './fields/spans.ts'
@@ -29,6 +29,7 @@ import { withCurrency } from './phrases/amounts.ts'
 import { conventionsOf } from './phrases/conventions.ts'
 import { type BlockContext, type BlockReading, readBlock } from './readBlock.ts'
 import { INITIAL_STATE, isSameState, isSameValue, type ReaderState } from './items/readerState.ts'
+import { withoutSettledDoubt } from './settledDoubts.ts'
 import { withoutStruck } from './text/struck.ts'
 
 /** A date in a table's first column is data. A 落款 is on the right, or across the row. */
@@ -100,10 +101,11 @@ function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
   const lines = frontMatterLines(blocks, (block) => cells.has(block))
   const period = front.period ?? periodIn(title, lines, scheduleOf(runs))
   let texts: ReadonlyMap<BlockId, string> | undefined
+  const textOf = (entry: Reading): string =>
+    (texts ??= new Map(blocks.map(({ id, text }) => [id, text]))).get(entry.block) ?? ''
   // What the author gave a field is planned work, whatever its words say about time.
   const isEntered = (entry: Reading): boolean =>
-    entry.words !== undefined &&
-    hasOwnField((texts ??= new Map(blocks.map(({ id, text }) => [id, text]))).get(entry.block) ?? '', entry)
+    entry.words !== undefined && hasOwnField(textOf(entry), entry)
   const goals = dropPastGoals(concat(runs.map((run) => run.goals)), period, isEntered).map((goal) =>
     withCurrency(goal, currency),
   )
@@ -113,6 +115,11 @@ function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
   const monthly = concat(runs.map((run) => applyPeriod(run.monthly, period, isInTable, isEntered))).map(
     (item) => withCurrency(item, currency),
   )
+  const hasLostDash = runs.some((run) => run.hasLostDash) || notesLostDash(front.verdicts)
+  const settled = <T extends Reading>(entries: T[]): T[] =>
+    withoutRejected(entries, front.verdicts).map((one) =>
+      one.doubt === null ? one : withoutSettledDoubt(one, textOf(one), front),
+    )
   const plan = {
     lang: langOfBlocks(blocks),
     title,
@@ -124,11 +131,8 @@ function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
       signedOnIn(frontMatterLines(blocks, (block) => cells.has(block) || startsRow(block))) ??
       issuedOn(title, lines),
     sections: markSchedules(sections, mergeCounts(runs)),
-    goals: withoutRejected(
-      runs.some(({ hasLostDash }) => hasLostDash) ? doubtLostDashes(goals) : goals,
-      front.verdicts,
-    ),
-    monthly: withoutRejected(flagAmbiguousMonths(monthly, blocks, labels), front.verdicts),
+    goals: settled(hasLostDash ? doubtLostDashes(goals) : goals),
+    monthly: settled(flagAmbiguousMonths(monthly, blocks, labels)),
     ...(review && { review: blocks.slice(review.from, review.to).map(({ id }) => id) }),
     // A summary's dates and figures are results, not commitments.
     ...(front.summary && { goals: [], monthly: [] }),
@@ -184,14 +188,34 @@ function isSameRange(a: PlanText, b: PlanText, [from, to]: readonly [number, num
   return true
 }
 
-type CachedRun = { startState: ReaderState; run: BlockRun }
+/** How a block was read. */
+export type BlockSource = { block: Block; context: BlockContext; reading: BlockReading }
+
+type CachedRun = { startState: ReaderState; run: BlockRun; sources: BlockSource[] }
+
+function readSources(
+  text: PlanText,
+  range: readonly [number, number],
+  startState: ReaderState,
+  read: typeof readBlock,
+): Omit<CachedRun, 'startState'> {
+  const sources: BlockSource[] = []
+  const run = readRun(text, range, startState, (block, context) => {
+    const reading = read(block, context)
+    sources.push({ block, context, reading })
+    return reading
+  })
+  return { run, sources }
+}
 
 export type PlanReading = {
   plan: Plan
   labels: readonly BlockLabel[]
   text: PlanText
-  /** How a block was read. Null if it is gone, or only gives the fields of another. */
-  sourceOf: (id: BlockId) => { block: Block; context: BlockContext; reading: BlockReading } | null
+  /** In text order. A block that only gives the fields of another is left out. */
+  sources: () => BlockSource[]
+  /** Null if the block is gone, or is left out of `sources`. */
+  sourceOf: (id: BlockId) => BlockSource | null
   /** The run of blocks around one, as it would read if that block were replaced by `edited`. */
   readAround: (edited: Block) => BlockRun
   /** Reads another version of the text, with the same cache. */
@@ -241,23 +265,14 @@ export function makeReader(): (front: Front, blocks: readonly Block[]) => PlanRe
         cached !== undefined &&
         isSameState(cached.startState, startState) &&
         isSameRange(previous.text, text, range)
-      const run = isValid ? cached.run : readRun(text, range, startState, readCached)
-      runs.set(from, { startState, run })
-      return run
+      const own = isValid ? cached : readSources(text, range, startState, readCached)
+      runs.set(from, { ...own, startState })
+      return own.run
     })
     last = { text, runs }
-    const sourceOf: PlanReading['sourceOf'] = (id) => {
-      const index = blocks.findIndex((block) => block.id === id)
-      const from = index - (index % RUN_LENGTH)
-      let source: ReturnType<typeof sourceOf> = null
-      if (index >= 0)
-        readRun(text, [from, index + 1], runs.get(from)?.startState ?? INITIAL_STATE, (block, context) => {
-          const reading = readCached(block, context)
-          if (block.id === id) source = { block, context, reading }
-          return reading
-        })
-      return source
-    }
+    const sources = (): BlockSource[] => concat(Array.from(runs.values(), (run) => run.sources))
+    const sourceOf = (id: BlockId): BlockSource | null =>
+      sources().find(({ block }) => block.id === id) ?? null
     const readAround: PlanReading['readAround'] = (edited) => {
       const index = blocks.findIndex(({ id }) => id === edited.id)
       const from = index - (index % RUN_LENGTH)
@@ -265,6 +280,6 @@ export function makeReader(): (front: Front, blocks: readonly Block[]) => PlanRe
       const startState = runs.get(from)?.startState ?? INITIAL_STATE
       return readRun({ ...text, blocks: blocks.with(index, edited) }, range, startState, readCached)
     }
-    return { plan, labels, text, sourceOf, readAround, reread }
+    return { plan, labels, text, sources, sourceOf, readAround, reread }
   }
 }

@@ -47,7 +47,8 @@ function byMonth({ rows, term, period }: TaskTable): Bucket[] {
   for (const row of rows) {
     const { entry } = row
     if (!('task' in entry)) goals.rows.push(row)
-    else if (entry.months.length === 0) (entry.recurrence === null ? undated : recurring).rows.push(row)
+    else if (entry.months.length === 0)
+      (entry.recurrence === null && row.months.length === 0 ? undated : recurring).rows.push(row)
     else
       for (const month of row.months.length > 0 ? row.months : entry.months) {
         // 2028年1月 is not the January of a plan for 2027.

@@ -9,6 +9,7 @@ import { ceilingOf } from '../budget/schema.ts'
 import { type BudgetLine, statedTotal } from '../budget/stated.ts'
 import { currencyKey, type Entry, type LeftOut, totalBudget } from '../budget/total.ts'
 import type { EntryKind } from '../reader/fields/values.ts'
+import { isAllYear } from '../reader/values/time.ts'
 import { type Cells, cellsOf } from './cells.ts'
 
 /** A block in text order, without struck words. */
@@ -23,7 +24,7 @@ export type TaskRow = {
   index: number
   entry: Entry
   cells: Cells
-  /** The months in which it is due. Recurring work without months has all those of the plan. */
+  /** The months in which it is due. Work that recurs without months, or lasts all year, has all those of the plan. */
   months: readonly number[]
   /** What it adds to the total. */
   cost: Amount | null
@@ -49,9 +50,9 @@ const SPAN_ENDS = { 'first-half': 6, 'second-half': 12, 'year-end': 12 } as cons
 function monthsOf(entry: Entry, term: readonly TermMonth[]): readonly number[] {
   if ('task' in entry) {
     const { months, recurrence } = entry
-    if (recurrence === null) return months
+    if (recurrence === null && (months.length > 0 || !isAllYear(entry.words?.due))) return months
     const all = months.length > 0 ? months : term.map(({ month }) => month)
-    return all.filter((month) => !recurrence.except?.includes(month))
+    return all.filter((month) => !recurrence?.except?.includes(month))
   }
   const { month = null, part = null } = entry.deadline ?? {}
   if (part === null || part === 'early' || part === 'mid' || part === 'late')

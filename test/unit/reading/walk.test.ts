@@ -170,3 +170,38 @@ describe('skipped questions', () => {
     vi.unstubAllGlobals()
   })
 })
+
+describe('an entered value', () => {
+  it.each([
+    ['每月召开一次座谈会。', ['prose']],
+    ['每月召开一次座谈会（负责人：王芳）。', []],
+    ['每月召开一次座谈会（负责人：—）。', []],
+    ['加强理论学习（本项负责人：王芳）。', []],
+    ['每月召开一次座谈会（本项负责人：王芳）。5月举办运动会。', ['prose']],
+  ])('confirms its own entry in prose: %s', (text, kinds) => {
+    expect(offered(text)).toEqual(kinds)
+  })
+
+  it.each([
+    ['一、工作目标\n1、筹集慰问金600010000元。\n2、完成调研35项（目标：35项）。', 'inline', ['glued']],
+    [
+      '一、指导思想\n围绕中心。\n二、月程安排\n三、四月份：\n1、春游\n五月份：\n1、体检',
+      'inline',
+      ['month-number'],
+    ],
+    [
+      '一、指导思想\n围绕中心。\n二、月程安排\n三、四月份：\n1、春游（时间：3月、4月）\n五月份：\n1、体检',
+      'inline',
+      [],
+    ],
+    ['一、月程安排\n三月份：\n1、春游（经费：3001000元）', 'annex', []],
+    ['一、月程安排\n三月份：\n1、春游（经费：3001000元）', 'inline', ['glued']],
+  ] as const)(
+    'settles the doubt about its field, unless it may have been imported: %j %s',
+    (text, fields, reasons) => {
+      const source = readSource(`2026年工作计划\n${text}`, testId)
+      const { goals, monthly } = readPlan({ ...source.front, fields }, source.blocks)
+      expect([...goals, ...monthly].flatMap(({ doubt }) => doubt?.reason ?? [])).toEqual(reasons)
+    },
+  )
+})

@@ -91,21 +91,6 @@ function asQuoted({ reading, spans }: Placed, block: Block, whole: Readings): Re
   }
 }
 
-/** A labelled budget is in doubt if the row's own cell has another sum. */
-function besideAmountCell(reading: Reading, { amount, words }: Reading): Reading {
-  const [own, inRow] = [reading.words?.budget, words?.budget]
-  if (
-    !own ||
-    !inRow ||
-    !amount ||
-    !reading.amount ||
-    reading.amount.per ||
-    reading.amount.value === amount.value
-  )
-    return reading
-  return { ...reading, doubt: { reason: 'two-sums', readings: [own, inRow] } }
-}
-
 /** Reads a block with `read`, and applies the fields in its text and below it. `entries` has where each value stands. */
 export function withFields<T extends Readings>(
   block: Block,
@@ -133,7 +118,7 @@ export function withFields<T extends Readings>(
     const entry = tails.length > 0 ? withValues(one, fields.get(one) ?? [], source) : one
     const named = { ...entry, reading: described(entry, text) }
     const reading = isCut ? asQuoted(named, block, whole) : named.reading
-    return { ...named, reading: block.kind === 'cell' ? besideAmountCell(reading, one.reading) : reading }
+    return { ...named, reading }
   })
   const goals = entries.flatMap(({ reading }) => ('metric' in reading ? reading : []))
   const monthly = entries.flatMap(({ reading }) => ('task' in reading ? reading : []))

@@ -86,14 +86,21 @@ export function sentenceAround(text: string, { start, end }: Span): Span {
   return { start: start + 1 - before.length, end: end + after.length + 1 + aside }
 }
 
-/** Whether one of an entry's values is a field in brackets, in or right after its sentence. */
-export function hasOwnField(text: string, reading: Reading): boolean {
+/** Each entry of a block asks for the same tails. */
+const cachedTails = memoize(tailsIn)
+
+/** Whether one of an entry's values, or its value of `only`, is a field in brackets, in or right after its sentence. */
+export function hasOwnField(text: string, reading: Reading, only?: FieldName): boolean {
   const sentence = sentenceAround(text, quoteSpan(reading))
-  return tailsIn(text).some(
+  return cachedTails(text).some(
     (tail) =>
       tail.isBracketed &&
       overlap(tail, sentence) &&
-      tail.fields.some(({ name, from, to }) => reading.words?.[name] === text.slice(from, to)),
+      tail.fields.some(
+        // Helpers from the sentence follow the labelled owners.
+        ({ name, from, to }) =>
+          name === (only ?? name) && from < to && reading.words?.[name]?.startsWith(text.slice(from, to)),
+      ),
   )
 }
 

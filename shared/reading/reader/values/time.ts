@@ -1,5 +1,6 @@
 /** A time, read from its first character to its last: 6月底前, 2028年1月15日, 二季度末, 4–6 June, Christmas. */
 import { monthIndex, monthOf } from '#shared/plan/calendar/days.ts'
+import { isBlank } from '#shared/plan/fields.ts'
 import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { narrow } from '#shared/plan/numerals.ts'
@@ -11,6 +12,7 @@ import { spellDates } from './time/numericDates.ts'
 import { normalizeTime } from './time/normalize.ts'
 import { ENGLISH_QUARTER } from './time/yearParts.ts'
 import { YEAR } from './time/years.ts'
+import { isOpenAnswer } from './open.ts'
 import { beforeRemarks, isArrangement } from './remarks.ts'
 import { dateListOf, isYear, type ListedDate } from './time/dateList.ts'
 import { monthsIn, placeDates } from './time/placeDates.ts'
@@ -146,6 +148,13 @@ export const parseTime = (words: string, conventions: TimeConventions = {}): Tim
     (own) => wholeTime(own, conventions) ?? besideWords(own.trim(), conventions)?.time ?? null,
     (remark) => ABOUT_TIME.test(remark) || isArrangement(remark),
   )
+
+/** 全年 has no months of its own, and means all those of the plan. */
+export const isAllYear = (due = ''): boolean => parseTime(due)?.dates.every(isYear) === true
+
+/** 全年, 待定 and a cleared time are complete answers, so nothing asks for their month. */
+export const isCompleteTime = (due = ''): boolean =>
+  (due !== '' && isBlank(due)) || isOpenAnswer(due) || isAllYear(due)
 
 const monthName = (month: Month, lang: Plan['lang']): string =>
   lang === 'en' ? (ENGLISH_MONTHS[month - 1] ?? '') : `${month}月`
