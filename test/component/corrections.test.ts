@@ -1,11 +1,19 @@
 import { expect, test } from 'vitest'
-import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import type { FixFields } from '#shared/plan/fix.ts'
+import { docOfFile } from '../fixtures/formattedPlan.ts'
 import { violations } from '../harness/axe.ts'
-import { correctable } from '../harness/correcting.ts'
+import { correctable, correctIn } from '../harness/correcting.ts'
 import { boxOf, hasFocus, isReachable } from '../pages/controls.ts'
 import { backend, mount, type MountedPlan, mountPath, PHONE } from './harness/mount.ts'
 
 const withGoal = (goal: string): string => `2026年工作计划\n一、工作目标\n1、${goal}`
+
+/** A goal block with a stored correction for each of its goals. */
+function mountCorrected(goal: string, ...corrections: FixFields[]): Promise<MountedPlan> {
+  const doc = docOfFile(withGoal(goal))
+  for (const [at, fields] of corrections.entries()) correctIn(doc, correctable(doc)[0], fields, at)
+  return mount(doc)
+}
 
 async function expectReadings({ editor }: MountedPlan, ...chips: string[]): Promise<void> {
   for (const chip of chips) await editor.readings(chip).first().waitFor()
@@ -18,10 +26,9 @@ async function retype(plan: MountedPlan, before: string, after: string): Promise
 }
 
 test('[R9] the check lists a correction whose text was rewritten, and reapplies or removes it', async () => {
-  const plan = await mount(withGoal('6月底前由王芳负责慰问职工12人次。'))
+  const plan = await mountCorrected('6月底前由王芳负责慰问职工12人次。', { value: 15 })
   const { editor, check } = plan
   const finding = check.text('原来的更正已不适用：目标值 15人次')
-  await plan.correctValue('12人次', '15')
   await expectReadings(plan, '15人次')
   await editor.clickEnd('慰问职工')
   await retype(plan, '12人次。', '18人次。')
@@ -51,7 +58,7 @@ test('[R9] the check lists a correction whose text was rewritten, and reapplies 
   await expect.poll(() => check.text('原来的更正已不适用').count()).toBe(0)
 })
 
-test('[R9][T5] online, offline and legacy corrections of one block all merge, and undo reverts only one’s own', async () => {
+test('[R9][T5] online and offline values merge beside a stored correction, and undo reverts only one’s own', async () => {
   const id = await backend().createPlan(withGoal('6月底前由王芳负责举办讲座4场，参加人数达到120人次。'))
   const legacy = await backend().connect(id, 'chair')
   correctable(legacy.doc)[0]?.setAttribute('fix', '{"owners":["李红"],"was":{"owners":["王芳"]}}')
@@ -75,8 +82,7 @@ test('[R9][T5] online, offline and legacy corrections of one block all merge, an
 })
 
 test('[R9] a correction stays with its goal when another goal is typed before it', async () => {
-  const plan = await mount(withGoal('慰问职工12人次。'))
-  await plan.correctValue('12人次', '15')
+  const plan = await mountCorrected('慰问职工12人次。', { value: 15 })
   await expectReadings(plan, '15人次')
   await plan.editor.clickEnd('慰问职工')
   await plan.press('Home')
@@ -91,14 +97,13 @@ test('[R9] a correction stays with its goal when another goal is typed before it
 })
 
 test('[R9] each figure’s correction survives edits around it', async () => {
-  const plan = await mount(withGoal('6月底前举办技能培训4期，参训人数达到120人次。'))
-  const { editor, correction, check } = plan
-  await editor.readings('120人次').click()
-  await expect.poll(() => correction.field('目标值').inputValue()).toBe('120人次')
-  await correction.saveValue('150')
-  await expectReadings(plan, '150人次')
-  await plan.correctValue('4期', '5')
-  await expectReadings(plan, '5期')
+  const plan = await mountCorrected(
+    '6月底前举办技能培训4期，参训人数达到120人次。',
+    { value: 5 },
+    { value: 150 },
+  )
+  const { editor, check } = plan
+  await expectReadings(plan, '5期', '150人次')
 
   await editor.clickEnd('举办技能培训')
   await retype(plan, '。', '，编印简报4期。')
@@ -143,94 +148,37 @@ test('[R4] the block menu sets a field by keyboard and returns the focus to the 
   await expect.poll(() => blockMenu.item('填写或更正…').count()).toBe(0)
 })
 
-test('[R4] a figure is validated, corrected, reset to the automatic reading, and written in the text', async () => {
-  const plan = await mount(SCHOOL_YEAR)
+test('[R4] a new value replaces a stored correction, and so does the automatic reading', async () => {
+  const plan = await mountCorrected('慰问职工不少于12人次，编印简报4期。', { value: 15 }, { value: 6 })
   const { editor, correction } = plan
-  await editor.readings('≥12人次').click()
-  await correction.correct('figure', '很多')
-  await correction.alert().waitFor()
-  await correction.correct('figure', '至少15人次')
-  await expect.poll(() => editor.content()).toContain('不少于12人次')
   await editor.readings('≥15人次').click()
   await correction.text('自动识别：不少于12人次').waitFor()
+  expect(await violations(correction.root)).toEqual([])
   await correction.button('目标值恢复自动识别').click()
   await correction.save()
-  await expectReadings(plan, '≥12人次')
+  await expectReadings(plan, '≥12人次', '6期')
 
-  await plan.correctValue('≥12人次', '16')
-  await editor.readings('≥16人次').click()
-  await correction.button('写入正文').click()
-  await correction.save()
-  await editor.block('不少于16人次').waitFor()
-  await expect.poll(() => editor.block('不少于16人次').locator('.chip').count()).toBe(0)
+  await plan.correctValue('6期', '8')
+  await editor.block('慰问职工不少于12人次，编印简报8期。').waitFor()
+  await expect.poll(() => editor.chipRows().count()).toBe(0)
 })
 
-test('[R4] recurrence and amount are corrected in one form, and the panel counts with the corrections', async () => {
-  const plan = await mount(
-    '云河小学工会2026年工作计划\n一、月程安排\n三月份：\n1、每周五检查食堂\n2、慰问职工，经费3万元左右',
-  )
-  const { editor, correction, table } = plan
-  await editor.readings('每周五').click()
-  await correction.correct('recurrence', '双周五下午')
-  await expectReadings(plan, '双周五下午')
-  await table.openPanel()
-  const [canteen, visits] = [table.row('检查食堂'), table.row('慰问职工')]
-  await expect.poll(() => canteen.cell('time').textContent()).toMatch(/双周五下午 共2次/u)
-  await canteen.text('已更正').waitFor()
-  await canteen.openFields()
-  await correction.text('自动识别：每周五').waitFor()
-  expect(await violations(correction.root)).toEqual([])
-  await correction.correct('recurrence', '每季度')
-  await expectReadings(plan, '每季度')
-
-  await visits.openFields()
-  await correction.correct('amount', '很多')
-  await correction.alert().waitFor()
-  await correction.correct('amount', '约2.5万')
-  await visits.text('约25,000元').waitFor()
-  await visits.text('已更正').waitFor()
-  await visits.openFields()
-  await correction.correct('amount', '2.5万至3.5万')
-  await visits.text('25,000–35,000元').waitFor()
-  expect(await violations(plan.page)).toEqual([])
-
-  await editor.readings('每季度').click()
-  await expect.poll(() => hasFocus(correction.input('recurrence'))).toBe(true)
-  await correction.button('多久一次恢复自动识别').click()
-  await correction.save()
-  await expectReadings(plan, '每周五')
-})
-
-test('[T9] on a phone, closing the form focuses the chip, so the keyboard stays closed', async () => {
-  const plan = await mount(
-    withGoal('慰问职工12人次。\n二、月程安排\n三月份：\n1、每周检查食堂，由王芳负责'),
-    PHONE,
-  )
+test('[T9] on a phone, closing the form leaves the text unfocused, so the keyboard stays closed', async () => {
+  const doc = docOfFile(withGoal('慰问职工12人次。'))
+  correctIn(doc, correctable(doc)[0], { value: 15 })
+  const plan = await mount(doc, PHONE)
   const { editor, correction } = plan
-  const focusedChip = () => expect.poll(() => editor.readings().and(editor.find(':focus')).allTextContents())
-  await editor.readings('12人次').tap()
-  await correction.input('figure').fill('15')
-  await correction.misread.tap()
-  await correction.saveButton.tap()
-  await focusedChip().toEqual(['15人次'])
-  expect(await violations(plan.page)).toEqual([])
-  await plan.press('Enter')
-  await correction.input('figure').waitFor()
+  await editor.readings('15人次').tap()
   await correction.cancelButton.tap()
-  await focusedChip().toEqual(['15人次'])
-  await editor.readings('每周').tap()
-  await correction.input('recurrence').fill('每月')
-  await correction.misread.tap()
-  await correction.saveButton.tap()
-  await focusedChip().toEqual(['每月'])
+  await expect.poll(() => editor.readings().and(editor.find(':focus')).allTextContents()).toEqual(['15人次'])
+  expect(await violations(plan.page)).toEqual([])
 
-  // The block's last chip disappears.
-  await editor.readings('每月').tap()
-  await correction.input('recurrence').fill('')
-  await correction.misread.tap()
+  // A new value is written in the sentence, so the chip disappears.
+  await plan.press('Enter')
+  await correction.input('figure').fill('18')
   await correction.saveButton.tap()
   await correction.root.waitFor({ state: 'hidden' })
-  await expect.poll(() => editor.readingLabels()).toEqual(['15人次', '负责人：王芳'])
+  await expect.poll(() => editor.readingLabels()).toEqual(['18人次'])
   await expect.poll(() => editor.hasFocus()).toBe(false)
 })
 
@@ -273,9 +221,9 @@ test('marked words open their correction, and typing there edits the text instea
 })
 
 test('text typed as soon as a chip’s form gives the focus back goes to the end of its block', async () => {
-  const plan = await mount(SCHOOL_YEAR)
-  const { editor, correction } = plan
-  await plan.correctValue('≥12人次', '15')
+  const { editor, correction } = await mountCorrected('慰问困难教职工不少于12人次，年底前完成。', {
+    value: 15,
+  })
   await editor.readings('≥15人次').click()
   await correction.root.locator('input:focus').waitFor()
   await editor.root.evaluate((root: HTMLElement) => {

@@ -79,7 +79,6 @@ test('in 建议模式, a field and a new item become suggestions', async () => {
   await editor.clickEnd('发展新会员')
   await plan.blockFields.click()
   await form.input('amount').fill('500')
-  await expect.poll(() => form.misread.count()).toBe(0)
   await form.save()
   await suggesting.click('插入')
   await plan.page.getByRole('menuitem', { name: '月度工作' }).click()
@@ -125,9 +124,6 @@ test('each field shows its reading while it is typed, and the form shows the sen
   await blockFields.and(plan.button(/据实列支/u)).waitFor()
   await table.openPanel()
   await table.row('走访').text('据实列支').waitFor()
-  await table.row('走访').openFields()
-  await form.input('amount').click()
-  await expect.poll(() => form.misread.count()).toBe(0)
 })
 
 test('the form says why a sum is in doubt, until the budget is stated', async () => {

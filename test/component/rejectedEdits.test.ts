@@ -124,7 +124,7 @@ test('[L7] an offline edit in a block that a colleague deleted becomes a conflic
   await colleague.conflicts.markers.waitFor({ state: 'detached' })
 })
 
-test('[T4][L7][R9] an offline edit and correction follow an item that a colleague moved to another month', async () => {
+test('[T4][L7] an offline edit and field follow an item that a colleague moved to another month', async () => {
   const plan = await mount(
     '2026年工作计划\n一、月程安排\n三月份：\n1、每周检查食堂\n2、春游\n五月份：\n1、体检',
     { ...NARROW, role: 'member' },
@@ -135,7 +135,7 @@ test('[T4][L7][R9] an offline edit and correction follow an item that a colleagu
   await plan.correction.correct('recurrence', '每月')
   await plan.editor.readings('每月').waitFor()
   // The middle of the line is the chip, which would open the form again.
-  await plan.replace('每周检查食堂', '', '和宿舍')
+  await plan.replace('每月检查食堂', '', '和宿舍')
   await plan.editor.block('和宿舍').waitFor()
   await colleague.table.openPanel()
   await colleague.table.row('检查食堂').checkbox.click()
@@ -146,7 +146,7 @@ test('[T4][L7][R9] an offline edit and correction follow an item that a colleagu
   for (const { editor } of [plan, colleague]) {
     await expect
       .poll(async () => (await editor.lines()).slice(2))
-      .toEqual(['春游', '体检', '每周检查食堂和宿舍'])
+      .toEqual(['春游', '体检', '每月检查食堂和宿舍'])
     await expect
       .poll(async () => (await editor.monthlyItems()).map(({ months }) => months))
       .toEqual(['3', '5', '5'])

@@ -96,12 +96,11 @@ export class CorrectionForm extends Region {
   readonly saveButton = this.button('保存')
   readonly cancelButton = this.button('取消')
   readonly focusedInput = this.root.locator('input:focus')
-  /** The resulting sentence, or the one that is handed over. */
+  /** The resulting sentence. */
   readonly sentence = this.root.locator('.fix-outcome .fix-text')
   readonly actions = this.root.locator('.fix-actions')
   readonly monthButtons = this.root.locator('.month-buttons button')
   readonly pending = this.root.getByRole('checkbox', { name: '待定' })
-  readonly misread = this.root.getByRole('checkbox', { name: /^读错了/u })
 
   constructor(page: Page) {
     super(page.locator('.fix-popup'))
@@ -116,14 +115,13 @@ export class CorrectionForm extends Region {
     return this.root.locator(`[data-fix=${name}]`)
   }
 
-  /** Corrects a field's reading, which leaves the text alone. */
+  /** Enters a field's value, and saves. */
   async correct(name: Parameters<CorrectionForm['input']>[0], words: string): Promise<void> {
     await this.input(name).fill(words)
-    await this.misread.check()
     await this.save()
   }
 
-  /** Corrects the number of a goal's target, or of an item's budget. */
+  /** Replaces the number of a goal's target, or of an item's budget. */
   async saveValue(value: string): Promise<void> {
     await this.saveButton.waitFor()
     const name = (await this.input('figure').count()) > 0 ? 'figure' : 'amount'
