@@ -46,12 +46,13 @@ async function checkFile(file: string, lang: Plan['lang']): Promise<ReportEntry[
 function checkStored(config: Config, id: PlanId, lang: Plan['lang']): Promise<ReportEntry[]> {
   needData(config)
   return withData(config, async (store) => {
-    if ((await store.plans.find(id)) === null)
-      throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
+    const stored = await store.plans.find(id)
+    if (stored === null) throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
     const doc = docOf(id, updatesOf(await store.texts.stored(id)))
     const text = blocksOfDoc(doc)
     const typed = { ...text, plan: readPlan(text.front, text.blocks) }
     return checkReport(typed, lang, {
+      members: (await store.members.listWithGuests(stored.committee)).map(({ name }) => name),
       addNotes: (findings) => withNotes(findings, doc, typed),
       isIgnored: (key) => isIgnored(doc, key),
     })

@@ -1,5 +1,6 @@
 import type { Block, Front } from './block.ts'
 import { namedDays } from './calendar/namedDays.ts'
+import type { FieldName } from './fields.ts'
 import type { FixFields } from './fix.ts'
 import type { BlockId } from './ids.ts'
 import { lapsedFixes } from './lapsed.ts'
@@ -10,6 +11,7 @@ import { monthsOfPeriod } from './occurrences.ts'
 import { misnumbered, misnumberedEntries } from './paragraphNumbers.ts'
 import type { Goal, Plan } from './plan.ts'
 import { itemWithYear, staleYearIn } from './staleYears.ts'
+import type { Judged } from './verdicts.ts'
 
 /**
  * What a careful chair would find in a plan (RULES R6: it never blocks writing). The sentences are in
@@ -24,6 +26,8 @@ export type Finding = { block: BlockId; quote: string } & (
   | { kind: 'stale-year' }
   | { kind: 'carried-over'; key: string; text: string; replacement?: string | undefined }
   | { kind: 'doubt' }
+  /** The text `stated` other words than the `value` of a field. See shared/reading/proofreading/contradictions. */
+  | { kind: 'contradiction'; field: FieldName; stated: string[]; value: string; judged: Judged }
   | { kind: 'fix-lapsed'; fix: FixFields }
   /** Only in the last look. */
   | { kind: 'fix-unsaid' }

@@ -9,10 +9,14 @@ import {
   type ProofFinding,
   type ProofKind,
 } from '#shared/reading/proofreading/finding.ts'
+import {
+  type Contradiction,
+  contradictionsOf,
+} from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
 import type { Question } from '#shared/reading/reader/questions.ts'
 import { placesToCheck } from '#shared/reading/reader/queue.ts'
-import { readPlan } from '#shared/reading/reader/read.ts'
+import { makeReader } from '#shared/reading/reader/read.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { unanswered, withoutInternal } from '#shared/record/consultation/progress.ts'
@@ -38,6 +42,8 @@ export type TextReview = {
   signingDate: Required<Place> | null
   /** The plan's last month, if the meeting is later. */
   endedIn: string | null
+  /** Sentences that state another value than their entry has. */
+  contradictions: readonly Contradiction[]
   /** What may be untrue, such as a wrong total or a day that does not exist. */
   facts: readonly (Finding | ProofFinding)[]
   /** All that 检查 lists for the text, and those of them that no row names. */
@@ -48,7 +54,14 @@ export type TextReview = {
   frozen: FrozenPlan
 }
 
-const OWN_ROW: ReadonlySet<string> = new Set(['clutter', 'split-sentence', 'placeholder', 'year', 'no-title'])
+const OWN_ROW: ReadonlySet<string> = new Set([
+  'clutter',
+  'split-sentence',
+  'placeholder',
+  'year',
+  'no-title',
+  'contradiction',
+])
 
 const FACTS: ReadonlySet<string> = new Set<FindingKind | ProofKind>([
   'total',
@@ -68,18 +81,21 @@ const FACTS: ReadonlySet<string> = new Set<FindingKind | ProofKind>([
 
 const hasRow = ({ kind }: { kind: string }): boolean => OWN_ROW.has(kind) || FACTS.has(kind)
 
-/** `meetingDate` is an ISO date. */
-export function reviewText(doc: Y.Doc, meetingDate: string): TextReview {
+/** `meetingDate` is an ISO date, and `members` are people's names. */
+export function reviewText(doc: Y.Doc, meetingDate: string, members: readonly string[] = []): TextReview {
   const frozen = frozenPlanOf(doc)
   const { front, blocks } = blocksOfDoc(doc)
   // The frozen plan's offsets are in the whole text, and gaps need them in the block.
-  const plan = readPlan(front, blocks)
+  const reading = makeReader()(front, blocks)
+  const { plan } = reading
+  const contradictions = contradictionsOf({ ...reading, front }, members)
   const proofs = proofread({ plan, blocks, labels: blockLabels(front, blocks) }).filter(
     ({ key }) => !isIgnored(doc, key),
   )
   const checked = withNotes(check(plan, front, blocks), doc, { plan, blocks })
-  const toCheck = placesToCheck({ plan, blocks, front }, checked, proofs)
-  const findings = [...checked, ...unsaidCorrections(plan, blocks)]
+  const toCheck = placesToCheck({ plan, blocks, front }, [...contradictions, ...checked], proofs)
+  // The annex prints corrections, so there only a sentence can disagree with one.
+  const findings = [...checked, ...(front.fields === 'annex' ? [] : unsaidCorrections(plan, blocks))]
   const placesOf = (kind: string): Place[] => proofs.flatMap((one) => (one.kind === kind ? one.places : []))
   const signingDate = signingDateMismatch(plan, blocks, meetingDate)
   const maskedYears = findings.flatMap(({ kind, block, quote }) =>
@@ -94,6 +110,7 @@ export function reviewText(doc: Y.Doc, meetingDate: string): TextReview {
     blanks: [...placesOf('placeholder'), ...maskedYears].filter(isElsewhere),
     signingDate,
     endedIn: !front.summary && to !== null && to < meetingDate.slice(0, 7) ? to : null,
+    contradictions,
     facts: [...proofs, ...findings].filter(
       (one) => FACTS.has(one.kind) && (isElsewhere(one) || one.kind === 'no-such-day'),
     ),

@@ -7,13 +7,19 @@ import { blockLabels } from '#shared/plan/numbering.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { questionsOf } from '../reader/questions.ts'
 import { questionText } from '../reader/questionText.ts'
+import { makeReader } from '../reader/read.ts'
+import { contradictionsOf } from './contradictions/contradictions.ts'
 import { proofread } from './proofread.ts'
 import { proofMessage } from './words.ts'
 
 export type ReportEntry = { kind: string; message: string; quote: string; block: BlockId }
 
 /** What a stored plan keeps beside its text. */
-type Stored = { addNotes?: (findings: Finding[]) => readonly Finding[]; isIgnored?: (key: string) => boolean }
+type Stored = {
+  addNotes?: (findings: Finding[]) => readonly Finding[]
+  isIgnored?: (key: string) => boolean
+  members?: readonly string[]
+}
 
 /** These run through a plan, and have one fix. */
 const ONCE: ReadonlySet<Finding['kind']> = new Set(['masked-year', 'number-differs'])
@@ -22,7 +28,7 @@ const ONCE: ReadonlySet<Finding['kind']> = new Set(['masked-year', 'number-diffe
 export function checkReport(
   { front, blocks, plan }: { front: Front; blocks: readonly Block[]; plan: Plan },
   lang: Plan['lang'],
-  { addNotes = (findings) => findings, isIgnored = () => false }: Stored = {},
+  { addNotes = (findings) => findings, isIgnored = () => false, members }: Stored = {},
 ): ReportEntry[] {
   const proofs = proofread({ plan, blocks, labels: blockLabels(front, blocks) })
   const clutter = new Set(
@@ -31,7 +37,8 @@ export function checkReport(
       .map(({ block }) => block),
   )
   const isOwn = ({ block }: { block: BlockId }): boolean => !clutter.has(block)
-  const found = addNotes(check(plan, front, blocks)).filter(
+  const contradictions = contradictionsOf({ ...makeReader()(front, blocks), front }, members)
+  const found = addNotes([...check(plan, front, blocks), ...contradictions]).filter(
     (one) => isOwn(one) || one.kind === 'no-title' || one.kind === 'no-period',
   )
   const findings = [...Map.groupBy(found, ({ kind }) => kind)].flatMap(([kind, all]) =>

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { contradictionsOf } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Changes } from '../../../client/features/fieldEditor/draft.ts'
 import {
@@ -66,9 +67,10 @@ describe('an entry in a table', () => {
     expect(cellsOf(author)).toEqual(['3月|组织春游；职工体检|王芳/李红|', '4月|读书活动|李红|'])
   })
 
-  test('a tail whose budget differs from the row’s is in doubt', () => {
-    const [row] = rowsOf(withTable('3月 | 组织春游（经费：500元） | 王芳 | 0.3', ...ROWS))
-    expect(row?.entry.doubt).toEqual({ reason: 'two-sums', readings: ['500元', '0.3'] })
+  test('a tail whose budget differs from the row’s holds, and the cell contradicts it', () => {
+    const author = withTable('3月 | 组织春游（经费：500元） | 王芳 | 0.3', ...ROWS)
+    expect(rowsOf(author)[0]).toMatchObject({ cost: { value: 500 }, entry: { doubt: null } })
+    expect(contradictionsOf(typedOf(author))).toMatchObject([{ stated: ['0.3万元'], value: '500元' }])
   })
 
   test('a colleague’s change of the same cell is a conflict', async () => {

@@ -43,3 +43,17 @@ test.each([
   writeBlocks(doc, front, [...blocks, { id: testId(), kind: 'paragraph', text, marks: [mark] }])
   expect(reviewText(doc, '2027-01-09').facts.filter(({ kind }) => kind === 'fix-unsaid')).toHaveLength(count)
 })
+
+test('with the annex, a correction is printed, so the last look lists the sentence that contradicts it', () => {
+  const { front, blocks } = readSource(PLAN, testId)
+  const fix = printFix(correct({}, { value: 18 }, planOf(PLAN).goals))
+  const doc = new Y.Doc()
+  writeBlocks(
+    doc,
+    { ...front, fields: 'annex' },
+    blocks.map((block) => (block.kind === 'goal' ? { ...block, fix } : block)),
+  )
+  const { facts, contradictions } = reviewText(doc, '2027-01-09')
+  expect(facts).toEqual([])
+  expect(contradictions).toMatchObject([{ stated: ['12人次'], value: '18人次' }])
+})

@@ -1,0 +1,239 @@
+/**
+ * Finds the sentences that state another value than their entry has, as in 由王芳负责…（负责人：李红）. A paper with an
+ * annex would print both. A miss costs more than a false alarm here, because the author dismisses one in a step.
+ */
+import type { Front } from '#shared/plan/block.ts'
+import { monthIndex } from '#shared/plan/calendar/days.ts'
+import { planRange } from '#shared/plan/calendar/spans.ts'
+import type { Finding } from '#shared/plan/check.ts'
+import { type FieldName, fieldsIn, isBlank } from '#shared/plan/fields.ts'
+import { hashOf } from '#shared/plan/hash.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { verdictKey } from '#shared/plan/verdicts.ts'
+import { kindOf, overlap, type Reading, sentenceAround, wordsAt } from '../../reader/fields/spans.ts'
+import type { Placed } from '../../reader/fields/placed.ts'
+import { type EntryKind, FIELDS_OF, hasValues, valuesIn } from '../../reader/fields/values.ts'
+import { DOUBTED } from '../../reader/fields/withValues.ts'
+import type { BlockSource, PlanReading } from '../../reader/read.ts'
+import { readEntries } from '../../reader/readBlock.ts'
+import type { Span } from '../../reader/text/clauses.ts'
+import { namesIn } from '../../reader/values/people.ts'
+import { formatMonths } from '../../render/notes.ts'
+import { cellsOf } from '../../table/cells.ts'
+import { agrees, type Setting, type Valued } from './agreement.ts'
+import {
+  nameAt,
+  nameFinder,
+  statedFigures,
+  statedFrequencies,
+  statedOwners,
+  statedSums,
+  statedTimes,
+  type Statement,
+  withoutBracketedFields,
+} from './statements.ts'
+
+export type Contradiction = Finding & { kind: 'contradiction'; entry: Reading }
+
+/** An entry of the plan with its place in its block. `scope` has the words that are about it. */
+type Subject = Valued & { placed: Placed; scope: Span }
+
+/** A statement is compared with this many entries on either side, which keeps a long block linear. */
+const NEIGHBOURS = 8
+/** An entry is compared with this many statements of a field, for the same reason. */
+const MAX_STATEMENTS = 40
+/** Stands in for an unknown period. */
+const ANY_YEAR = { from: monthIndex(2000, 1), to: monthIndex(2000, 12) }
+
+/** The reader keeps the sources that an edit left alone, so only a changed block is searched again. */
+const statementsOf = memoizeWeak(({ block, context }: BlockSource) => {
+  const text = withoutBracketedFields(block.text)
+  const values = [...statedTimes(text, context), ...statedSums(text), ...statedOwners(text)]
+  // Without a label or a correction, targets and frequencies are those of the sentence.
+  const isEntered = Boolean(block.fix) || fieldsIn(block.text + context.below).length > 0
+  return {
+    text,
+    stated: [...values, ...(isEntered ? [...statedFigures(text), ...statedFrequencies(text)] : [])],
+  }
+})
+const placedIn = memoizeWeak(
+  ({ block, context }: BlockSource): Placed[] => readEntries(block, context).entries,
+)
+
+/** Pairs a block's entries of one kind with their places. The plan leaves out those that were rejected or are past. */
+function withPlaces(source: BlockSource, kind: EntryKind, entries: readonly Reading[]): [Reading, Placed][] {
+  const read: readonly Reading[] = kind === 'goal' ? source.reading.goals : source.reading.monthly
+  const places = placedIn(source).filter(({ reading }) => kindOf(reading) === kind)
+  const byStart = Map.groupBy(places, (_, index) => read[index]?.start)
+  return entries.flatMap((entry): [Reading, Placed][] => {
+    const placed = kindOf(entry) === kind ? byStart.get(entry.start)?.shift() : undefined
+    return placed ? [[entry, placed]] : []
+  })
+}
+
+/** An item block is all about its item. Elsewhere an entry has its sentence, and what follows up to the next entry's. */
+function subjectsOf(source: BlockSource, entries: readonly Reading[], lang: Plan['lang']): Subject[] {
+  const { text, kind } = source.block
+  const pairs = [...withPlaces(source, 'monthlyItem', entries), ...withPlaces(source, 'goal', entries)]
+  const sorted = pairs.toSorted(([, a], [, b]) => a.start - b.start)
+  const sentences = sorted.map(([, placed]) => (kind === 'cell' ? placed : sentenceAround(text, placed)))
+  return sorted.map(([entry, placed], at) => {
+    const own = sentences[at] ?? placed
+    const next = sentences.slice(at + 1, at + 1 + NEIGHBOURS).find(({ start }) => start > own.start)
+    const isWhole = kind === 'monthlyItem' && entry.source === 'block'
+    const start = isWhole || (at === 0 && (kind === 'cell' || kind === 'goal')) ? 0 : own.start
+    const end = isWhole ? text.length : Math.max(own.end, next?.start ?? text.length)
+    const { time, ...cells } = cellsOf(entry, lang)
+    const isTimeLabelled = isLabelled(placed, 'due')
+    // An item's `time` may be a day from its sentence, although its heading gives it another month.
+    const inherited = 'task' in entry ? formatMonths(entry.months, entry.part, lang) : time
+    const due = isTimeLabelled ? wordsAt(text + source.context.below, placed.spans.due ?? []) : inherited
+    return { entry, placed, scope: { start, end }, shown: { ...cells, due, status: '' }, isTimeLabelled }
+  })
+}
+
+const isLabelled = ({ spans }: Placed, field: FieldName): boolean => spans[field]?.[0]?.label !== undefined
+
+/** Whether the paper prints a value that the entry's sentence did not give it. */
+function isFromElsewhere(
+  { entry, placed }: Subject,
+  field: FieldName,
+  { block, context }: BlockSource,
+  front: Front,
+): boolean {
+  const kind = kindOf(entry)
+  if (!FIELDS_OF[kind].includes(field)) return false
+  if (isLabelled(placed, field)) return true
+  const isCorrected = entry.fixed.length > 0 && !hasValues(entry, valuesIn(kind, field, placed.reading))
+  // Without the annex, the last look lists the corrections that are not printed.
+  if (isCorrected) return front.fields === 'annex' || field === 'owners' || field === 'budget'
+  // A doubt asks about the other value already.
+  if (kind === 'goal' || DOUBTED[entry.doubt?.reason ?? ''] === field) return false
+  if (field === 'due') return !placed.spans.due && Boolean((context.cell ?? block).months?.length)
+  if (field === 'owners') return !placed.spans.owners && Boolean(context.cell?.owner)
+  return field === 'budget' && Boolean(entry.amount && context.cell?.amount)
+}
+
+const contains = (outer: Span, inner: Span): boolean => outer.start <= inner.start && inner.start < outer.end
+
+/** Whether a statement is another entry's words, or the figure of a goal. */
+function isAccountedFor(
+  statement: Statement,
+  own: Subject,
+  near: readonly Subject[],
+  setting: Setting,
+): boolean {
+  return near.some((other) => {
+    const { entry, placed } = other
+    if (placed.spans[statement.field]?.some((span) => span.label !== undefined && overlap(span, statement)))
+      return true
+    if (statement.field === 'budget' && 'metric' in entry && entry.value === statement.amount.value)
+      return true
+    if (other === own) return false
+    const [isOwn, isTheirs] = [contains(own.placed, statement), contains(placed, statement)]
+    if (!isOwn && isTheirs && !overlap(placed, own.placed)) return true
+    // A goal that was read from the same words as an item has only inherited the item's old value.
+    const mayBeTheirs = !isOwn || (isTheirs && placed.start > own.placed.start)
+    return (
+      mayBeTheirs &&
+      statement.field !== 'target' &&
+      FIELDS_OF[kindOf(entry)].includes(statement.field) &&
+      agrees(statement, other, [statement], setting)
+    )
+  })
+}
+
+/** 教师节慰问 names an occasion. `check` compares an item's festival with its month. */
+const isOccasion = (statement: Statement, { entry, placed }: Subject): boolean =>
+  statement.field === 'due' &&
+  statement.time.dates.every(({ isFestival }) => isFestival) &&
+  (!isLabelled(placed, 'due') ||
+    ('festival' in entry && entry.festival !== null && entry.months.length === 1))
+
+/** What an entry's row has in other cells, where a labelled field overrides it. A cell that other work takes is theirs. */
+function statementsInRow({ context }: BlockSource, own: Subject, near: readonly Subject[]): Statement[] {
+  const { cell } = context
+  if (cell === null || kindOf(own.entry) === 'goal') return []
+  const isShared = (field: FieldName): boolean =>
+    near.some(({ entry, placed }) => kindOf(entry) !== 'goal' && !isLabelled(placed, field))
+  const { amount, owner, unit, words } = cell
+  return [
+    ...statedTimes(words, context),
+    ...(amount === null || isShared('budget')
+      ? []
+      : statedSums(/\d$/u.test(amount) ? amount + unit : amount)),
+    ...(owner === null || isShared('owners') ? [] : namesIn(owner).map((name) => nameAt(name, 0))),
+  ].filter(({ field }) => isLabelled(own.placed, field))
+}
+
+/** The statements in each subject's scope. Both lists are in text order. */
+function statementsAbout(subjects: readonly Subject[], statements: readonly Statement[]): Statement[][] {
+  const about = subjects.map((): Statement[] => [])
+  const whole = subjects.findIndex(({ entry }) => entry.source === 'block')
+  let at = 0
+  for (const statement of statements) {
+    while ((subjects[at + 1]?.placed.start ?? Infinity) <= statement.start) at += 1
+    const near = Array.from({ length: 2 * NEIGHBOURS + 1 }, (_, step) => at - NEIGHBOURS + step)
+    for (const index of new Set([whole, ...near])) {
+      const scope = subjects[index]?.scope
+      if (scope && contains(scope, statement)) about[index]?.push(statement)
+    }
+  }
+  return about
+}
+
+/** The open contradictions of a plan, in text order: one for each entry and field. `members` are people's names. */
+export function contradictionsOf(
+  { front, plan, text, sources }: PlanReading & { front: Front },
+  members: readonly string[] = [],
+): Contradiction[] {
+  const entries = Map.groupBy<string, Reading>([...plan.monthly, ...plan.goals], ({ block }) => block)
+  const setting = { range: planRange(plan) ?? ANY_YEAR, conventions: text.conventions }
+  const knownNamesIn = nameFinder(plan, members)
+  const inBlock = (source: BlockSource): Contradiction[] => {
+    const { block, context } = source
+    const own = entries.get(block.id) ?? []
+    const hasLabels = /[:：]/u.test(block.text + context.below)
+    if (own.length === 0 || !(hasLabels || block.fix || block.months?.length || context.cell)) return []
+    const { text: prose, stated } = statementsOf(source)
+    const statements = [...stated, ...knownNamesIn(prose)].sort((a, b) => a.start - b.start)
+    if (statements.length === 0 && !(hasLabels && context.cell)) return []
+    const subjects = subjectsOf(source, own, plan.lang)
+    return statementsAbout(subjects, statements).flatMap((about, at) => {
+      const subject = subjects[at]
+      if (subject === undefined) return []
+      const near = subjects.slice(Math.max(0, at - NEIGHBOURS), at + 1 + NEIGHBOURS)
+      const inRow = statementsInRow(source, subject, near)
+      const byField = Map.groupBy([...about, ...inRow], ({ field }) => field)
+      const all = [...byField.values()].flatMap((list) => list.slice(0, MAX_STATEMENTS))
+      const others = all.filter(
+        (one) =>
+          isFromElsewhere(subject, one.field, source, front) &&
+          !isOccasion(one, subject) &&
+          !agrees(one, subject, inRow.includes(one) ? [one] : all, setting) &&
+          (inRow.includes(one) || !isAccountedFor(one, subject, near, setting)),
+      )
+      return Array.from(
+        Map.groupBy(others, ({ field }) => field),
+        ([field, list]) => contradiction(subject, field, list),
+      )
+    })
+  }
+  return sources()
+    .flatMap(inBlock)
+    .filter(({ judged }) => front.verdicts?.[verdictKey(judged)] !== 'right')
+}
+
+function contradiction(
+  { entry, shown }: Subject,
+  field: FieldName,
+  list: readonly Statement[],
+): Contradiction {
+  const { block, quote } = entry
+  const stated = [...new Set(list.map(({ words }) => words))]
+  const value = isBlank(shown[field]) ? '' : shown[field]
+  // A verdict's key ignores years, so unhashed it would not tell 2000元 from 2050元.
+  const judged = { block, metric: field, quote: hashOf([...stated, value].join('\n')).toString(36) }
+  return { kind: 'contradiction', block, quote, entry, field, stated, value, judged }
+}

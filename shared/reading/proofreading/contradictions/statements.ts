@@ -1,0 +1,142 @@
+/** The values that a text states outside its bracketed fields, whether or not an entry took them. */
+import { fieldDeletions, tailsIn } from '#shared/plan/fields.ts'
+import type { MonthlyItem, Plan } from '#shared/plan/plan.ts'
+import { overlap } from '../../reader/fields/spans.ts'
+import { goalsIn } from '../../reader/goals/goals.ts'
+import { quantitiesIn } from '../../reader/goals/quantities.ts'
+import { peopleIn } from '../../reader/phrases/people.ts'
+import { frequencyIn } from '../../reader/phrases/recurrence.ts'
+import { timesIn } from '../../reader/phrases/times.ts'
+import { clausesOf, type Span } from '../../reader/text/clauses.ts'
+import { type Sum, sumsIn } from '../../reader/values/money.ts'
+import { parseQuantity, type Quantity } from '../../reader/values/quantity.ts'
+import type { Time, TimeConventions } from '../../reader/values/time.ts'
+
+export type Statement = Span & { words: string } & (
+    | { field: 'target'; quantity: Quantity; isGoal: boolean }
+    | { field: 'due'; time: Time }
+    | { field: 'frequency'; recurrence: NonNullable<MonthlyItem['recurrence']> }
+    | { field: 'owners' }
+    | ({ field: 'budget' } & Sum)
+  )
+
+/** The text with a clause's end and spaces in place of its bracketed fields, so that offsets stay the same. */
+export function withoutBracketedFields(text: string): string {
+  const fields = tailsIn(text).flatMap((tail) => (tail.isBracketed ? tail.fields : []))
+  const parts: string[] = []
+  let end = 0
+  for (const { from, to } of fieldDeletions(text, fields)) {
+    parts.push(text.slice(end, from), ';'.padEnd(to - Math.max(end, from)))
+    end = to
+  }
+  return parts.join('') + text.slice(end)
+}
+
+const located = (text: string, { start, end }: Span): Span & { words: string } => ({
+  start,
+  end,
+  words: text.slice(start, end),
+})
+
+export const statedTimes = (text: string, conventions: TimeConventions): Statement[] =>
+  timesIn(text, conventions).map((found) => ({ field: 'due', time: found.time, ...located(text, found) }))
+
+/** 比去年多500元 is no budget. */
+export const statedSums = (text: string): Statement[] =>
+  sumsIn(text).flatMap((sum) =>
+    sum.role === 'difference' ? [] : { field: 'budget', ...sum, ...located(text, sum) },
+  )
+
+const MAX_BARE_NUMBERS = 40
+/** A number that is a word of its own, and no year. */
+const BARE_NUMBER = /(?<=^| )(?!20\d\d\b)\d+(?:[.,]\d+)*%?(?=[ ,.;]|$)/gu
+
+/** Up from 48 households to 80: where the rules find no target, any number outside a date may be one. */
+function bareNumbers(text: string): (Span & { quantity: Quantity })[] {
+  const dates = timesIn(text)
+  return Array.from(text.matchAll(BARE_NUMBER))
+    .slice(0, MAX_BARE_NUMBERS)
+    .flatMap(({ 0: words, index: start }) => {
+      const [span, quantity] = [{ start, end: start + words.length }, parseQuantity(words)]
+      return quantity === null || dates.some((date) => overlap(date, span)) ? [] : { ...span, quantity }
+    })
+}
+
+/** Every figure, and the goals that the rules read. */
+export function statedFigures(text: string): Statement[] {
+  const figures = quantitiesIn(text).map((found) => ({
+    ...located(text, found),
+    quantity: found.quantity,
+    isGoal: false,
+  }))
+  const read = goalsIn(text, true).map((goal) => ({ ...goal, quantity: goal }))
+  const goals = (read.length + figures.length > 0 ? read : bareNumbers(text)).map((found) => ({
+    ...located(text, found),
+    quantity: found.quantity,
+    isGoal: true,
+  }))
+  return [...figures, ...goals].map((found) => ({ field: 'target', ...found }))
+}
+
+/** Each clause is read whole, because its words may divide a frequency: 每月召开三次例会. */
+export const statedFrequencies = (text: string): Statement[] =>
+  clausesOf(text, 'comma').flatMap(({ start, end }) => {
+    const clause = text.slice(start, end)
+    const recurrence = frequencyIn(clause)
+    if (recurrence === null) return []
+    const at = start + Math.max(0, clause.indexOf(recurrence.text))
+    return {
+      field: 'frequency',
+      recurrence,
+      ...located(text, { start: at, end: at + recurrence.text.length }),
+    }
+  })
+
+export const nameAt = (words: string, start: number): Statement => ({
+  field: 'owners',
+  words,
+  start,
+  end: start + words.length,
+})
+
+/** The names that the rules read as owners, known or not: 由王芳负责. */
+export const statedOwners = (text: string): Statement[] =>
+  clausesOf(text, 'sentence').flatMap(({ start, end }) => {
+    const sentence = text.slice(start, end)
+    return peopleIn(sentence).owners.map((name) => nameAt(name, start + Math.max(0, sentence.indexOf(name))))
+  })
+
+const LATIN = /[\p{Script=Latin}\d]/u
+/** Whether an offset lies inside a word of a script that separates its words. */
+const isInWord = (text: string, at: number): boolean =>
+  LATIN.test(text.charAt(at - 1)) && LATIN.test(text.charAt(at))
+
+/** The Dev of Dev Patel. */
+const GIVEN_NAME = /^\p{Lu}\p{Ll}{2,}(?= \p{Lu}\S+$)/u
+
+/** Finds the members and the plan's owners in a text. The plan's own body, such as 工会, is named throughout it. */
+export function nameFinder(plan: Plan, members: readonly string[]): (text: string) => Statement[] {
+  const heading = `${plan.title ?? ''} ${plan.organisation ?? ''}`
+  const owners = [...plan.goals, ...plan.monthly].flatMap((entry) => entry.owners)
+  const givenNames = members.flatMap((name) => GIVEN_NAME.exec(name)?.[0] ?? [])
+  const names = new Set([...members, ...givenNames, ...owners.filter((name) => !heading.includes(name))])
+  const lengths = new Map<string, Set<number>>()
+  for (const name of names)
+    if (name.length >= 2)
+      lengths.set(name.charAt(0), (lengths.get(name.charAt(0)) ?? new Set()).add(name.length))
+  return (text) => {
+    const found: Statement[] = []
+    for (let at = 0; at < text.length; at++) {
+      const candidates = lengths.get(text.charAt(at))
+      if (candidates === undefined || isInWord(text, at)) continue
+      const fitting = [...candidates].filter(
+        (length) => names.has(text.slice(at, at + length)) && !isInWord(text, at + length),
+      )
+      if (fitting.length === 0) continue
+      const name = text.slice(at, at + Math.max(...fitting))
+      found.push(nameAt(name, at))
+      at += name.length - 1
+    }
+    return found
+  }
+}

@@ -1,0 +1,110 @@
+import { expect, test } from 'vitest'
+import type { Block, Front } from '#shared/plan/block.ts'
+import { correct, printFix } from '#shared/plan/fix.ts'
+import { verdictKey } from '#shared/plan/verdicts.ts'
+import { contradictionsOf } from '#shared/reading/proofreading/contradictions/contradictions.ts'
+import { makeReader } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
+import { testId } from '../../harness/ids.ts'
+import { importOf } from '../../harness/importing.ts'
+
+type Text = { front: Front; blocks: readonly Block[] }
+
+const MARCH = '2027年工会工作计划\n一、月程安排\n三月份：\n1、'
+const GOALS = '2027年工会工作计划\n一、工作目标\n1、'
+const MEASURES = '2027年工会工作计划\n一、主要措施\n'
+const JULY = 'Plan 2027\nSchedule\nJuly\n- '
+
+const found = ({ front, blocks }: Text) =>
+  contradictionsOf({ front, ...makeReader()(front, blocks) }, ['Dev Patel', '陈静'])
+const inShort = (text: Text): string[] =>
+  found(text).map(({ field, stated, value }) => `${field} ${stated.join('+')} / ${value}`)
+const listed = (source: string): string[] => inShort(readSource(source, testId))
+
+test.each([
+  [`${JULY}Summer barbecue. Priya is in charge, with up to £400 (Budget: £450)`, 'budget up to £400 / £450'],
+  [`${JULY}Summer barbecue. Priya is in charge (Owner: Maureen)`, 'owners Priya / Maureen'],
+  [`${JULY}Quiz night. Dev is organising (Owner: Maureen)`, 'owners Dev / Maureen'],
+  [`${JULY}Quiz night. Sam is organising (Owner: Jo)\n- Raffle (Owner: Sam)`, 'owners Sam / Jo'],
+  [`${MARCH}组织全体职工4月17日去植树`, 'due 4月17日 / 3月'],
+  [`${MARCH}由王芳负责组织春游（负责人：—）`, 'owners 王芳 / '],
+  [`${MARCH}陈静带队春游（负责人：李红）`, 'owners 陈静 / 李红'],
+  [`${MARCH}3月8日举办讲座2场（时间：4月）`, 'due 3月8日 / 4月'],
+  [`${MARCH}3月8日举办讲座（时间：3月15日）`, 'due 3月8日 / 3月15日'],
+  [`${MARCH}3月8日举办讲座（时间：学期末）`, 'due 3月8日 / 学期末'],
+  [`${MARCH}春游，经费800元（经费：—）`, 'budget 800元 / '],
+  [`${MARCH}春游，经费800元（经费：据实列支）`, 'budget 800元 / 据实列支'],
+  [`${MARCH}慰问职工40人，每人100元（经费：5000元）`, 'budget 每人100元 / 5000元'],
+  [`${MARCH}每月召开三次例会（频次：每月一次）`, 'frequency 每月 / 每月一次'],
+  [`${MARCH}每周检查食堂（频次：每月）`, 'frequency 每周 / 每月'],
+  [`${GOALS}发展新会员30人（目标：40人）`, 'target 30人 / 40人'],
+  [`${GOALS}发展新会员30名（目标：40人）`, 'target 发展新会员30名 / 40人'],
+  [`${MARCH}春游，陈主席牵头（负责人：李红）`, 'owners 陈主席 / 李红'],
+  [`${MARCH}春游，预算3000（经费：4000元）`, 'budget 3000 / 4000元'],
+  [
+    'Plan 2027\nAims\nGet us up from 48 homes to 80 by 30 June (Target: 90 homes).',
+    'target 48+80 / 90 homes',
+  ],
+  [`${GOALS}6月底前发展新会员30人（完成时限：9月）`, 'due 6月底前 / 9月'],
+  [`${MEASURES}5月举办运动会（本项经费：900元）。所需经费800元。`, 'budget 800元 / 900元'],
+])('[R16] a sentence that states another value is listed: %j', (source, expected) => {
+  expect(listed(source)).toEqual([expected])
+})
+
+test.each([
+  `${JULY}Barbecue, with up to £400 (Budget: £350)`,
+  `${JULY}Quiz night. Dev is organising (Owner: Dev Patel)`,
+  `${JULY}Devon trip (Owner: Maureen)`,
+  `${MARCH}陈静带队春游`,
+  `${MARCH}由王芳负责，各科室配合（负责人：王芳、李红）`,
+  `${MARCH}工会组织春游（负责人：李红）\n2、体检（负责人：工会）`,
+  `${MARCH}慰问职工40人，每人100元（经费：4000元）`,
+  `${MARCH}春游，车费300元，门票200元（经费：500元）`,
+  `${MARCH}上半年举办讲座（时间：4月）`,
+  `${MARCH}3月8日举办讲座（时间：3月上旬）`,
+  `${MARCH}制定2027年计划，筹备五一表彰`,
+  `${GOALS}办讲座4场，参加120人次（目标：120人次）`,
+  `${GOALS}入会率从80%提高到90%（目标：90%）`,
+  `${GOALS}筹集慰问金6000元（经费：500元）`,
+  `${MEASURES}4月由王芳负责组织春游，经费800元。5月举办运动会（本项负责人：李红；本项经费：900元）。`,
+])('[R16] words that agree, or belong to another entry, are not listed: %j', (source) => {
+  expect(listed(source)).toEqual([])
+})
+
+test('[R16] a task is compared with the other cells of its row', async () => {
+  const rows = [
+    '| 3月 | 陈静带队春游 | 李红 | 500 |',
+    '| 4月 | 体检（本项经费：900元） | 李红 | 800 |',
+    '| 5月 | 运动会（本项时间：6月） | 李红 | 300 |',
+  ]
+  const text = await importOf(
+    ['2027年工作计划\n\n| 时间 | 工作内容 | 负责人 | 经费 |\n|---|---|---|---|', ...rows].join('\n'),
+    'plan.md',
+  )
+  expect(inShort(text)).toEqual(['owners 陈静 / 李红', 'budget 800元 / 900元', 'due 5月 / 6月'])
+})
+
+test('[R16] both being right holds until either value changes', () => {
+  const { front, blocks } = readSource(`${MARCH}春游，车费2000元（经费：2050元）`, testId)
+  const verdicts = Object.fromEntries(
+    found({ front, blocks }).map(({ judged }) => [verdictKey(judged), 'right' as const]),
+  )
+  const after = (from: string, to: string): string[] =>
+    inShort({
+      front: { ...front, verdicts },
+      blocks: blocks.map((block) => ({ ...block, text: block.text.replace(from, to) })),
+    })
+  expect(after('春游', '踏青')).toEqual([])
+  expect(after('2000', '2010')).toEqual(['budget 2010元 / 2050元'])
+  expect(after('2050', '2060')).toEqual(['budget 2000元 / 2060元'])
+})
+
+test('[R16] a stored correction is compared with its sentence once the annex prints it', () => {
+  const { front, blocks } = readSource(`${GOALS}慰问职工12人次`, testId)
+  const fix = printFix(correct({}, { value: 18 }, makeReader()(front, blocks).plan.goals))
+  const corrected = blocks.map((block) => (block.kind === 'goal' ? { ...block, fix } : block))
+  expect(inShort({ front, blocks: corrected })).toEqual([])
+  expect(inShort({ front: { ...front, fields: 'annex' }, blocks: corrected })).toEqual([
+    'target 12人次 / 18人次',
+  ])
+})
