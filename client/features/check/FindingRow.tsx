@@ -6,6 +6,8 @@ import { makeFirstLineTitle, firstLinePosition } from '../../editor/commands/tit
 import { markReviewed, replaceQuote } from '../../editor/draftNotes.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
+import { judge } from '../../editor/commands/judge.ts'
+import { contradictionText } from './contradictions.ts'
 import { findingWords } from './messages.ts'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -38,6 +40,7 @@ export function FindingRow({ finding, typed, editor, onGo, onFixed }: FindingRow
   const doubts = finding.kind === 'doubt' ? [...typed.plan.goals, ...typed.plan.monthly] : []
   const doubt = doubts.find((one) => one.block === block && one.quote === quote)?.doubt
   const quickFixes = useQuickFixes(finding, typed, editor)
+  const isContradiction = finding.kind === 'contradiction'
   const placement =
     finding.kind === 'month-outside'
       ? words.placedIn(reading.list(finding.months.map(reading.month)))
@@ -68,6 +71,7 @@ export function FindingRow({ finding, typed, editor, onGo, onFixed }: FindingRow
           {finding.text}
         </p>
       )}
+      {isContradiction && <p className="text-warn small">{contradictionText(finding)}</p>}
       {placement !== null && <p className="text-warn small">{placement}</p>}
       {lapsed !== null && <p className="text-warn small">{words.lapsed(lapsed)}</p>}
       {finding.kind === 'figure-differs' && (
@@ -78,6 +82,11 @@ export function FindingRow({ finding, typed, editor, onGo, onFixed }: FindingRow
       )}
       {quickFixes.length > 0 && (
         <p className="row">
+          {isContradiction && (
+            <Button small aria-label={words.quickFixLabel(words.reword, quote)} onClick={() => onGo(block)}>
+              {words.reword}
+            </Button>
+          )}
           {quickFixes.map(({ name, run }) => (
             <Button
               key={name}
@@ -127,6 +136,8 @@ function useQuickFixes(finding: Finding, typed: TypedPlanState, editor: Editor |
         keep,
       ]
     }
+    case 'contradiction':
+      return [{ name: words.bothRight, run: () => judge(editor, [finding.judged], 'right') }]
     case 'twin':
       return [{ name: words.removeTwin, run: () => removeTwin(editor, block) }]
     case 'month-differs':

@@ -1,3 +1,4 @@
+import type { FieldName } from '#shared/plan/fields.ts'
 import { FINDING_TITLES } from '#shared/plan/checkWords.ts'
 import { messages } from '../../i18n/messages.ts'
 import { plural } from '../../i18n/readings.ts'
@@ -12,6 +13,19 @@ export const findingWords = messages({
     festivalIn: (months: string, festival: string, right: string) => `放在${months}，${festival}在${right}`,
     changeTo: (text: string) => `改为“${text}”`,
     reviewed: '已核对',
+    fields: {
+      target: '目标值',
+      due: '时间',
+      frequency: '频次',
+      status: '状态',
+      owners: '负责人',
+      budget: '经费',
+    } satisfies Record<FieldName, string>,
+    contradiction: (field: string, value: string, stated: readonly string[]) =>
+      `${field}${value === '' ? '已清空' : `是“${value}”`}，正文却写着${stated.map((one) => `“${one}”`).join('、')}`,
+    reword: '改句子',
+    bothRight: '两处都对',
+    keptBoth: '两处都保留，不再提示。',
     removeTwin: '去掉重复的一项',
     toMonth: (month: string) => `移到${month}`,
     stayIn: (month: string) => `留在${month}`,
@@ -46,6 +60,19 @@ export const findingWords = messages({
     festivalIn: (months, festival, right) => `Placed in ${months}; ${festival} is in ${right}`,
     changeTo: (text: string) => `Change to “${text}”`,
     reviewed: 'Mark as reviewed',
+    fields: {
+      target: 'target',
+      due: 'time',
+      frequency: 'frequency',
+      status: 'status',
+      owners: 'owner',
+      budget: 'budget',
+    },
+    contradiction: (field, value, stated) =>
+      `The ${field} is ${value === '' ? 'cleared' : `“${value}”`}, but the text says ${stated.map((one) => `“${one}”`).join(', ')}`,
+    reword: 'Reword',
+    bothRight: 'Both are right',
+    keptBoth: 'Both are kept.',
     removeTwin: 'Remove the second one',
     toMonth: (month) => `Move to ${month}`,
     stayIn: (month) => `Keep in ${month}`,

@@ -18,6 +18,7 @@ import { useMe } from '../../ui/useMe.ts'
 import { PlacementLine } from '../annex/PlacementLine.tsx'
 import { ReportFindingsContext } from '../check/reportFindingsContext.ts'
 import { reportWords } from '../check/reportMessages.ts'
+import { ContradictionRows } from './ContradictionRows.tsx'
 import { FactRows } from './FactRows.tsx'
 import { lastLookWords } from './messages.ts'
 import { Preview } from './Preview.tsx'
@@ -54,7 +55,7 @@ export default function LastLookList(props: LastLookProps) {
   const date = /^\d{4}-\d\d-\d\d$/u.test(props.meetingDate) ? props.meetingDate : today()
   const review = useReview(session, date)
   const { unanswered, conflicts, answered, internal, unchanged, openConsultation } = review
-  const { clutter, splits, blanks, signingDate, endedIn, frozen } = review
+  const { contradictions, clutter, splits, blanks, signingDate, endedIn, frozen } = review
   const { document } = frozen
   const fromReports = use(ReportFindingsContext)
   const unreported = fromReports.find((one) => one.kind === 'unreported')
@@ -89,7 +90,7 @@ export default function LastLookList(props: LastLookProps) {
   const [firstBlank] = blanks
   const isClean =
     !(firstClutter || splits || firstBlank || signingDate || endedIn || isEnding || isUntitled) &&
-    facts.length + doubts.length + others.length + unchanged.length === 0
+    contradictions.length + facts.length + doubts.length + others.length + unchanged.length === 0
   const fine = [
     isClean && !firstUnsettled && words.clean,
     answered > 0 && unanswered === 0 && words.answered(answered),
@@ -142,6 +143,7 @@ export default function LastLookList(props: LastLookProps) {
             {words.accepted(isPartly, excerpt(comment)) + words.unchanged[scope](excerpt(quote))}
           </Row>
         ))}
+        <ContradictionRows {...{ contradictions, editor, onGo, edit }} />
         <FactRows facts={facts} onGo={onGo} />
         {[...Map.groupBy(doubts, (one) => reported(one.figure, one.reported.join(' / ')))].map(
           ([lines, [first]]) => (

@@ -14,14 +14,18 @@ export function excerpt(text: string): string {
   return characters.length > limit ? `${characters.slice(0, limit).join('')}…` : characters.join('')
 }
 
+type Action = { name: string; run: () => void }
+
 type Props = {
   /** Only `bad` blocks. */
   tone: keyof typeof ICONS
-  action?: { name: string; run: () => void } | undefined
+  action?: Action | undefined
+  /** A second answer, such as leaving the text as it is. */
+  alternative?: Action | undefined
   children: ReactNode
 }
 
-export function Row({ tone, action, children }: Props) {
+export function Row({ tone, action, alternative, children }: Props) {
   const { tones } = useMessages(lastLookWords)
   const id = useId()
   const Icon = ICONS[tone]
@@ -39,6 +43,11 @@ export function Row({ tone, action, children }: Props) {
           onClick={action.run}
         >
           {action.name}
+        </Button>
+      )}
+      {alternative && (
+        <Button small variant="quiet" aria-describedby={id} onClick={alternative.run}>
+          {alternative.name}
         </Button>
       )}
     </li>

@@ -10,6 +10,7 @@ import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { call } from '../../api/call.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { useMemberNames } from '../../ui/useNames.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 
 /** While colleagues type, the whole text is read at most this often. */
@@ -37,7 +38,8 @@ export function useReview(
       clearTimeout(timer)
     }
   }, [doc])
-  const text = useMemo(() => reviewText(readAt.doc, meetingDate), [readAt, meetingDate])
+  const members = useMemberNames(journal, true)
+  const text = useMemo(() => reviewText(readAt.doc, meetingDate, members), [readAt, meetingDate, members])
   const record = useMemo(() => reviewRecord(readAt.doc, state, readAt.now), [readAt, state])
   return { ...text, ...record, refresh: () => setReadAt({ doc, now: Date.now() }) }
 }

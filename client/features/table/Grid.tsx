@@ -1,4 +1,5 @@
 import type { ComponentProps, CSSProperties, ReactNode } from 'react'
+import type { Contradiction } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
 import { groupName, TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { currentLanguage, useLanguage } from '../../i18n/language.ts'
@@ -25,6 +26,9 @@ type GridState = {
   input: CellInput | null
   selection: ReadonlySet<string>
   notes: ReadonlyMap<string, RowNotes>
+  contradictions: ReadonlyMap<string | undefined, readonly Contradiction[]>
+  /** False in a private copy, whose verdicts would reach nobody. */
+  canJudge: boolean
   hasMenu: boolean
   /** Null for a reader. */
   actions: GroupActions | null
@@ -34,7 +38,7 @@ export const nameOfGroup = (group: ShownGroup, table: TaskTable): string =>
   group.kind === 'measures' ? messagesNow(tableWords).measures : groupName(group, table, currentLanguage())
 
 function Group({ group, hasTargets, ...state }: GridState & { group: ShownGroup; hasTargets: boolean }) {
-  const { table, selection, notes, hasMenu, actions } = state
+  const { table, selection, notes, contradictions, canJudge, hasMenu, actions } = state
   const cursor = state.cursor?.group === group.key ? state.cursor : null
   const input = state.input?.group === group.key ? state.input : null
   const { shown, moreButton } = usePaged(group.rows, GROUP_ROWS)
@@ -58,11 +62,12 @@ function Group({ group, hasTargets, ...state }: GridState & { group: ShownGroup;
       {[...shown, ...later].map((row) => (
         <Row
           key={row.key}
-          {...{ row, term, hasTargets, hasMenu }}
+          {...{ row, term, hasTargets, hasMenu, canJudge }}
           editable={actions !== null}
           isSelected={selection.has(row.key)}
           comments={notes.get(row.key)?.threads.length ?? 0}
           hasConflict={notes.get(row.key)?.hasConflict ?? false}
+          contradictions={contradictions.get(row.key)}
           isCurrent={cursor?.row === row.key}
           input={input?.row === row.key ? input : null}
         />

@@ -1,10 +1,14 @@
 import { memo, type ReactNode } from 'react'
 import { FIELD_NAMES } from '#shared/plan/fields.ts'
 import type { Amount } from '#shared/plan/plan.ts'
+import type { Contradiction } from '#shared/reading/proofreading/contradictions/contradictions.ts'
+import { isCompleteTime } from '#shared/reading/reader/values/time.ts'
 import { amountWords, isCorrected } from '../../editor/readings/targetWords.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
+import { contradictionText } from '../check/contradictions.ts'
+import { findingWords } from '../check/messages.ts'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
 import { exactWords } from '../fieldEditor/readingText.ts'
 import { isEditable } from './cellFields.ts'
@@ -22,6 +26,8 @@ export type RowProps = {
   isSelected: boolean
   comments: number
   hasConflict: boolean
+  contradictions: readonly Contradiction[] | undefined
+  canJudge: boolean
   /** Only the cursor's row is in the tab order. */
   isCurrent: boolean
   input: { column: Column; element: ReactNode } | null
@@ -42,6 +48,25 @@ function stripOf(term: string, months: readonly number[]): string {
 function hasWorking({ entry, cells, cost }: ShownRow): boolean {
   const figures = cells.budget.match(/\d[\d,.]*/gu)?.length ?? 0
   return entry?.amount?.per !== undefined || figures > (cost?.valueMax == null ? 1 : 2)
+}
+
+/** What the row's sentence states instead of its values, with the two answers. */
+function Contradictions({ contradictions = [], canJudge, isCurrent }: RowProps) {
+  const words = useMessages(findingWords)
+  const button = { type: 'button', className: 'panel-chip', tabIndex: isCurrent ? 0 : -1 } as const
+  return contradictions.map((one) => (
+    <small key={one.field} className="text-warn task-doubt">
+      {contradictionText(one)}{' '}
+      <button {...button} data-action="reword">
+        {words.reword}
+      </button>{' '}
+      {canJudge && (
+        <button {...button} data-action="keep" data-field={one.field}>
+          {words.bothRight}
+        </button>
+      )}
+    </small>
+  ))
 }
 
 function RowView(props: RowProps) {
@@ -121,6 +146,7 @@ function RowView(props: RowProps) {
               {reading.why(entry.doubt.reason, entry.doubt.readings)}
             </small>
           )}
+          {props.contradictions && <Contradictions {...props} />}
         </>,
       )}
       {hasTargets && cell('target', cells.target === '', own(cells.target), fix.figure)}
@@ -131,7 +157,7 @@ function RowView(props: RowProps) {
           <span className="task-when">
             {own([cells.time, cells.frequency].filter(Boolean).join(' '))}
             {item?.expected != null && <small className="soft"> {fix.times(item.expected)}</small>}
-            {editable && cells.time !== '' && months.length === 0 && (
+            {editable && cells.time !== '' && months.length === 0 && !isCompleteTime(entry?.words?.due) && (
               <small className="text-warn"> {words.whichMonth}</small>
             )}
           </span>

@@ -4,6 +4,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { hasKeptBudgets, withYearBudgets } from '#shared/reading/budget/kept.ts'
 import type { Grouping } from '#shared/reading/table/groups.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
+import { judge } from '../../editor/commands/judge.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import { useTypedPlan } from '../../editor/readings/planStore.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
@@ -26,7 +27,7 @@ import { type Column, type Cursor, cursorAt, destination } from './cursor.ts'
 import { Grid, nameOfGroup } from './Grid.tsx'
 import { tableWords } from './messages.ts'
 import { RowMenu } from './RowMenu.tsx'
-import { useRowNotes } from './rowNotes.ts'
+import { useContradictions, useRowNotes } from './rowNotes.ts'
 import { type ShownRow, tableOf, useGroups } from './rows.ts'
 import { TableHead } from './TableHead.tsx'
 import { useBulkEditing } from './useBulkEditing.tsx'
@@ -74,6 +75,7 @@ function Tasks({ live, ...props }: TasksProps) {
     [all, addingTo],
   )
   const notes = useRowNotes(typed, session, comments?.commenting)
+  const contradictions = useContradictions(typed, members, editable)
   const focus = useCursor(groups, isPage ? (last?.cursor ?? null) : null)
   const { cursor } = focus
   useEffect(() => {
@@ -94,14 +96,22 @@ function Tasks({ live, ...props }: TasksProps) {
   })
   const bulk = useBulkEditing({ journal: session.journal, editor, plan: typed.plan, members, groups, focus })
 
+  const keepBoth = (at: Cursor, field: string | undefined): void => {
+    const found = contradictions.get(at.row)?.find((one) => one.field === field)
+    if (editor && found) judge(editor, [found.judged], 'right')
+    // The pressed button goes away.
+    focus.moveTo(at)
+  }
   const activate = (at: Cursor, target: HTMLElement, isRange: boolean): void => {
     const row = rowAt(at)
     const [thread] = notes.get(at.row)?.threads ?? []
-    const { action } = target.dataset
+    const { action, field } = target.dataset
     if (at.column === 'select') bulk.toggle(row ? [row] : (groupAt(at)?.rows ?? []), isRange)
     else if (row === undefined) return
     else if (action === 'comments' && thread !== undefined) comments?.commenting.open(thread)
     else if (action === 'conflict') navigate(`${location.pathname}#conflicts`, { replace: true })
+    else if (action === 'reword') onGo(row.block)
+    else if (action === 'keep') keepBoth(at, field)
     else if (at.column === 'more') setMenu({ row, anchor: target })
     // Beside the text, a title is the way to its words.
     else if (at.column === 'go' || (at.column === 'title' && !isPage)) onGo(row.block)
@@ -183,6 +193,8 @@ function Tasks({ live, ...props }: TasksProps) {
             table,
             cursor,
             notes,
+            contradictions,
+            canJudge: comments !== undefined,
             input: cells.input,
             selection: bulk.selection,
             hasMenu: editor !== null || comments?.isOpen === true,

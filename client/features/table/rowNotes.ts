@@ -1,7 +1,8 @@
-/** The open comments and conflicts of each row. */
-import { useMemo, useSyncExternalStore } from 'react'
+/** The open comments, conflicts and contradictions of each row. */
+import { useDeferredValue, useMemo, useSyncExternalStore } from 'react'
 import type * as Y from 'yjs'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
+import type { Contradiction } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import { anchorOn, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
@@ -9,6 +10,7 @@ import type { Commenting } from '../../editor/comments/commenting.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { createObservable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import { contradictionsIn } from '../check/contradictions.ts'
 import { type ShownRow, tableOf } from './rows.ts'
 
 export type RowNotes = { threads: EventId[]; hasConflict: boolean }
@@ -58,6 +60,20 @@ export function useRowNotes(
     }
     return notes
   }, [typed, places, threads, conflicts, commenting])
+}
+
+/** By row key, for those who can edit. The search goes through the whole plan, so it waits until an edit is drawn. */
+export function useContradictions(
+  current: TypedPlanState,
+  members: readonly string[],
+  editable: boolean,
+): ReadonlyMap<string | undefined, readonly Contradiction[]> {
+  const typed = useDeferredValue<TypedPlanState | null>(current, null)
+  return useMemo(() => {
+    if (typed === null || !editable) return new Map()
+    const keys = new Map(tableOf(typed).rows.map(({ entry, key }) => [entry, key]))
+    return Map.groupBy(contradictionsIn(typed, members), ({ entry }) => keys.get(entry))
+  }, [typed, members, editable])
 }
 
 /** An anchor on a row's words, or on its block if those run over several paragraphs. */

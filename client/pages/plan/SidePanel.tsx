@@ -6,6 +6,7 @@ import { useTypedPlan } from '../../editor/readings/planStore.ts'
 import { findingsOf } from '../../editor/readings/reader.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { CheckPanel } from '../../features/check/CheckPanel.tsx'
+import { contradictionsIn } from '../../features/check/contradictions.ts'
 import { HistoryPanel } from '../../features/history/HistoryPanel.tsx'
 import { LazyTaskTable } from '../../features/table/LazyTaskTable.tsx'
 import { useMessages } from '../../i18n/messages.ts'
@@ -14,6 +15,7 @@ import { HelpLink } from '../../ui/HelpLink.tsx'
 import { lazyComponent, loadModule } from '../../ui/lazyComponent.tsx'
 import { Loading } from '../../ui/Loading.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { useMemberNames } from '../../ui/useNames.ts'
 import { usePlanRole } from '../../ui/usePlanRole.ts'
 import { Button } from '../../ui/Button.tsx'
 import { commonWords } from '../../i18n/common.ts'
@@ -35,9 +37,14 @@ const CommentsPanel = lazyComponent(loadComments, () => <Loading className="soft
 function Check({ screen, typed }: { screen: PlanScreen; typed: TypedPlanState }) {
   const { session, editor, editable, goTo, walk, closePanel, reportFindings } = screen
   const { user } = useMe()
+  const members = useMemberNames(session.journal, editable)
   const findings = useMemo(
-    () => [...reportFindings, ...withNotes(findingsOf(typed), session.doc, typed)],
-    [typed, reportFindings, session],
+    () => [
+      ...reportFindings,
+      ...contradictionsIn(typed, members),
+      ...withNotes(findingsOf(typed), session.doc, typed),
+    ],
+    [typed, members, reportFindings, session],
   )
   const uncoverText = useCallback((): boolean => {
     const isCovered = hasDrawers()

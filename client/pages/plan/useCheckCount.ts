@@ -6,7 +6,9 @@ import { isLong } from '../../editor/layout/longText.ts'
 import { Pacer } from '../../editor/readings/pacer.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { findingsOf } from '../../editor/readings/reader.ts'
+import { contradictionsIn } from '../../features/check/contradictions.ts'
 import { loadProofList, LONG_PLAN_DELAY_MS } from '../../features/check/useProofreading.ts'
+import { useMemberNames } from '../../ui/useNames.ts'
 import type { PlanScreen } from './usePlanScreen.ts'
 
 /** The checks go through the whole plan, and while 检查 is closed only their number shows. */
@@ -16,11 +18,12 @@ const RECOUNT_MS = 10_000
  * The number of the text's findings, for those who can correct them. While typing goes on they are counted at intervals, and
  * again when it stops. Only a different number renders.
  */
-export function useCheckCount({ editor, editable, panel, session: { doc } }: PlanScreen): number {
+export function useCheckCount({ editor, editable, panel, session: { doc, journal } }: PlanScreen): number {
   const [count, setCount] = useState(0)
   const [rules, setRules] = useState<Awaited<ReturnType<typeof loadProofList>> | null>(null)
   const isCounted = editor !== null && editable
   const isOpen = panel === 'check'
+  const members = useMemberNames(journal, isCounted)
   useEffect(() => {
     if (isCounted) loadProofList().then(setRules, (cause: unknown) => console.warn('proofreading:', cause))
   }, [isCounted])
@@ -34,7 +37,7 @@ export function useCheckCount({ editor, editable, panel, session: { doc } }: Pla
       const typed = store.get()
       if (typed === null) return
       const proofs = rules?.proofread(typed).filter(({ key }) => !isIgnored(doc, key)) ?? []
-      const findings = withNotes(findingsOf(typed), doc, typed)
+      const findings = [...contradictionsIn(typed, members), ...withNotes(findingsOf(typed), doc, typed)]
       setCount(placesToCheck(typed, findings, proofs).length)
     }
     const schedule = (): void => {
@@ -57,6 +60,6 @@ export function useCheckCount({ editor, editable, panel, session: { doc } }: Pla
       stop()
       editor.off('update', postpone)
     }
-  }, [editor, isCounted, doc, isOpen, rules])
+  }, [editor, isCounted, doc, isOpen, rules, members])
   return isCounted ? count : 0
 }

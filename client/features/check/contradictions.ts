@@ -1,0 +1,29 @@
+/** Sentences that state another value than their entry has, for 检查, the task table and the last look. */
+import type { Finding } from '#shared/plan/check.ts'
+import {
+  type Contradiction,
+  contradictionsOf,
+} from '#shared/reading/proofreading/contradictions/contradictions.ts'
+import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { messagesNow } from '../../i18n/messages.ts'
+import { findingWords } from './messages.ts'
+
+const cache = new WeakMap<TypedPlanState, { names: string; found: readonly Contradiction[] }>()
+
+/** The badge, the panel and the table share one search of each published plan. */
+export function contradictionsIn(
+  typed: TypedPlanState,
+  members: readonly string[],
+): readonly Contradiction[] {
+  const names = members.join('\n')
+  const known = cache.get(typed)
+  if (known?.names === names) return known.found
+  const found = contradictionsOf(typed, members)
+  cache.set(typed, { names, found })
+  return found
+}
+
+export function contradictionText({ field, value, stated }: Finding & { kind: 'contradiction' }): string {
+  const words = messagesNow(findingWords)
+  return words.contradiction(words.fields[field], value, stated)
+}

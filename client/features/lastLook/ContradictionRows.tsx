@@ -1,0 +1,40 @@
+import type { Editor } from '@tiptap/core'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { withoutLabelled } from '#shared/plan/fields.ts'
+import type { Contradiction } from '#shared/reading/proofreading/contradictions/contradictions.ts'
+import { judge } from '../../editor/commands/judge.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { contradictionText } from '../check/contradictions.ts'
+import { findingWords } from '../check/messages.ts'
+import { lastLookWords } from './messages.ts'
+import { excerpt, Row } from './Row.tsx'
+
+type Props = {
+  contradictions: readonly Contradiction[]
+  editor: Editor | null
+  onGo: (block: BlockId) => void
+  edit: (change: () => void, message: string) => void
+}
+
+/** Each contradiction has its own row, so that none reaches the vote unseen. */
+export function ContradictionRows({ contradictions, editor, onGo, edit }: Props) {
+  const { quoting } = useMessages(lastLookWords)
+  const words = useMessages(findingWords)
+  return contradictions.map((one, index) => (
+    <Row
+      key={`${one.block} ${index}`}
+      tone="warn"
+      action={{ name: words.reword, run: () => onGo(one.block) }}
+      alternative={
+        editor?.isEditable
+          ? {
+              name: words.bothRight,
+              run: () => edit(() => judge(editor, [one.judged], 'right'), words.keptBoth),
+            }
+          : undefined
+      }
+    >
+      {quoting(contradictionText(one), excerpt(withoutLabelled(one.quote)))}
+    </Row>
+  ))
+}
