@@ -98,7 +98,7 @@ export class CorrectionForm extends Region {
   readonly focusedInput = this.root.locator('input:focus')
   /** The resulting sentence. */
   readonly sentence = this.root.locator('.fix-outcome .fix-text')
-  readonly actions = this.root.locator('.fix-actions')
+  readonly actions = this.root.locator('.dialog-footer')
   readonly monthButtons = this.root.locator('.month-buttons button')
   readonly pending = this.root.getByRole('checkbox', { name: '待定' })
 
