@@ -84,14 +84,15 @@ const FORMATS: Record<ExportFormat, Format> = {
     load: async () => {
       const { writeAdoptedDocx, writePlanDocx } = await import('./docx/planDocx.ts')
       const { writeDocx } = await import('./docx/writeDocx.ts')
-      return async (input, { comments, letterhead, documentNumber, timeZone, locale }) => {
+      return async (input, { comments, fields, letterhead, documentNumber, timeZone, locale }) => {
         const { id, doc, document, discussion, files, footer } = input
         const located = comments && discussion ? marginThreads(doc, discussion, document.lang) : []
         const threads = withPrintedRanges(located, input)
         const options = { letterhead, documentNumber, threads, timeZone, locale, files, footer }
         const edition = editionOf(input)
         if (edition.kind === 'preview') return { bytes: await writeDocx(document, options) }
-        if (edition.kind !== 'adopted') return { bytes: await writePlanDocx(id, doc, document, options) }
+        if (edition.kind !== 'adopted')
+          return { bytes: await writePlanDocx(id, doc, document, options, input.frozen ? undefined : fields) }
         const frozen = input.frozen ?? frozenPlanOf(doc)
         return {
           bytes: await writeAdoptedDocx({ frozen, adoption: edition.adoption }, doc, document, options),

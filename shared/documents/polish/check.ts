@@ -1,10 +1,10 @@
 /** Compares the facts of two whole texts, so that it does not matter where a sentence is. */
 import type * as Y from 'yjs'
+import { similarity } from '#shared/plan/similarity.ts'
 import { type Fact, type FactWarning, readWarnings, warningId } from '#shared/text/factWarnings.ts'
 import { type Node, textOf } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { similarity } from '../review/align.ts'
 import { splitNumber } from '../review/newBlocks.ts'
 import { factsIn, type Found, hasHonour, isSameCount, states } from './facts.ts'
 import type { Sources } from './sources.ts'

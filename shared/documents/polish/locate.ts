@@ -1,6 +1,6 @@
 /** Finds the part of a plan that pasted text revises. */
+import { similarity } from '#shared/plan/similarity.ts'
 import { at } from '#shared/text/merge/node.ts'
-import { similarity } from '../review/align.ts'
 import type { Printed } from '../review/base.ts'
 import { lineKey, pairUnits, unitKey, unitsOf } from '../review/lineUnits.ts'
 import type { PlanLines } from '../review/planLines.ts'

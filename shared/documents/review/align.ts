@@ -1,4 +1,5 @@
 import { diffArrays } from 'diff'
+import { dice, gramsOf } from '#shared/plan/similarity.ts'
 import { at } from '#shared/text/merge/node.ts'
 
 const MIN_SIMILARITY = 0.35
@@ -7,18 +8,6 @@ const MAX_EDIT_LENGTH = 2_000
 
 /** Indexes in the old and the new list. */
 export type Pair = [before: number, after: number]
-
-const gramsOf = (text: string): Set<string> =>
-  new Set(text.split('').flatMap((char, index) => [char, text.slice(index, index + 2)]))
-
-/** The Dice coefficient. */
-function dice(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
-  let shared = 0
-  for (const gram of a) if (b.has(gram)) shared++
-  return (2 * shared) / (a.size + b.size || 1)
-}
-
-export const similarity = (a: string, b: string): number => dice(gramsOf(a), gramsOf(b))
 
 type Matcher = (before: string[], after: string[], minSimilarity?: number) => Pair[]
 

@@ -1,12 +1,20 @@
 /** The exported version: the plan's blocks, and how the Word file printed them. */
+import type * as Y from 'yjs'
 import { z } from 'zod'
+import type { FieldPlacement } from '#shared/plan/block.ts'
 import { EventId } from '#shared/plan/ids.ts'
+import { PlanFile } from '#shared/reading/inputs/planJson.ts'
+import { renderPlan } from '#shared/reading/paper/render.ts'
+import { AnnexIndex } from '#shared/reading/render/annex.ts'
 import type { RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
 import { walk } from '#shared/reading/render/walk.ts'
+import { frontOf } from '#shared/text/fromDoc.ts'
 import { type Node, ownText, StoredNode, withoutSource } from '#shared/text/merge/node.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { tablePartCount } from '../export/tableGrid.ts'
-import { type WordBlock, WordBody } from './wordBody.ts'
+import { PrintedText, printEditsOf } from './printedText.ts'
+import { cellText, type WordBlock, WordBody } from './wordBody.ts'
 import { readComments } from './wordComments.ts'
 
 export type PrintedCell = { index: number; continues: boolean; blocks: Printed[] }
@@ -34,7 +42,21 @@ const Printed: z.ZodType<Printed> = z.lazy(() =>
   }),
 )
 
+/** `cells` has the text of each row, from the header to the totals. */
+const BaseAnnex = AnnexIndex.extend({ cells: z.array(z.array(z.string())).min(1) })
+export type BaseAnnex = z.infer<typeof BaseAnnex>
+
+/** How a paper that is not printed as typed differs from its text, and all that is needed to read that text again. */
+const Paper = z.object({
+  front: PlanFile.shape.front,
+  /** By the index of a text block. */
+  edits: z.record(z.string(), z.array(z.object({ from: z.int(), to: z.int(), text: z.string() }))),
+  /** Its table is the last one of `printed`. */
+  annex: BaseAnnex.optional(),
+})
+
 export const Base = z.object({
+  paper: Paper.optional(),
   body: z.array(StoredNode),
   printed: z.array(Printed),
   struck: z.string(),
@@ -107,9 +129,24 @@ function link(
   return printed
 }
 
+export type ExportedText = Pick<Base, 'body'> & {
+  paper: (Omit<z.infer<typeof Paper>, 'annex'> & { index: AnnexIndex | undefined }) | undefined
+}
+
+/** What `createBase` needs of a plan's text, which may change while its file is written. */
+export function exportedText(doc: Y.Doc, fields: FieldPlacement | undefined): ExportedText {
+  const body = readTree(doc).body.map(withoutSource)
+  const rendered = fields && renderPlan(doc, fields)
+  if (!fields || !rendered?.typed) return { body, paper: undefined }
+  return {
+    body,
+    paper: { front: frontOf(doc), edits: printEditsOf(doc, rendered, fields), index: rendered.annex },
+  }
+}
+
 /** `threads` has the thread of each comment in `xml.comments`. */
 export function createBase(
-  nodes: readonly Node[],
+  { body, paper }: ExportedText,
   rendered: readonly RenderedBlock[],
   xml: { document: string; comments: string | null },
   threads: readonly EventId[],
@@ -124,5 +161,10 @@ export function createBase(
     text,
     quote: range?.text ?? '',
   }))
-  return { body: nodes.map(withoutSource), printed: link(blocks, nodes, labels), struck, images, comments }
+  const printed = link(blocks, new PrintedText(body, paper?.edits).body, labels)
+  const base = { body, printed, struck, images, comments }
+  if (paper === undefined) return base
+  const { front, edits, index } = paper
+  const cells = blocks.findLast(({ rows }) => rows)?.rows?.map((row) => row.map(cellText))
+  return { ...base, paper: { front, edits, annex: index && cells && { ...index, cells } } }
 }

@@ -6,6 +6,7 @@ import { withText } from '#shared/text/merge/applying/withText.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { alignTexts, changedRanges, type Gap, gapsOf, type Pair, splitClauses } from './align.ts'
 import type { Base, Printed, PrintedCell } from './base.ts'
+import { AnnexComparison, findAnnex } from './compareAnnex.ts'
 import { buildBlocks, type Builder, buildParagraphs, buildRows, monthsOf } from './newBlocks.ts'
 import { hashId } from './stamp.ts'
 import { cellText, type WordBlock, type WordBody, type WordCell } from './wordBody.ts'
@@ -61,15 +62,32 @@ export class Comparison {
   readonly manual: ManualEdit[] = []
   /** For each paragraph of the file, its block of the base, or else an adjacent one. */
   readonly origins = new Map<WordBlock, Node | undefined>()
+  /** Undefined if the file has no annex, or no longer has one. */
+  readonly annex: AnnexComparison | undefined
+  /** The annex's table, as it was printed and as it is in the file. */
+  private readonly annexTables = new Set<Printed | WordBlock | undefined>()
   private readonly file: WordBody
   private readonly version: string
   private readonly headingOf: Builder['headingOf']
 
-  constructor(base: Base, version: string, file: WordBody, headingOf: Builder['headingOf']) {
+  /** `body` is the base's with the words that were printed. */
+  constructor(
+    base: Base,
+    body: readonly Node[],
+    version: string,
+    file: WordBody,
+    headingOf: Builder['headingOf'],
+  ) {
     this.file = file
     this.version = version
     this.headingOf = headingOf
-    this.compareBlocks({ path: [], nodes: base.body, printed: base.printed }, file.blocks)
+    const annex = base.paper?.annex
+    const table = annex && findAnnex(annex, file.blocks)
+    if (annex && table?.rows) {
+      this.annex = new AnnexComparison(annex, table.rows, (added, removed) => this.authorsOf(added, removed))
+      this.annexTables.add(table).add(base.printed.findLast(({ rows }) => rows))
+    }
+    this.compareBlocks({ path: [], nodes: body, printed: base.printed }, file.blocks)
   }
 
   /** New blocks get the same ids in every import of the file. */
@@ -91,7 +109,8 @@ export class Comparison {
 
   private compareBlocks(scope: Scope, blocks: readonly WordBlock[]): void {
     const { path, nodes, printed } = scope
-    const pairs = alignTexts(printed.map(keyOf), blocks.map(keyOf)).filter(
+    const key = (line: Printed | WordBlock): string => (this.annexTables.has(line) ? '\0\0' : keyOf(line))
+    const pairs = alignTexts(printed.map(key), blocks.map(key)).filter(
       ([a, b]) => !at(printed, a).rows === !at(blocks, b).rows,
     )
     for (const [a, b] of pairs) {
@@ -100,7 +119,7 @@ export class Comparison {
       for (const paragraph of paragraphsOf([block])) this.origins.set(paragraph, near)
       if (line.rows && block.rows && line.index >= 0)
         this.compareTable([...path, line.index], at(nodes, line.index), line.rows, block.rows)
-      else if (keyOf(line) !== keyOf(block) && !this.compareText(scope, line, block))
+      else if (key(line) !== key(block) && !this.compareText(scope, line, block))
         this.manual.push({ near, before: line.text, after: block.text, authors: this.authorsOf([block]) })
     }
     for (const gap of gapsOf(pairs, printed.length, blocks.length)) {
@@ -186,7 +205,14 @@ export class Comparison {
     const [previous, next] = [nodes[above?.index ?? -1], nodes[below?.index ?? -1]]
     const near = previous ?? nearest(scope, gap.before[0])
     for (const paragraph of paragraphsOf(blocks)) this.origins.set(paragraph, near)
-    const from = previous ? nodes.indexOf(previous) + 1 : near ? nodes.indexOf(near) : 0
+    const isAtEnd = above !== undefined && printed.slice(gap.before[0] - 1).every(({ index }) => index < 0)
+    const from = previous
+      ? nodes.indexOf(previous) + 1
+      : isAtEnd
+        ? nodes.length
+        : near
+          ? nodes.indexOf(near)
+          : 0
     const authors = this.authorsOf(blocks)
     const builder = this.builder(path, from, cellText({ blocks }))
     if (path.length > 0) {

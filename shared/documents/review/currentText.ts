@@ -1,4 +1,5 @@
 import type * as Y from 'yjs'
+import { similarity } from '#shared/plan/similarity.ts'
 import { anchorOn, resolveAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { type SearchText, searchTextOf } from '#shared/text/findQuote.ts'
@@ -6,7 +7,6 @@ import { type Leaf, leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import type { Node } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { type DocPassages, passageBlock, passagesOfDoc } from '#shared/text/passages.ts'
-import { similarity } from './align.ts'
 import type { CommentRange } from './wordBody.ts'
 
 const QUOTE_LENGTH = 2_000

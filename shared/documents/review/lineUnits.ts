@@ -1,8 +1,9 @@
 /** Compares revised lines with a plan's, whatever their numbers, spacing and month spelling. */
 import { typedNumber } from '#shared/plan/numbering.ts'
+import { similarity } from '#shared/plan/similarity.ts'
 import { at } from '#shared/text/merge/node.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { alignTexts, gapsOf, type Pair, similarity } from './align.ts'
+import { alignTexts, gapsOf, type Pair } from './align.ts'
 import type { Printed } from './base.ts'
 import { monthsOf, splitNumber } from './newBlocks.ts'
 import { isCaption, type PlanLines } from './planLines.ts'

@@ -44,13 +44,13 @@ function print(node: Node, index: number, number = ''): Printed[] {
   return [{ ...line(rows.flat().map(cellText).join('\t'), index), rows }]
 }
 
-export function planLines(doc: Y.Doc): PlanLines {
+/** `body` may have other words than the document's own. */
+export function planLines(doc: Y.Doc, body = readTree(doc).body): PlanLines {
   const { front, blocks } = blocksOfDoc(doc)
   const contexts = blockContexts(front, blocks, readPlan(front, blocks))
   const labels = new Map<unknown, (typeof contexts)[number] | undefined>(
     blocks.filter(({ kind }) => TEXT_BLOCKS.includes(kind)).map(({ id }, index) => [id, contexts[index]]),
   )
-  const { body } = readTree(doc)
   const printed = body.flatMap((node, index) => {
     const { number = '', month = null } = labels.get(node.attrs['id']) ?? {}
     const own = print(node, index, 'list' in node.attrs ? '• ' : number)

@@ -10,6 +10,7 @@ import { type Leaf, leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { type Node, textOf } from '#shared/text/merge/node.ts'
 import { patchText } from '#shared/text/merge/applying/patchText.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
+import { annexChanges, entryPlace } from './annexChanges.ts'
 import { type Base, squeeze } from './base.ts'
 import { CurrentText } from './currentText.ts'
 import type { ReviewedFile } from './reviewedFile.ts'
@@ -95,11 +96,19 @@ function suggestionItem(id: EventId, suggested: Suggested, source: WordSource): 
   return { kind: 'suggestion', events: [{ id, body }], order: passage }
 }
 
-function* editItems(file: ReviewedFile, state: PlanState, current: CurrentText): Generator<ReviewItem> {
-  const { base, version, comparison, savedBy } = file
-  const leafOf = leafFinder(base.body)
-  const editedBy = (authors: string[]): WordSource => sourceOf(authors.length > 0 ? authors : [savedBy])
-  const { body, editsOf } = wantedText(base.body, comparison.edits)
+const editedBy = ({ savedBy }: ReviewedFile, authors: string[]): WordSource =>
+  sourceOf(authors.length > 0 ? authors : [savedBy])
+
+/** Adds the key of each suggestion to `suggested`. */
+function* editItems(
+  file: ReviewedFile,
+  state: PlanState,
+  current: CurrentText,
+  suggested: Set<string>,
+): Generator<ReviewItem> {
+  const { base, text, version, comparison } = file
+  const leafOf = leafFinder(text.body)
+  const { body, editsOf } = wantedText(text, comparison.edits)
   const used = new Set<EventId>()
   for (const { change, suggestions } of suggestChanges(current, base.body, body)) {
     const edits = editsOf(change)
@@ -111,7 +120,11 @@ function* editItems(file: ReviewedFile, state: PlanState, current: CurrentText):
     used.add(id)
     const isKnown =
       state.entries.has(id) || (first !== undefined && ids.every((one) => state.entries.has(one)))
-    const source = editedBy(edits.flatMap(({ authors }) => authors))
+    const source = editedBy(
+      file,
+      edits.flatMap(({ authors }) => authors),
+    )
+    for (const { content } of suggestions) suggested.add(suggestionKey(content))
     if (isKnown || suggestions.length === 0) yield KNOWN
     else
       for (const [index, one] of suggestions.entries())
@@ -120,12 +133,37 @@ function* editItems(file: ReviewedFile, state: PlanState, current: CurrentText):
   for (const edit of comparison.manual) {
     const leaf = leafOf(edit.near)
     const id = eventId(version, leaf?.id, edit.before, edit.after)
-    yield state.entries.has(id) ? KNOWN : manualItem(id, current.locate(leaf), edit, editedBy(edit.authors))
+    yield state.entries.has(id)
+      ? KNOWN
+      : manualItem(id, current.locate(leaf), edit, editedBy(file, edit.authors))
+  }
+}
+
+/** A reviewer may change a value both in its sentence and in the annex, and the sentence's suggestion then says it. */
+function* annexItems(
+  file: ReviewedFile,
+  state: PlanState,
+  current: CurrentText,
+  suggested: ReadonlySet<string>,
+): Generator<ReviewItem> {
+  for (const { row, key, before, after, authors, texts } of annexChanges(file)) {
+    const id = eventId(file.version, 'annex', row, key, before, after)
+    const source = editedBy(file, authors)
+    if (state.entries.has(id)) yield KNOWN
+    else if (texts === undefined)
+      yield manualItem(id, current.locate(...entryPlace(file, row)), { before, after }, source)
+    else {
+      const all = suggestionsFor(current, ...texts)
+      const own = all.filter(({ content }) => !suggested.has(suggestionKey(content)))
+      if (all.length === 0) yield KNOWN
+      for (const [index, one] of own.entries())
+        yield suggestionItem(index === 0 ? id : eventId(id, 'part', index), one, source)
+    }
   }
 }
 
 function* commentItems(file: ReviewedFile, state: PlanState, current: CurrentText): Generator<ReviewItem> {
-  const leafOf = leafFinder(file.base.body)
+  const leafOf = leafFinder(file.text.body)
   const exported = exportedThreads(file.comments, file.base)
   // A reply to a thread that has been erased starts a new one.
   const threads = new Map([...exported].filter(([, id]) => id && findThread(state.threads, id)))
@@ -135,7 +173,11 @@ function* commentItems(file: ReviewedFile, state: PlanState, current: CurrentTex
   for (const comment of file.comments) {
     const { author, text, parent, done, range = parent?.range } = comment
     if (exported.has(comment) || text === '') continue
-    const leaf = leafOf(range && file.comparison.origins.get(range.block))
+    const row = range && file.comparison.annex?.rows.get(range.block)
+    const [leaf, words] =
+      row === undefined
+        ? [leafOf(range && file.comparison.origins.get(range.block)), range]
+        : entryPlace(file, row)
     const key = JSON.stringify([leaf?.id, author, squeeze(text)])
     counts.set(key, (counts.get(key) ?? 0) + 1)
     const id = eventId(file.version, key, counts.get(key))
@@ -146,7 +188,7 @@ function* commentItems(file: ReviewedFile, state: PlanState, current: CurrentTex
       yield KNOWN
       continue
     }
-    const events = remarkEvents(id, thread ?? current.locate(leaf, range), text, sourceOf([author]))
+    const events = remarkEvents(id, thread ?? current.locate(leaf, words), text, sourceOf([author]))
     if (done && !thread) events.push({ id: eventId(id, 'done'), body: { kind: 'resolve', thread: id } })
     yield { kind: 'comment', events, order: 0 }
   }
@@ -155,7 +197,9 @@ function* commentItems(file: ReviewedFile, state: PlanState, current: CurrentTex
 /** Yields item by item, so that the caller can stay responsive. `doc` must not change meanwhile; it is not written. */
 export function* reviewItems(file: ReviewedFile, doc: Y.Doc, state: PlanState): Generator<ReviewItem> {
   const current = new CurrentText(doc)
-  yield* editItems(file, state, current)
+  const suggested = new Set<string>()
+  yield* editItems(file, state, current, suggested)
+  yield* annexItems(file, state, current, suggested)
   yield* commentItems(file, state, current)
 }
 

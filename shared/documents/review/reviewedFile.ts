@@ -1,23 +1,42 @@
+import * as Y from 'yjs'
 import { failFast } from '#shared/plan/failFast.ts'
 import { type Decoder, strictly } from '#shared/reading/inputs/decode.ts'
 import { OfficePackage } from '#shared/reading/inputs/docx/parts.ts'
 import { readStamps, readValues } from '#shared/reading/inputs/docx/stamp.ts'
 import { stylesOf } from '#shared/reading/inputs/docx/styles.ts'
 import type { Omission } from '#shared/reading/inputs/omissions.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
+import { readText } from '#shared/writing/write.ts'
+import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { Base } from './base.ts'
 import { Comparison } from './compare.ts'
+import { PrintedText } from './printedText.ts'
 import { openStamp } from './stamp.ts'
 import { WordBody } from './wordBody.ts'
 import { readComments, type WordComment } from './wordComments.ts'
 
 export type ReviewedFile = {
   base: Base
+  text: PrintedText
+  /** The reading of the exported text, unless that was printed as typed. */
+  reading: ReadText | undefined
   version: string
   comparison: Comparison
   comments: WordComment[]
   /** Who saved the file last, or ''. Untracked edits are attributed to them. */
   savedBy: string
   omitted: Omission[]
+}
+
+function readingOf({ paper, body }: Base): ReadText | undefined {
+  if (paper === undefined) return undefined
+  const doc = new Y.Doc()
+  writeBlocks(doc, paper.front, [])
+  writeTree(doc, { ...readTree(doc), body })
+  return readText(blocksOfDoc(doc))
 }
 
 /** Null if the file holds no intact version of this plan. Throws UnreadableFile. */
@@ -30,14 +49,18 @@ export function readReviewedFile(bytes: Uint8Array, plan: string, TextDecoder: D
   for (const stamp of readStamps(parts)) {
     const base = failFast(Base).safeParse(openStamp(plan, stamp)).data
     if (base === undefined) continue
+    const reading = readingOf(base)
+    const text = new PrintedText(base.body, base.paper?.edits, reading?.plan)
     const styles = stylesOf(xml('styles'))
     const body = new WordBody(parts.xml(main) ?? '', base.struck, styles)
     if (body.images !== base.images) body.omissions.add('image')
     const savedBy = readValues(parts.xml('docProps/core.xml')).get('lastModifiedBy') ?? ''
     return {
       base,
+      text,
+      reading,
       version: stamp.version,
-      comparison: new Comparison(base, stamp.version, body, styles.headingOf),
+      comparison: new Comparison(base, text.body, stamp.version, body, styles.headingOf),
       comments: readComments(xml('comments'), xml('commentsExtended'), body.ranges),
       savedBy: savedBy === 'Gongni' ? '' : savedBy,
       omitted: body.omissions.list(),

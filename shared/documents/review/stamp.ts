@@ -19,16 +19,17 @@ export const hashId = (...parts: unknown[]): string => toBase64UrlEncoded(hash(.
 
 export const planTag = (plan: string): string => hashId('word tag', plan)
 
-export function sealStamp(plan: string, json: string): Stamp {
+/** Format 2 is for a paper that differs from its text, which earlier releases would take for a reviewer's edits. */
+export function sealStamp(plan: string, json: string, format: '1' | '2'): Stamp {
   // Derived from the content, so a nonce is reused only for an identical message.
   const nonce = hash('word nonce', plan, json).slice(0, NONCE_BYTES)
   const data = xchacha20poly1305(hash('word key', plan), nonce).encrypt(gzipSync(strToU8(json), { mtime: 0 }))
-  return { format: '1', tag: planTag(plan), version: toBase64(nonce), data: toBase64(data) }
+  return { format, tag: planTag(plan), version: toBase64(nonce), data: toBase64(data) }
 }
 
 /** The sealed JSON; null if the stamp is another plan's, damaged or in a newer format. */
 export function openStamp(plan: string, { format, version, data }: Stamp): unknown {
-  if (format !== '1') return null
+  if (format !== '1' && format !== '2') return null
   try {
     const packed = xchacha20poly1305(hash('word key', plan), fromBase64(version)).decrypt(fromBase64(data))
     const size = new DataView(packed.slice(-4).buffer).getUint32(0, true)

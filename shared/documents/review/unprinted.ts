@@ -1,6 +1,6 @@
+import { similarity } from '#shared/plan/similarity.ts'
 import { at, type Node, ownText } from '#shared/text/merge/node.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { similarity } from './align.ts'
 import { isCaption, type PlanLines } from './planLines.ts'
 
 /** A block of the new body. `index` is its place in the old one, unless it is new. */

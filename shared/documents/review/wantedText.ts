@@ -2,15 +2,16 @@
  * The text that a Word file's edits want, and which of them make up a change. Those edits give the suggestion its authors
  * and its event id, so a second import adds nothing.
  */
+import { similarity } from '#shared/plan/similarity.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { type Node, ownText } from '#shared/text/merge/node.ts'
 import { trimCommon } from '#shared/text/merge/applying/patchText.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'
-import { similarity } from './align.ts'
 import type { Edit } from './compare.ts'
 import { lineKey } from './lineUnits.ts'
 import { pick } from './newBlocks.ts'
+import type { PrintedText } from './printedText.ts'
 
 type Body = readonly Node[]
 
@@ -58,10 +59,12 @@ function spansOf({
   return spans
 }
 
+/** `edits` are those of the printed words. The result has the stored ones. */
 export function wantedText(
-  base: Body,
+  text: PrintedText,
   edits: readonly Edit[],
 ): { body: Body; editsOf: (change: Change) => Edit[] } {
+  const base = text.body
   const moves = findMoves(base, edits)
   const parentOf = ({ path }: Edit): Node | undefined =>
     path.reduce<Node | undefined>((parent, index) => (parent?.children ?? base)[index], undefined)
@@ -78,10 +81,11 @@ export function wantedText(
       .map((node) => (node.children.length > 0 ? { ...node, children: revise(node.children) } : node))
   const touched = edits.map((edit) => {
     const id = parentOf(edit)?.attrs['id']
-    const from = siblingsOf(edit).slice(edit.from, edit.to)
+    const printed = siblingsOf(edit).slice(edit.from, edit.to)
+    const [from, to] = [text.restore(printed, printed), text.restore(printed, nodesOf(edit))]
     return {
       edit,
-      spans: spansOf({ from, to: nodesOf(edit), cell: typeof id === 'string' ? id : null, move: [] }),
+      spans: spansOf({ from, to, cell: typeof id === 'string' ? id : null, move: [] }),
     }
   })
   const editsOf = (change: Change): Edit[] => {
@@ -94,5 +98,5 @@ export function wantedText(
     )
     return (overlapping.length > 0 ? overlapping : near).map(({ edit }) => edit)
   }
-  return { body: revise(base), editsOf }
+  return { body: text.restore(base, revise(base)), editsOf }
 }

@@ -24,7 +24,7 @@ const Header = z.object({
   version: z.int().positive(),
   schema: z.int().positive(),
 })
-const PlanFile = z.strictObject({
+export const PlanFile = z.strictObject({
   ...Header.shape,
   /** The title, organisation and period are those that a member corrected. */
   front: z.strictObject({
@@ -32,7 +32,7 @@ const PlanFile = z.strictObject({
     organisation: Text,
     period: z.strictObject({ from: Text, to: Text, text: Text }).nullable(),
     kind: z.enum(['school-semester', 'company-year', 'home-scheme', 'other']).nullable(),
-    numbering: z.array(z.string()).length(4),
+    numbering: z.array(z.string()).length(4).readonly(),
     letterhead: MastheadLine,
     documentNumber: MastheadLine,
     fields: z.enum(FIELD_PLACEMENTS).optional(),

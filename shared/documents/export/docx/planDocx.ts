@@ -1,10 +1,10 @@
 /** What a plan's Word file has beyond any other document's. */
 import { type Unzipped, unzipSync, zipSync } from 'fflate'
 import type * as Y from 'yjs'
-import type { Block, Front } from '#shared/plan/block.ts'
+import type { Block, FieldPlacement, Front } from '#shared/plan/block.ts'
 import { pageField } from '#shared/plan/layout.ts'
 import { MASTHEAD_FIELDS, mastheadOf } from '#shared/plan/masthead.ts'
-import { STRUCTURE_NAMESPACE, writeStructure } from '#shared/reading/inputs/docx/structure.ts'
+import { sealStructure, STRUCTURE_NAMESPACE, writeStructure } from '#shared/reading/inputs/docx/structure.ts'
 import { JSON_HEADER } from '#shared/reading/inputs/planJson.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { asTyped } from '#shared/reading/render/annex.ts'
@@ -13,10 +13,9 @@ import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { canonical } from '#shared/record/journal.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
-import { readTree } from '#shared/text/merge/tree.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
 import { validateNodes } from '#shared/text/validateNodes.ts'
-import { createBase } from '../../review/base.ts'
+import { createBase, exportedText } from '../../review/base.ts'
 import { sealStamp } from '../../review/stamp.ts'
 import { ADOPTED_NAMESPACE, writeAdoptedPart } from '../../verify/adoptedPart.ts'
 import { type Adoption, adoptionNote } from '../adoption.ts'
@@ -56,26 +55,29 @@ async function writeText(
   const planFile = { ...JSON_HEADER, front, body: validateNodes(storedNodes(doc)).nodes }
   const printed = joinTypedRows(document.blocks, blocksOfDoc(doc).blocks)
   const files = unzipSync(await writeDocx({ ...document, blocks: printed }, options))
-  const structure = writeStructure(planFile, readPart(files, 'word/document.xml'), asPrinted)
+  const xml = readPart(files, 'word/document.xml')
+  const structure = front.fields ? sealStructure(planFile, xml) : writeStructure(planFile, xml, asPrinted)
   addCustomXml(files, 1, STRUCTURE_NAMESPACE, structure)
   return { files, printed }
 }
 
-/** A draft, stamped for a Word review. `document` is the rendering of `doc`. */
+/** A draft, stamped for a Word review. `document` is the rendering of `doc`, with `fields` in place of its setting. */
 export async function writePlanDocx(
   plan: string,
   doc: Y.Doc,
   document: RenderedDocument,
   options: DocxOptions,
+  fields: FieldPlacement | undefined = frontOf(doc).fields,
 ): Promise<Uint8Array> {
-  const { body } = readTree(doc)
-  const { files, printed } = await writeText(doc, document, options, frontOf(doc))
+  const text = exportedText(doc, fields)
+  const { files, printed } = await writeText(doc, document, options, { ...frontOf(doc), fields })
   const xml = {
     document: readPart(files, 'word/document.xml'),
     comments: readPart(files, 'word/comments.xml') || null,
   }
   const threads = options.threads?.flatMap(({ id, comments }) => comments.map(() => id)) ?? []
-  addStamp(files, sealStamp(plan, JSON.stringify(createBase(body, printed, xml, threads))))
+  const base = createBase(text, printed, xml, threads)
+  addStamp(files, sealStamp(plan, JSON.stringify(base), base.paper ? '2' : '1'))
   return zipSync(files)
 }
 
