@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { BlockId, PlanId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { readParts } from '#shared/reading/inputs/readFile.ts'
+import { readParts } from '#shared/writing/import/readParts.ts'
 import { checkReport, type ReportEntry } from '#shared/reading/proofreading/report.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { withNotes } from '#shared/text/withNotes.ts'
@@ -12,7 +12,7 @@ import { terminalLanguage, tr } from '../lib/locale.ts'
 import { docOf } from '../store/text/apply.ts'
 import { updatesOf } from '../store/text/textStore.ts'
 import { CliError, command, needData, withData } from './command.ts'
-import { openFile, Unreadable } from './read.ts'
+import { openFile, reportOmission, Unreadable } from './read.ts'
 
 /** Far more than any plan has. A file within the size limit can hold millions of lines. */
 const MAX_LINES = 50_000
@@ -33,7 +33,8 @@ async function checkFile(file: string, lang: Plan['lang']): Promise<ReportEntry[
     )
   let made = 0
   const makeId = (): BlockId => BlockId.parse(`b${(made += 1)}`)
-  const { parts } = readParts(document, makeId, false)
+  const { parts, omitted } = readParts(document, makeId, false)
+  for (const omission of omitted) if (omission.kind === 'annex') reportOmission(file, omission)
   return parts.flatMap((part, index) => {
     const isPreface =
       parts.length > 1 && index === 0 && part.plan.sections.length + part.plan.monthly.length === 0

@@ -10,9 +10,10 @@ import { plansIn } from '#shared/reading/inputs/collection.ts'
 import type { Unreadable as Reason } from '#shared/reading/inputs/decode.ts'
 import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
 import { importLimit } from '#shared/reading/inputs/importLimit.ts'
-import { OMISSION_NAMES } from '#shared/reading/inputs/omissions.ts'
+import { type Omission, OMISSION_NAMES } from '#shared/reading/inputs/omissions.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
-import { blocksOfDocument, type Source } from '#shared/reading/inputs/textToBlocks.ts'
+import type { Source } from '#shared/reading/inputs/textToBlocks.ts'
+import { importPlan } from '#shared/writing/import/importPlan.ts'
 import { gapsOf } from '#shared/reading/reader/gaps/gaps.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
@@ -111,15 +112,17 @@ function bytesOf(file: string): Uint8Array {
   }
 }
 
+export function reportOmission(file: string, { kind, text }: Omission): void {
+  const [chinese, , english] = OMISSION_NAMES[kind]
+  const excerpt = text === '' ? '' : ` “${text.replace(/\p{Cc}/gu, '')}”`
+  console.error(tr(`${file} 未导入：${chinese}${excerpt}`, `${file}: not imported: ${english}${excerpt}`))
+}
+
 /** A file's text and tables. Says on stderr what is left out. Throws Unreadable. */
 export async function openFile(file: string): Promise<Source> {
   const read = await readInput(bytesOf(file), file, TextDecoder)
   if (!read.ok) throw new Unreadable(WHY[read.why](read.at ? `${file} (${read.at})` : file))
-  for (const { kind, text } of read.document.omitted ?? []) {
-    const [chinese, , english] = OMISSION_NAMES[kind]
-    const excerpt = text === '' ? '' : ` “${text.replace(/\p{Cc}/gu, '')}”`
-    console.error(tr(`${file} 未导入：${chinese}${excerpt}`, `${file}: not imported: ${english}${excerpt}`))
-  }
+  for (const omission of read.document.omitted ?? []) reportOmission(file, omission)
   return read.document
 }
 
@@ -137,7 +140,9 @@ export async function importFile(file: string): Promise<PlanContent> {
   let made = 0
   // As an import reads it: around the lines that are a web page's.
   const document = { ...source, passed: clutterIn(source.text) }
-  return blocksOfDocument(document, () => BlockId.parse(`b${(made += 1)}`))
+  const { unused, ...content } = importPlan(document, () => BlockId.parse(`b${(made += 1)}`))
+  for (const text of unused) reportOmission(file, { kind: 'annex', text })
+  return content
 }
 
 type Reading = { plan: Plan; summary: Summary; unread: string[] }

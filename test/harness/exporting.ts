@@ -3,15 +3,15 @@ import * as Y from 'yjs'
 import { type ExportedFile, exportPlan } from '#shared/documents/export/exportPlan.ts'
 import type { ExportFormat, ExportOptions } from '#shared/documents/export/formats.ts'
 import { textOfFile } from '#shared/reading/inputs/readFile.ts'
-import { blocksOfDocument } from '#shared/reading/inputs/textToBlocks.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
+import { importPlan } from '#shared/writing/import/importPlan.ts'
 import { testId } from './ids.ts'
 
 /** The document that importing a text or a file gives. */
 export function importDoc(source: string | Uint8Array): Y.Doc {
   const read = textOfFile(typeof source === 'string' ? Buffer.from(source) : source, TextDecoder)
   if (!read.ok) throw new Error(read.why)
-  const { front, blocks, nodes } = blocksOfDocument(read.document, testId)
+  const { front, blocks, nodes } = importPlan(read.document, testId)
   const doc = new Y.Doc()
   writeBlocks(doc, front, blocks, nodes)
   return doc

@@ -1,7 +1,7 @@
 import { strToU8 } from 'fflate'
 import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
 import type { Omission } from '#shared/reading/inputs/omissions.ts'
-import { type ReadPart, readParts } from '#shared/reading/inputs/readFile.ts'
+import { type ReadPart, readParts } from '#shared/writing/import/readParts.ts'
 import { type Question, questionsOf } from '#shared/reading/reader/questions.ts'
 import { testId } from './ids.ts'
 

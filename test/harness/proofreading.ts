@@ -1,5 +1,5 @@
 import { blockLabels } from '#shared/plan/numbering.ts'
-import { readParts } from '#shared/reading/inputs/readFile.ts'
+import { readParts } from '#shared/writing/import/readParts.ts'
 import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import type { ProofFinding } from '#shared/reading/proofreading/finding.ts'
 import { proofread } from '#shared/reading/proofreading/proofread.ts'

@@ -1,16 +1,13 @@
 import { alignField } from '#shared/plan/align.ts'
 import type { Block } from '#shared/plan/block.ts'
 import { shifted } from '#shared/plan/marks.ts'
-import { clutterIn } from '#shared/reading/inputs/clutter.ts'
 import type { DocumentText } from '#shared/reading/inputs/docx/document.ts'
 import { BULLET } from '#shared/reading/inputs/html/lineWriter.ts'
-import { blocksOfText } from '#shared/reading/inputs/textToBlocks.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { newBlockId } from '../schema/ids.ts'
 import { clutterOf } from './clutter.ts'
 import { documentOfHtml } from './htmlDocument.ts'
 import { withPlainNumbers } from './plainNumbers.ts'
-import { type ReadText, withPastedTables } from './readText.ts'
+import { pastedBlocks, type ReadText, withPastedTables } from './readText.ts'
 
 const MAX_LIST_DEPTH = 8
 
@@ -51,7 +48,7 @@ function withListNumbers(document: DocumentText, plain: string): DocumentText {
 /** Reads HTML with its numbers, lists, headings, tables and formatting. `plain` is the clipboard's text version. */
 export function readHtml(html: string, plain: string): ReadText {
   const document = withPastedTables(withListNumbers(documentOfHtml(html), plain))
-  const read = blocksOfText({ ...document, passed: clutterIn(document.text) }, newBlockId)
+  const read = pastedBlocks(document)
   const blocks = restoreLists(read.blocks)
   const clutter = clutterOf(document.text, blocks)
   return { front: read.front, blocks, plan: readPlan(read.front, blocks), clutter }

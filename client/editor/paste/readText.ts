@@ -13,6 +13,7 @@ import { hasFormatting } from '#shared/reading/inputs/html/htmlMarks.ts'
 import type { LineMarks } from '#shared/reading/inputs/marked.ts'
 import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
+import { importPlan } from '#shared/writing/import/importPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { clutterOf } from './clutter.ts'
 import { documentOfHtml } from './htmlDocument.ts'
@@ -67,6 +68,14 @@ export function withPastedTables(document: DocumentText): DocumentText {
   }
 }
 
+/** Reads a document as an import does. What the text could not take of an annex follows it, since a paste omits nothing. */
+export function pastedBlocks(document: DocumentText): { front: Front; blocks: Block[] } {
+  const source = { ...document, passed: clutterIn(document.text) }
+  const { front, blocks, unused } = importPlan(source, newBlockId, blocksOfText)
+  const rest = unused.map((text): Block => ({ id: newBlockId(), kind: 'paragraph', text }))
+  return { front, blocks: [...blocks, ...rest] }
+}
+
 const DASH = /^[-*]\s+(?=\S)/u
 
 /** Paragraphs that begin with a dash become a list, as they do when typed. */
@@ -88,7 +97,7 @@ function withBulletLists(blocks: readonly Block[]): Block[] {
 export function readText(source: string, html = ''): ReadText {
   const document = pastedDocument(source, html)
   const { text } = document
-  const { front, blocks: read } = blocksOfText({ ...document, passed: clutterIn(text) }, newBlockId)
+  const { front, blocks: read } = pastedBlocks(document)
   const blocks = withBulletLists(read)
   return { front, blocks, plan: readPlan(front, blocks), clutter: clutterOf(text, blocks) }
 }

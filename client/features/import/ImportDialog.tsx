@@ -1,7 +1,7 @@
 import { type DragEvent, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { importLimit } from '#shared/reading/inputs/importLimit.ts'
-import type { ReadPart, ReadParts } from '#shared/reading/inputs/readFile.ts'
+import type { ReadPart, ReadParts } from '#shared/writing/import/readParts.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { Slot } from '../../plugins/Slot.tsx'
 import { importWords } from './messages.ts'

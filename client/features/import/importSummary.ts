@@ -1,6 +1,6 @@
 import type { Block, Front } from '#shared/plan/block.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import type { ReadPart } from '#shared/reading/inputs/readFile.ts'
+import type { ReadPart } from '#shared/writing/import/readParts.ts'
 import { summarise } from '#shared/reading/reader/summarise.ts'
 import { importWords } from './messages.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'

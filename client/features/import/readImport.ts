@@ -1,5 +1,5 @@
 import { textWithTables } from '#shared/reading/inputs/formats/delimited.ts'
-import { type ReadPart, readParts, type ReadParts } from '#shared/reading/inputs/readFile.ts'
+import { type ReadPart, readParts, type ReadParts } from '#shared/writing/import/readParts.ts'
 import type { DraftNote } from '#shared/text/draftNotes.ts'
 import { newBlockId } from '../../editor/schema/ids.ts'
 import type { ImportProblem } from './messages.ts'

@@ -1,7 +1,7 @@
 import './nodeGlobals.ts'
 import { textWithTables } from '#shared/reading/inputs/formats/delimited.ts'
 import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
-import { readParts } from '#shared/reading/inputs/readFile.ts'
+import { readParts } from '#shared/writing/import/readParts.ts'
 import { newBlockId } from '../../editor/schema/ids.ts'
 import type { ImportSource, ImportResult } from './readImport.ts'
 

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react'
 import { useSearch } from 'wouter'
-import type { ReadPart } from '#shared/reading/inputs/readFile.ts'
+import type { ReadPart } from '#shared/writing/import/readParts.ts'
 import type { ImportPlace } from '../../features/import/ImportDialog.tsx'
 import { pendingReview } from '../../features/import/wordReview/pendingReview.ts'
 import { PlacementLine } from '../../features/annex/PlacementLine.tsx'

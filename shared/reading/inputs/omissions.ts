@@ -25,6 +25,11 @@ export const OMISSION_NAMES = {
     '單欄表格的框線（保留文字）',
     'The frame of a one-column table (its text is kept)',
   ],
+  annex: [
+    '任务分解表里与正文或金额不一致的文字',
+    '任務分解表裡與內文或金額不一致的文字',
+    'Words of the task table that differ from the text or from their sum',
+  ],
   legacy: [
     '旧格式文件的自动编号、格式、符号和图片。通过样式设置删除线或隐藏的文字会被当作正文，请核对；另存为 .docx 再导入更准确。',
     '舊格式檔案的自動編號、格式、符號和圖片。透過樣式設定刪除線或隱藏的文字會被當作內文，請核對；另存為 .docx 再匯入較準確。',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { sourceOf } from '#shared/plan/sourceOf.ts'
 import { clutterIn, countedTitle } from '#shared/reading/inputs/clutter.ts'
-import { readParts } from '#shared/reading/inputs/readFile.ts'
+import { readParts } from '#shared/writing/import/readParts.ts'
 import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { testId } from '../../harness/ids.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readParts } from '#shared/reading/inputs/readFile.ts'
+import { readParts } from '#shared/writing/import/readParts.ts'
 import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { testId } from '../../harness/ids.ts'
 

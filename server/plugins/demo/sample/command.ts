@@ -1,6 +1,6 @@
 import { BlockId } from '#shared/plan/ids.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
-import { readParts } from '#shared/reading/inputs/readFile.ts'
+import { readParts } from '#shared/writing/import/readParts.ts'
 import { createSample, fitsOnePlan, SampleStage } from './sample.ts'
 import { tr } from '../../../lib/locale.ts'
 import { randomId } from '../../../store/secrets.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { clutterIn } from '#shared/reading/inputs/clutter.ts'
-import { readParts } from '#shared/reading/inputs/readFile.ts'
+import { readParts } from '#shared/writing/import/readParts.ts'
 import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { testId } from '../../../harness/ids.ts'
 import { headingsOf, itemsOf } from '../../../harness/reading.ts'

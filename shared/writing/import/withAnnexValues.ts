@@ -1,0 +1,116 @@
+/** Writes the values of an imported annex back into the sentences that they came from, which keep their words. */
+import { endOfWords } from '#shared/plan/fields.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { ceilingOf } from '#shared/reading/budget/schema.ts'
+import { quoteSpan } from '#shared/reading/reader/fields/spans.ts'
+import { type EntryKind, FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
+import { PRINTED_WORDS, printedRows } from '#shared/reading/table/printedRows.ts'
+import { changedFields, type RowWords, rowWords } from '#shared/reading/table/rowWords.ts'
+import { applyChange, type Step, type Text } from '../change.ts'
+import type { Changes } from '../fields/rewrite.ts'
+import type { Operation } from '../operations.ts'
+import type { ReadText } from '../workingCopy.ts'
+import { readText, write } from '../write.ts'
+import { type Match, matchRows } from './matchRows.ts'
+import type { Annex } from './takeAnnex.ts'
+
+/** A row has a target exactly if it is a goal, unless the annex has no such column. */
+function kindOf({ cells: { target }, entry }: Match): EntryKind {
+  if (target) return 'goal'
+  return entry && (target === undefined || entry.cells.target === '') ? entry.kind : 'monthlyItem'
+}
+
+const changesTo = (kind: EntryKind, before: RowWords, after: RowWords): Changes =>
+  Object.fromEntries(
+    changedFields(before, after).flatMap((name) =>
+      FIELDS_OF[kind].includes(name) ? [[name, after[name]]] : [],
+    ),
+  )
+
+/** What each row says, and what its entry's row would say without the annex. */
+function wordsOf(
+  matches: readonly Match[],
+  { unit, lang }: Annex,
+): (Match & { listed: RowWords; read: RowWords })[] {
+  const entries = matches.flatMap(({ entry }) => entry ?? [])
+  const printed = new Map(printedRows(entries, lang).map((row, at) => [entries[at], row]))
+  return matches.map((match) => {
+    const isGoal = (match.entry?.kind ?? kindOf(match)) === 'goal'
+    const { cost = null, number: _number, ...own } = printed.get(match.entry) ?? {}
+    const cells = { ...own, budget: cost ? String(ceilingOf(cost)) : '' }
+    return {
+      ...match,
+      listed: rowWords(match.cells, isGoal, unit, lang),
+      read: rowWords(cells, isGoal, cost?.unit ?? unit, lang),
+    }
+  })
+}
+
+/** The operations that give every row an entry of its kind. A row that matches no words becomes a new one. */
+function missingEntries(matches: readonly Match[], annex: Annex, newId: () => BlockId): Operation[] {
+  return wordsOf(matches, annex).flatMap((match): Operation[] => {
+    const { cells, entry, passage, listed, read } = match
+    const kind = kindOf(match)
+    const changes = changesTo(kind, read, listed)
+    // Marking the words would replace their goals, so the item is made by its fields.
+    if (passage && match.isShared) {
+      const { block, ...span } = passage
+      return [{ type: 'set', entry: { block, kind, index: 0, span }, changes, keepsSentence: true }]
+    }
+    if (passage) return [{ type: 'kind', of: passage, kind }]
+    if (entry === undefined)
+      return [{ type: 'add', id: newId(), kind, changes: { what: cells.title ?? '', ...changes } }]
+    return entry.kind === kind
+      ? []
+      : [{ type: 'kind', of: { block: entry.block, kind: entry.kind, index: entry.index }, kind }]
+  })
+}
+
+/** A note that is no field follows its entry in brackets. The steps go from the last, so that their offsets hold. */
+function remarkSteps(text: ReadText, annex: Annex): Step[] {
+  const { aside, notes } = PRINTED_WORDS[annex.lang]
+  const label = notes + (annex.lang === 'en' ? ': ' : '：')
+  const steps = wordsOf(matchRows(text, annex.rows), annex).flatMap(({ entry, listed, read }) => {
+    if (entry === undefined || listed.remark === '' || listed.remark === read.remark) return []
+    const at = quoteSpan(entry.entry).start + endOfWords(entry.entry.quote)
+    return {
+      type: 'edit',
+      block: entry.block,
+      from: at,
+      to: at,
+      text: aside('', label + listed.remark),
+    } as const
+  })
+  return steps.sort((a, b) => b.from - a.from)
+}
+
+/** `unused` has the words of the annex that the text could not take. */
+export function withAnnexValues(body: Text, annex: Annex, newId: () => BlockId): Text & { unused: string[] } {
+  const { lang, unit } = annex
+  const after = (text: ReadText, operations: readonly Operation[]): Text =>
+    applyChange(text, write(text, operations, newId).change)
+  // A row without a title still has to be an entry.
+  const rows = annex.rows.map((row) => ({ ...row, title: row.title || PRINTED_WORDS[lang].pending }))
+  const named = { lang, unit, rows }
+  const first = readText(body)
+  const matches = matchRows(first, rows)
+  const complete = readText(after(first, missingEntries(matches, named, newId)))
+  const remarked = readText(applyChange(complete, { steps: remarkSteps(complete, named), verdicts: {} }))
+  const found = wordsOf(matchRows(remarked, rows), named)
+  const operations = found.flatMap(({ entry, listed, read }): Operation[] => {
+    if (entry === undefined) return []
+    const { block, kind, index } = entry
+    const changes = changesTo(kind, read, listed)
+    return Object.keys(changes).length === 0
+      ? []
+      : [{ type: 'set', entry: { block, kind, index }, changes, keepsSentence: true }]
+  })
+  const { front, blocks } = after(remarked, operations)
+  const unused = [
+    ...matches.flatMap(({ isReworded, cells }) => (isReworded ? (cells.title ?? []) : [])),
+    ...found.flatMap(({ entry, cells, listed }) =>
+      entry ? (listed.outdated ?? []) : Object.values(cells).filter(Boolean).join(' '),
+    ),
+  ]
+  return { front: { ...front, fields: 'annex' }, blocks, unused }
+}
