@@ -11,6 +11,7 @@ import { writeTree } from '#shared/text/merge/write.ts'
 import { planLines } from '../review/planLines.ts'
 import { rebuild, rebuildPart } from '../review/rebuild.ts'
 import { type ReviewItem, revisionItems } from '../review/review.ts'
+import { annexedFields, withoutAnnex } from './annexed.ts'
 import { checkFacts, stillOpen, textOfNodes } from './check.ts'
 import { sectionsOf, withoutSheet } from './copy.ts'
 import { factsIn } from './facts.ts'
@@ -26,7 +27,7 @@ export type NewVersion = {
   ignored: string[]
   review: Review | null
   base: readonly Node[]
-  body: Node[]
+  body: readonly Node[]
   warnings: FactWarning[]
 }
 /** `sections` has the headings of those that came back, or is null for all. */
@@ -49,17 +50,22 @@ export function readRevision(
   state: PlanState,
   { people, sources, scope }: Options,
 ): NewVersion | Suggested | null {
-  const lines = planLines(doc)
-  const { body, printed } = lines
-  const { blocks, ignored } = withoutFraming(readPasted(withoutSheet(pasted), printed), printed)
+  const stored = planLines(doc)
+  const { body } = stored
+  const { text, annex } = withoutAnnex(withoutSheet(pasted), stored.printed)
+  const fields = annexedFields(doc, body, text, annex.length > 0)
+  const lines = fields.body === body ? stored : planLines(doc, fields.body)
+  const { printed } = lines
+  const { blocks, ignored: remarks } = withoutFraming(readPasted(text, printed), printed)
+  const ignored = [...remarks, ...annex]
   const match = recognise(lines, blocks, sources?.topics ?? '')
   if (match === null) return null
-  const paragraphs = blocks.flatMap(({ text, rows }) => (rows ? [] : text))
+  const paragraphs = blocks.flatMap((block) => (block.rows ? [] : block.text))
   const review = sources && sources.review(paragraphs, people)
   const check = (nodes: readonly Node[]): FactWarning[] =>
     checkFacts(textOfNodes(body), textOfNodes(nodes), people, sources)
   if (scope === undefined ? match.isWhole : scope === 'whole') {
-    const next = rebuild(lines, blocks)
+    const next = fields.restore(rebuild(lines, blocks))
     // A second round of polishing does not settle what the first one invented, nor miss it once it is gone.
     const earlier = readWarnings(doc)
     const found = check(next).filter(
@@ -71,7 +77,8 @@ export function readRevision(
 
   const span = locate(lines, blocks, match)
   const part = printed.slice(span.from, span.to)
-  const wanted = rebuildPart(body, part, blocks)
+  const revised = rebuildPart(lines.body, part, blocks)
+  const wanted = fields.restore(revised)
   const warnings = check(wanted)
   const keysOf = (nodes: readonly Node[]): string[] =>
     factsIn(textOfNodes(nodes), people).map(({ key }) => key)
@@ -95,7 +102,8 @@ export function readRevision(
     sections: isAll ? null : (inner ? [inner] : outer).map(({ heading }) => heading),
     ignored,
     review,
-    keptTables: part.filter(({ rows, index }) => rows && wanted.some((node) => node === body[index])).length,
+    keptTables: part.filter(({ rows, index }) => rows && revised.some((node) => node === lines.body[index]))
+      .length,
     items: revisionItems(doc, state, wanted, sourceOf),
   }
 }
