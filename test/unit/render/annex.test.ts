@@ -98,6 +98,8 @@ describe('R15: no words are lost from the paper', () => {
       '发展新会员（目标：30人）',
       '1|发展新会员|30人||王芳||',
     ],
+    ['goal', '新建小家3个（本目标经费：300元）', '新建小家3个', '1|新建小家3个|||300|'],
+    ['goal', '王芳负责新建小家3个（负责人：—）', '王芳负责新建小家3个', '1|王芳负责新建小家3个||||'],
     ['goal', '办讲座4场（目标：120人次）', '办讲座4场', '1|办讲座4场|120人次||||'],
   ])('a %s %s prints as %s', (type, text, printed, annexed) => {
     const lines = linesOf(entryDoc(type, text))
