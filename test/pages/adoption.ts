@@ -17,7 +17,7 @@ export class VoteForm extends Dialog {
   readonly meetingName = this.root.getByRole('textbox', { name: 'Meeting' })
   readonly frozenText = this.root.getByRole('article', { name: '表决文本' })
   readonly preview = this.page.getByRole('article', { name: '预览通过稿' })
-  readonly adoptButton = this.button(/确认通过并下载|Adopt and download/u)
+  readonly adoptButton = this.button(/确认通过并下载|確認通過並下載|Adopt and download/u)
 
   /** Such as 在线记名投票. */
   setMethod(label: Name): Promise<void> {
@@ -75,7 +75,7 @@ export class Adoption extends Screen {
   }
 
   openForm(): Promise<void> {
-    return this.shell.startStep(/^(提交表决|Put to vote)$/u)
+    return this.shell.startStep(/^(提交表[决決]|Put to vote)$/u)
   }
 
   /** The same form, on a meeting that has been held. */
