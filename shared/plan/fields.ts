@@ -239,10 +239,16 @@ export function fieldInsertion(
 export const endOfWords = (text: string): number =>
   text.trimEnd().replace(/[。；;，,：:]$|(?<!\.\w)\.$/u, '').length
 
+export type FieldId = { name: FieldName; scope?: Scope | undefined }
+
+/** Tells a goal's budget from that of the task in the same words. */
+export const fieldKey = ({ name, scope }: FieldId): string =>
+  scope ? `${name} ${scope.kind} ${scope.nth}` : name
+
 /** The edit that sets a field's value: in its place, in the tail that the text has, or in a new one. '' removes it. */
-export function fieldEdit(text: string, name: FieldName, label: string, value: string): Edit {
+export function fieldEdit(text: string, name: FieldName, label: string, value: string, scope?: Scope): Edit {
   const fields = fieldsIn(text)
-  const own = fields.find((field) => field.name === name)
+  const own = fields.find((field) => fieldKey(field) === fieldKey({ name, scope }))
   if (own === undefined) return fieldInsertion(fields, endOfWords(text), { name, label, value })
   return value === '' ? deletion(text, own.start, own.to) : { from: own.from, to: own.to, text: value }
 }

@@ -1,12 +1,13 @@
 /**
- * Labelled fields (shared/plan/fields.ts) merge by name. All three versions of a block get the merged fields first, so
+ * Labelled fields (shared/plan/fields.ts) merge by name and scope. All three versions of a block get the merged fields first, so
  * the text merge sees only what happened to the sentence.
  */
 import {
   FIELD_NAMES,
   fieldEdit,
+  type FieldId,
   fieldInsertion,
-  type FieldName,
+  fieldKey,
   fieldsIn,
   tailsIn,
   withoutLabelled,
@@ -19,22 +20,27 @@ import { spliceText } from '../splice.ts'
 type Body = readonly Node[]
 /** A field as one version has it. The value is '' if there is none. */
 type Field = { label: string; value: string; items: readonly number[] }
-type Contest = { id: string; name: FieldName; fields: Versions<Field>; clause: string }
+type Contest = { id: string; field: FieldId; fields: Versions<Field>; clause: string }
 
-function fieldOf(node: Node, name: FieldName): Field {
+function fieldOf(node: Node, id: FieldId): Field {
   const text = ownText(node)
-  const { start = 0, from = 0, to = 0 } = fieldsIn(text).find((field) => field.name === name) ?? {}
+  const {
+    start = 0,
+    from = 0,
+    to = 0,
+  } = fieldsIn(text).find((field) => fieldKey(field) === fieldKey(id)) ?? {}
   const items = node.source?.text.slice(from, to) ?? []
   return { label: text.slice(start, from), value: text.slice(from, to), items }
 }
 
-function withField(node: Node, name: FieldName, { label, value, items }: Field, clause: string): Node {
-  if (fieldOf(node, name).value === value) return node
+function withField(node: Node, id: FieldId, { label, value, items }: Field, clause: string): Node {
+  if (fieldOf(node, id).value === value) return node
+  const { name, scope } = id
   const text = ownText(node)
   const at = clause !== '' && fieldsIn(text).length === 0 ? text.indexOf(clause) : -1
   const edit =
     at < 0
-      ? fieldEdit(text, name, label, value)
+      ? fieldEdit(text, name, label, value, scope)
       : fieldInsertion([], at + clause.length, { name, label, value })
   const ids = [...Array<number>(edit.text.lastIndexOf(value)).fill(NaN), ...items]
   return spliceText(node, [{ ...edit, items: ids }])
@@ -42,7 +48,15 @@ function withField(node: Node, name: FieldName, { label, value, items }: Field, 
 
 const idOf = (node: Node): string => (node.runs.length > 0 && idsOf(node)[0]) || ''
 
-const namesOf = (node: Node): FieldName[] => fieldsIn(ownText(node)).map(({ name }) => name)
+const keysOf = (node: Node): string[] => fieldsIn(ownText(node)).map(fieldKey)
+
+/** The fields that any version has, each once and in a tail's order. */
+function fieldsOfAll(nodes: Versions<Node>): FieldId[] {
+  const all = Object.values(nodes).flatMap((node) => fieldsIn(ownText(node)))
+  return [...new Map(all.map((field) => [fieldKey(field), field])).values()].toSorted(
+    (a, b) => FIELD_NAMES.indexOf(a.name) - FIELD_NAMES.indexOf(b.name),
+  )
+}
 
 /** Whether a field that one version of a block lacks is in a neighbour, after a split or a join. */
 function isInNeighbour(node: Node, body: Body, other: Node, otherBody: Body): boolean {
@@ -50,10 +64,10 @@ function isInNeighbour(node: Node, body: Body, other: Node, otherBody: Body): bo
   const added = [body[at - 1], body[at + 1]].filter(
     (one) => one && !otherBody.some((old) => idOf(old) === idOf(one)),
   )
-  return namesOf(other).some(
-    (name) =>
-      !namesOf(node).includes(name) &&
-      added.some((one) => one && ownText(one).includes(fieldOf(other, name).value)),
+  return fieldsIn(ownText(other)).some(
+    (field) =>
+      !keysOf(node).includes(fieldKey(field)) &&
+      added.some((one) => one && ownText(one).includes(fieldOf(other, field).value)),
   )
 }
 
@@ -79,9 +93,9 @@ function clauseOfTail(nodes: Versions<Node>): string | null {
 }
 
 function areComparable(nodes: Versions<Node>, bodies: Versions<Body>): boolean {
-  const names = Object.values(nodes).map(namesOf)
+  const keys = Object.values(nodes).map(keysOf)
   return (
-    names.every((list) => new Set(list).size === list.length) &&
+    keys.every((list) => new Set(list).size === list.length) &&
     !SIDES.some(
       (side) =>
         isInNeighbour(nodes[side], bodies[side], nodes.base, bodies.base) ||
@@ -90,10 +104,10 @@ function areComparable(nodes: Versions<Node>, bodies: Versions<Body>): boolean {
   )
 }
 
-function conflictOf({ id, name, fields, clause }: Contest, body: Body): Conflict {
+function conflictOf({ id, field, fields, clause }: Contest, body: Body): Conflict {
   const node = body.find((one) => idOf(one) === id)
   const text = node ? ownText(node) : ''
-  const { from, to } = fieldEdit(text, name, '', ' ')
+  const { from, to } = fieldEdit(text, field.name, '', ' ', field.scope)
   const details = {
     ...mapVersions(fields, ({ value }) => value),
     before: text.slice(Math.max(0, from - CONTEXT_LENGTH), from),
@@ -102,7 +116,7 @@ function conflictOf({ id, name, fields, clause }: Contest, body: Body): Conflict
   return createConflict(
     { kind: 'text', ...details },
     node && [node],
-    node && [withField(node, name, fields.ours, clause)],
+    node && [withField(node, field, fields.ours, clause)],
   )
 }
 
@@ -122,15 +136,15 @@ export function mergeFields(
     const clause = clauseOfTail(nodes)
     if (clause === null || !areComparable(nodes, bodies)) continue
     let next = nodes
-    for (const name of FIELD_NAMES) {
-      const fields = mapVersions(nodes, (node) => fieldOf(node, name))
+    for (const field of fieldsOfAll(nodes)) {
+      const fields = mapVersions(nodes, (node) => fieldOf(node, field))
       const values = mapVersions(fields, ({ value }) => value)
       const differs = values.ours !== values.base && values.ours !== values.theirs
       const isContested = differs && values.theirs !== values.base
-      if (isContested) contests.push({ id, name, fields, clause })
+      if (isContested) contests.push({ id, field, fields, clause })
       else if (differs) report.merged += 1
       next = mapVersions(next, (node) =>
-        withField(node, name, fields[differs && !isContested ? 'ours' : 'theirs'], clause),
+        withField(node, field, fields[differs && !isContested ? 'ours' : 'theirs'], clause),
       )
     }
     for (const version of ['base', ...SIDES] as const) rebased[version].set(nodes[version], next[version])
