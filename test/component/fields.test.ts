@@ -170,21 +170,34 @@ test('a click on a paragraph, or on another underline, saves the form of an unde
   await expect.poll(() => form.input('owners').inputValue()).toBe('李红')
 })
 
-test('a sentence that cannot be reworded is handed over, with the other fields written', async () => {
-  const { page, editor, correction: form } = await mount(inMarch('举办讲座，经费控制在3000元以内并张榜公布'))
+test('a value that cannot leave its sentence is cleared by a field, and the form shows it as empty', async () => {
+  const {
+    editor,
+    blockFields,
+    correction: form,
+  } = await mount(inMarch('举办讲座，经费控制在3000元以内并张榜公布'))
   await editor.readings('3000元').click()
   await form.input('owners').fill('王芳')
   await form.input('amount').fill('')
-  await expect.poll(() => form.sentence.locator('mark').allInnerTexts()).toEqual(['3000元以内'])
-  await page.mouse.click(10, 500)
-  await expect.poll(() => hasFocus(form.root.locator('textarea'))).toBe(true)
-  await page.keyboard.insertText('预算内')
-  expect(await violations(form.root)).toEqual([])
   await form.save()
-  await editor.block('举办讲座，经费控制在预算内并张榜公布（负责人：王芳）').waitFor()
+  await editor.block('举办讲座，经费控制在3000元以内并张榜公布（负责人：王芳；经费：—）').waitFor()
+  await editor.clickEnd('举办讲座')
+  await blockFields.click()
+  await expect.poll(() => form.input('amount').inputValue()).toBe('')
 })
 
-test('the margin opens the goal at the cursor, and a tail that would cover another offers a split', async () => {
+test('a bare figure is the whole sum, and 保留原句 leaves the sentence as it is', async () => {
+  const { editor, correction: form } = await mount('2027年工作计划\n一、措施\n建成母婴室2间，经费3万元。')
+  await editor.readings('2间').click()
+  await form.input('amount').fill('12,500')
+  await expect.poll(() => form.sentence.innerText()).toBe('建成母婴室2间，经费12,500元。')
+  await form.root.getByRole('checkbox', { name: '保留原句' }).check()
+  expect(await violations(form.root)).toEqual([])
+  await form.save()
+  await editor.block('建成母婴室2间，经费3万元（经费：12,500元）。').waitFor()
+})
+
+test('the margin opens the goal at the cursor, whose owner is no other goal’s', async () => {
   const {
     editor,
     blockFields,
@@ -193,15 +206,11 @@ test('the margin opens the goal at the cursor, and a tail that would cover anoth
   await editor.clickEnd('建成职工书屋')
   await blockFields.click()
   await form.input('owners').fill('王芳')
-  await form.text(/建成职工书屋.*也会跟着改/u).waitFor()
-  await form.root.getByRole('checkbox', { name: /^另起一段/u }).check()
   await form.save()
-  await expect
-    .poll(async () => (await editor.lines()).slice(2))
-    .toEqual(['建成职工书屋2个。', '建成户外驿站3个（负责人：王芳）。'])
+  await editor.block('建成职工书屋2个。建成户外驿站3个（本项负责人：王芳）。').waitFor()
 })
 
-test('comments keep their words when a save moves an item, or splits a paragraph', async () => {
+test('comments keep their words when a save rewords a sentence, or moves an item', async () => {
   const plan = await mount(
     '2027年工作计划\n一、措施\n建成职工书屋2个。建成户外驿站3个。\n二、月程安排\n三月份：\n1、走访困难职工\n五月份：\n1、体检',
   )
@@ -215,9 +224,8 @@ test('comments keep their words when a save moves an item, or splits a paragraph
   await blockFields.click()
   await form.input('figure').fill('4')
   await form.input('owners').fill('王芳')
-  await form.root.getByRole('checkbox', { name: /^另起一段/u }).check()
   await form.save()
-  await expect.poll(() => editor.content()).toContain('¶建成户外驿站4个（负责人：王芳）。')
+  await expect.poll(() => editor.content()).toContain('建成户外驿站4个（本项负责人：王芳）。')
   await editor.clickEnd('走访')
   await blockFields.click()
   await form.setMonth('7月', true)

@@ -52,19 +52,17 @@ test('a group moves to another month, and its text with it', async () => {
   await expect.poll(() => table.groupNames()).toEqual(['目标', '2月', '3月', '4月'])
 })
 
-test('a row that cannot be written is named and stays as it was, while the others change', async () => {
-  const sentence = '8日春游，9日总结'
+test('a move in bulk changes every row, keeps an occasion, and names a day that is lost', async () => {
   const { table, editor } = await mountTable(
-    `2027年工作计划\n一、月度安排\n三月份：\n1、走访职工\n2、${sentence}`,
+    '2027年工作计划\n一、月度安排\n三月份：\n1、妇女节慰问\n2、3月8日举办插花课',
   )
   await table.group('3月').checkbox.click()
   await table.bar.button('改到…').click()
-  await table.popover.field('或写明时间').fill('6月20日')
+  await table.popover.field('或写明时间').fill('4月')
   await table.popover.button('确定').click()
-  await expect.poll(() => table.alert().textContent()).toMatch(/^“.*春游，9日总结”不能自动改写/u)
-  await expect.poll(() => table.group('6月').titles()).toEqual(['走访职工'])
-  await expect.poll(() => table.group('3月').titles()).toHaveLength(1)
-  await expect.poll(() => editor.lines()).toContain(sentence)
+  await expect.poll(() => table.alert().textContent()).toMatch(/^“[^“]*插花课”原来的日期“3月8日”已去掉。$/u)
+  await expect.poll(() => table.group('4月').titles()).toHaveLength(2)
+  await expect.poll(() => editor.lines()).toContain('妇女节慰问')
 })
 
 test('it works by keyboard alone, with a spreadsheet’s keys', async () => {

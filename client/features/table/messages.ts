@@ -48,7 +48,8 @@ export const tableWords = messages({
     renameOf: (name: string) => `把“${name}”改为`,
     join: (name: string) => `并入“${name}”`,
     written: (count: number) => `已改${count}项。`,
-    unwritten: (titles: readonly string[]) => `${quoted(titles)}不能自动改写，保持原样。请点它的单元格修改。`,
+    unwritten: (titles: readonly string[]) => `${quoted(titles)}已被删除，没有修改。`,
+    lostDay: (title: string, day: string) => `“${title}”原来的日期“${day}”已去掉。`,
   },
   'zh-Hant': {
     doubtful: (count) => `${count}項待確認`,
@@ -98,7 +99,7 @@ export const tableWords = messages({
     renameOf: (name) => `Rename “${name}” to`,
     join: (name) => `Join “${name}”`,
     written: (count) => `Changed ${plural(count, 'row')}.`,
-    unwritten: (titles) =>
-      `“${titles.join('”, “')}” could not be reworded for you, and stayed as it was. Edit its cell instead.`,
+    unwritten: (titles) => `Not changed, because deleted meanwhile: “${titles.join('”, “')}”.`,
+    lostDay: (title, day) => `“${title}” no longer has its day, ${day}.`,
   },
 })

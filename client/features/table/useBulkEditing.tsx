@@ -8,7 +8,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
-import type { Changes } from '../fieldEditor/draft.ts'
+import { type Changes, draftOf } from '../fieldEditor/draft.ts'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
 import { peopleOf } from '../fieldEditor/offers.ts'
 import type { OpenedEntry } from '../fieldEditor/openEntry.ts'
@@ -43,13 +43,22 @@ type BulkEditing = {
 
 const NONE: ReadonlySet<string> = new Set()
 
+/** More would fill a phone's screen. */
+const MAX_NOTES = 4
+
+/** The exact day that a new time takes from an entry. A change in bulk has no preview that would show it. */
+function lostDay(opened: OpenedEntry, changes: Changes): string | null {
+  const day = opened.reading?.time
+  return day && changes.due !== undefined && !draftOf(opened, changes).reading?.time ? day : null
+}
+
 /** The selection, and the edits of several rows in one undo step. */
 export function useBulkEditing({ journal, editor, plan, members, groups, focus }: Options): BulkEditing {
   const words = useMessages(tableWords)
   const { close } = useMessages(commonWords)
   const [selection, setSelection] = useState(NONE)
   const [renaming, setRenaming] = useState<{ name: string; anchor: HTMLElement } | null>(null)
-  const [unwritten, setUnwritten] = useState<readonly string[]>([])
+  const [notes, setNotes] = useState<readonly string[]>([])
   const [status, showStatus] = useToast()
   const lastToggled = useRef<string | undefined>(undefined)
   const shown = (): ShownRow[] => groups.flatMap(({ rows }) => rows)
@@ -63,11 +72,20 @@ export function useBulkEditing({ journal, editor, plan, members, groups, focus }
   }
   const write = (rows: readonly ShownRow[], changesFor: (opened: OpenedEntry) => Changes): void => {
     if (editor === null) return
-    const result = saveEntries(editor, rows, changesFor)
+    const lostDays: string[] = []
+    const result = saveEntries(editor, rows, (opened) => {
+      const changes = changesFor(opened)
+      const day = lostDay(opened, changes)
+      if (day) lostDays.push(words.lostDay(opened.reading?.title ?? opened.sentence, day))
+      return changes
+    })
     const left = rows.filter((row) => result.unwritten.includes(row))
     planStoreOf(editor).flush()
     setSelection(NONE)
-    setUnwritten(left.map(({ cells }) => cells.title))
+    setNotes([
+      ...(left.length > 0 ? [words.unwritten(left.map(({ cells }) => cells.title))] : []),
+      ...lostDays,
+    ])
     showStatus(result.written.length > 0 ? words.written(result.written.length) : '')
     if (focus.cursor !== null) focus.moveTo(focus.cursor, false)
   }
@@ -78,12 +96,13 @@ export function useBulkEditing({ journal, editor, plan, members, groups, focus }
 
   const element = editor && (
     <div className="stack gap-2 task-footer">
-      {unwritten.length > 0 && (
+      {notes.length > 0 && (
         <div className="row nowrap note tone-warn">
           <p className="grow" role="alert">
-            {words.unwritten(unwritten)}
+            {notes.slice(0, MAX_NOTES).join(' ')}
+            {notes.length > MAX_NOTES && ' …'}
           </p>
-          <Button variant="icon" aria-label={close} onClick={() => setUnwritten([])}>
+          <Button variant="icon" aria-label={close} onClick={() => setNotes([])}>
             <X size={18} aria-hidden />
           </Button>
         </div>
