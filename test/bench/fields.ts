@@ -8,19 +8,15 @@ import { hasField, kindOf, type Reading } from '#shared/reading/reader/fields/sp
 import { FIELDS_OF, hasValues, parseField, valuesIn } from '#shared/reading/reader/fields/values.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import { type Entry, entryIn, wordsOfField } from '#shared/writing/fields/entry.ts'
-import { rewriteEntry } from '#shared/writing/fields/rewrite.ts'
+import { applyChange } from '#shared/writing/change.ts'
+import type { EntryRef } from '#shared/writing/operations.ts'
+import { readText, write } from '#shared/writing/write.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { testId } from '../harness/ids.ts'
+import { rowsIn } from '../harness/operations.ts'
 
-type Change = {
-  name: FieldName
-  words: string
-  before: string
-  after: string
-  holds: boolean
-  changesOthers: boolean
-}
+type Outcome = 'holds' | 'refused' | 'does not read back' | 'changes another entry'
+type Trial = { name: FieldName; words: string; before: string; after: string; outcome: Outcome }
 
 const VALUES: Record<'zh' | 'en', Record<FieldName, string>> = {
   zh: { target: '17', due: '11月', frequency: '每两周', status: '待定', owners: '罗斌', budget: '4200元' },
@@ -35,12 +31,11 @@ const VALUES: Record<'zh' | 'en', Record<FieldName, string>> = {
 }
 
 /** A target keeps its bound and unit, as when only its figure is retyped. */
-function valueFor(entry: Entry, name: FieldName, isEnglish: boolean): string {
-  const value = VALUES[isEnglish ? 'en' : 'zh'][name]
+function valueFor(entry: Reading | undefined, name: FieldName, { lang }: Plan): string {
+  const value = VALUES[lang === 'en' ? 'en' : 'zh'][name]
   if (name !== 'target') return value
   return (
-    wordsOfField(entry, name)?.replace(/[\d.]+(?:[-—–至到][\d.]+)?|[一二两三四五六七八九十百千]+/u, value) ??
-    value
+    entry?.words?.target?.replace(/[\d.]+(?:[-—–至到][\d.]+)?|[一二两三四五六七八九十百千]+/u, value) ?? value
   )
 }
 
@@ -51,125 +46,76 @@ function hasValue(reading: Reading, name: FieldName, words: string): boolean {
   return Object.keys(values).length > 0 ? hasValues(reading, values) : reading.words?.[name] === words
 }
 
-/** The entries by block, kind and index. */
-const keyed = ({ goals, monthly }: Plan): Map<string, Reading> =>
-  new Map(
-    [...Map.groupBy([...goals, ...monthly], (one) => `${one.block} ${kindOf(one)}`)].flatMap(([key, own]) =>
-      own.map((one, index) => [`${key} ${index}`, one]),
-    ),
+/** The values of all entries but one. They are listed by block, because a moved item changes the order. */
+const valuesWithout = ({ goals, monthly }: Plan, own: Reading | undefined): string =>
+  JSON.stringify(
+    [...goals, ...monthly]
+      .filter((one) => one !== own)
+      .toSorted((a, b) => a.block.localeCompare(b.block))
+      .map((one) => [one.block, FIELDS_OF[kindOf(one)].map((name) => valuesIn(kindOf(one), name, one))]),
   )
 
-const valuesOf = (one: Reading): string =>
-  JSON.stringify(FIELDS_OF[kindOf(one)].map((name) => valuesIn(kindOf(one), name, one)))
+const alike = (plan: Plan, { block, kind }: EntryRef): Reading[] =>
+  (kind === 'goal' ? plan.goals : plan.monthly).filter((one) => one.block === block)
 
-async function changesIn(text: string): Promise<Change[]> {
-  const { front, blocks } = readSource(text, testId)
-  const read = makeReader()(front, blocks)
+function outcomeOf(before: Plan, after: Plan, ref: EntryRef, name: FieldName, words: string): Outcome {
+  const [old, now] = [alike(before, ref), alike(after, ref)]
+  // A measure becomes a new item, and an item may move to another cell.
+  const candidates =
+    old.length === now.length && !ref.span ? now.slice(ref.index, ref.index + 1) : after.monthly
+  const holding = candidates.filter((one) => hasValue(one, name, words))
+  if (holding.length === 0) return 'does not read back'
+  const others = valuesWithout(before, ref.span ? undefined : old[ref.index])
+  return holding.some((one) => valuesWithout(after, one) === others) ? 'holds' : 'changes another entry'
+}
+
+function trialsIn(source: string): Trial[] {
+  const text = readText(readSource(source, testId))
   const reread = makeReader()
-  const rows = keyed(read.plan)
-  const measures = (await measureFinder())({ ...read, front, blocks })
-  const entries = [
-    ...[...rows].flatMap(
-      ([key, one]) =>
-        entryIn(read, { block: one.block, kind: kindOf(one), index: Number(key.split(' ').at(-1)) }) ?? [],
-    ),
-    ...measures.flatMap(
-      ({ block, start, end }) =>
-        entryIn(read, { block, kind: 'monthlyItem', index: 0, span: { start, end } }) ?? [],
-    ),
-  ]
-  const keys = [...rows.keys()]
-  return entries.flatMap((entry, at) =>
-    FIELDS_OF[entry.kind].flatMap((name) =>
-      [valueFor(entry, name, read.plan.lang === 'en'), ...(entry.span ? [] : [''])].map((words) => {
-        const result = rewriteEntry(entry, { [name]: words }, read.plan.lang)
-        const texts = new Map(result.cells.map((one) => [one.block, one.text]))
-        const lines = result.entry.context.below.split('\n').slice(1)
-        const index = blocks.findIndex(({ id }) => id === entry.block.id)
-        const below = entry.context.below.split('\n').length - 1
-        const written = blocks.map((block, i) =>
-          i === index
-            ? result.entry.block
-            : i > index && i <= index + below
-              ? { ...block, text: lines[i - index - 1] ?? '' }
-              : texts.has(block.id)
-                ? { ...block, text: texts.get(block.id)! }
-                : block,
+  const measures = measureFinder()(text).map(({ block, start, end }) => ({
+    block,
+    kind: 'monthlyItem' as const,
+    index: 0,
+    span: { start, end },
+  }))
+  const refs: (EntryRef & { entry?: Reading })[] = [...rowsIn(text), ...measures]
+  return refs.flatMap((ref) =>
+    FIELDS_OF[ref.kind].flatMap((name) =>
+      [valueFor(ref.entry, name, text.plan), ...(ref.span ? [] : [''])].map((words): Trial => {
+        const { change, refused } = write(
+          text,
+          [{ type: 'set', entry: ref, changes: { [name]: words } }],
+          testId,
         )
-        const moved = result.entry.block.months?.join() !== entry.block.months?.join()
-        if (moved) {
-          const b = written[index]!
-          written.splice(index, 1)
-          const n = written[index]
-          if (
-            n?.kind === 'monthlyItem' &&
-            b.monthHeading &&
-            !n.monthHeading &&
-            n.months?.join() === entry.block.months?.join()
-          )
-            written[index] = { ...n, monthHeading: b.monthHeading }
-          written.splice(written.findLastIndex((one) => one.kind === 'monthlyItem') + 1 || index, 0, {
-            ...b,
-            monthHeading: null,
-          })
-        }
-        const now = keyed(reread(front, written).plan)
-        const ownKey = keys[at] ?? `${entry.block.id} monthlyItem ${result.entry.index}`
-        const own = now.get(ownKey)
-        const others = [...now]
-          .filter(([key]) => key !== ownKey)
-          .map(([, one]) => one.block + valuesOf(one))
-          .sort()
-        const old = [...rows]
-          .filter(([key]) => key !== keys[at])
-          .map(([, one]) => one.block + valuesOf(one))
-          .sort()
-        return {
-          name,
-          words,
-          kind: entry.kind,
-          bk: entry.block.kind,
-          isM: !!entry.span,
-          q: rows.get(ownKey)?.quote,
-          diff: [
-            old.filter((o) => !others.includes(o)).slice(0, 2),
-            others.filter((o) => !old.includes(o)).slice(0, 2),
-          ],
-          own: own && valuesOf(own),
-          before: entry.text,
-          after: result.text,
-          holds: own !== undefined && hasValue(own, name, words),
-          changesOthers: others.join() !== old.join(),
-        }
+        const { front, blocks } = applyChange(text, change)
+        const [before = '', after = ''] = [text.blocks, blocks].map(
+          (all) => all.find(({ id }) => id === ref.block)?.text,
+        )
+        const outcome =
+          refused.size > 0 ? 'refused' : outcomeOf(text.plan, reread(front, blocks).plan, ref, name, words)
+        return { name, words, before, after, outcome }
       }),
     ),
   )
 }
 
-export async function fields({ plans, out }: { plans?: string; out?: string }): Promise<void> {
+export function fields({ plans, out }: { plans?: string; out?: string }): void {
   const texts =
     plans === undefined
       ? [SCHOOL_YEAR]
       : readdirSync(plans)
           .filter((file) => file.endsWith('.txt'))
           .map((file) => readFileSync(join(plans, file), 'utf8'))
-  const changes = (await Promise.all(texts.map(changesIn))).flat()
-  const count = (test: (change: Change) => boolean): number => changes.filter(test).length
-  const reworded = changes.filter(({ before, after }) => withoutLabelled(before) !== withoutLabelled(after))
+  const trials = texts.flatMap(trialsIn)
+  const reworded = trials.filter(({ before, after }) => withoutLabelled(before) !== withoutLabelled(after))
   console.log(
-    `${changes.length} changes in ${texts.length} plans, of which ${reworded.length} reword a sentence`,
+    `${trials.length} changes in ${texts.length} plans, of which ${reworded.length} reword a sentence`,
   )
-  console.log(`do not read back: ${count(({ holds }) => !holds)}`)
-  console.log(`change another entry: ${count(({ changesOthers }) => changesOthers)}`)
+  for (const fault of ['refused', 'does not read back', 'changes another entry'])
+    console.log(`${fault}: ${trials.filter(({ outcome }) => outcome === fault).length}`)
   if (out === undefined) return
   mkdirSync(out, { recursive: true })
+  const faults = trials.filter(({ outcome }) => outcome !== 'holds')
   writeFileSync(join(out, 'sentences.json'), JSON.stringify(reworded, null, 1))
-  writeFileSync(
-    join(out, 'faults.json'),
-    JSON.stringify(
-      changes.filter(({ holds, changesOthers }) => !holds || changesOthers),
-      null,
-      1,
-    ),
-  )
+  writeFileSync(join(out, 'faults.json'), JSON.stringify(faults, null, 1))
 }
