@@ -1,10 +1,14 @@
 import { readFileSync } from 'node:fs'
 import { strToU8, unzipSync, zipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
-import type * as Y from 'yjs'
+import * as Y from 'yjs'
 import { readPlan } from '#shared/reading/reader/read.ts'
+import { suggestedText } from '#shared/record/threads.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { ownText } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
 import { annexDoc, CHINESE, ENGLISH, exportDraft } from '../../fixtures/review/annexPlan.ts'
 import {
   addRow,
@@ -307,4 +311,40 @@ test('a file that LibreOffice saved gives its tracked edits and its comment', ()
       .replace('例会（负责人：王芳）', '例会')
       .replace('退休教师', '退休教师（负责人：赵磊）'),
   )
+})
+
+describe('an edited owner', () => {
+  test('reaches a list item, which keeps its formats', async () => {
+    const doc = annexDoc()
+    const { front, body } = readTree(doc)
+    const list = { list: '[{"type":"orderedList","attrs":{"start":3}}]', listItem: 'listed' }
+    writeTree(doc, { front, body: body.map((node, at) => (at === 2 ? { ...node, attrs: list } : node)) })
+    const plan = reviewed(setCell(1, OWNER, '赵磊'), await exportDraft(doc), doc)
+    expect(plan.suggestions.map(({ word }) => word?.contested)).toEqual([undefined])
+    expect(accepted(plan)).toBe(TEXT.replace('王芳', '赵磊'))
+    expect(readTree(doc).body[2]?.runs[1]).toEqual(body[2]?.runs[1])
+  })
+
+  test('of an entry that a colleague deleted is still shown', () => {
+    const doc = annexDoc()
+    const { front, body } = readTree(doc)
+    writeTree(doc, { front, body: body.filter((node) => !ownText(node).includes('棋赛')) })
+    const plan = reviewed(setCell(4, OWNER, '赵磊'), exported, doc)
+    expect(plan.suggestions.map(({ word }) => word?.contested)).toEqual([true])
+    expect(plan.suggestions.map((one) => suggestedText(one)?.after).join()).toContain('赵磊')
+  })
+
+  test('is a comment if a stored correction would override its words', async () => {
+    const { front, blocks } = blocksOfDoc(annexDoc())
+    const fix = JSON.stringify({ owners: ['孙丽'] })
+    const doc = new Y.Doc()
+    writeBlocks(
+      doc,
+      front,
+      blocks.map((block) => (block.text === '走访退休教师' ? { ...block, fix } : block)),
+    )
+    const plan = reviewed(setCell(5, OWNER, '赵磊'), await exportDraft(doc), doc)
+    expect(plan.suggestions).toEqual([])
+    expect(remarks(plan)).toEqual([['走访退休教师', '“孙丽” → “赵磊”']])
+  })
 })
