@@ -116,7 +116,7 @@ test('[T6][T8] a composition stays with its text through a colleague’s edits',
   await expect.poll(() => a.editor.content()).not.toContain('g')
 })
 
-test('[T6] a composition next to chips continues while a colleague corrects them', async () => {
+test('[T6] a composition continues while a colleague replaces values in its block', async () => {
   const [a, b] = await mountTwo('2026年工作计划\n一、工作目标\n1、慰问职工12人次，举办讲座4场。')
   await a.editor.clickEnd('慰问职工')
   await a.editor.compose('gong')
@@ -130,7 +130,7 @@ test('[T6] a composition next to chips continues while a colleague corrects them
   }
   await a.page.keyboard.insertText('工会')
   for (const { editor } of [a, b])
-    await expect.poll(async () => (await editor.lines()).at(-1)).toBe('慰问职工12人次，举办讲座4场。工会')
+    await expect.poll(async () => (await editor.lines()).at(-1)).toBe('慰问职工15人次，举办讲座6场。工会')
 })
 
 test('[T8] Home reaches the start of a line whose chips wrap, also right after typing', async () => {
