@@ -6,6 +6,7 @@ import {
   FIELD_LABELS,
   fieldInsertion,
   isOwnField,
+  type LabelKey,
   scopedLabel,
 } from '#shared/plan/fields.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
@@ -24,7 +25,7 @@ export type Step = { entry: Entry; edits: TextEdit[] }
 export function firstField(entry: Entry, { name, words, lang }: Wanted): Step {
   const { span = { start: 0, end: entry.text.length }, ...prose } = entry
   const { text, kind } = entry
-  const plain = name === 'due' ? 'date' : name
+  const plain: LabelKey = name === 'due' ? 'date' : name
   const own = text.slice(span.start, span.end)
   const places = [...sentencesIn(own), ...clausesOf(own, 'comma').slice(0, 1)].map(({ start, end }) => ({
     start: span.start + start,

@@ -95,7 +95,7 @@ function additions(entry: Entry, own: Placed, { name, words, lang }: Wanted): Te
   if (name === 'target' && !isWholeBlock(entry)) return []
   const hasDue = own.tails.at(-1)?.fields.some((field) => field.name === 'due')
   const date = hasDue && !isClock(words) ? 'day' : 'date'
-  const plain = name === 'due' && entry.kind !== 'goal' ? date : name
+  const plain: LabelKey = name === 'due' && entry.kind !== 'goal' ? date : name
   const places = placesFor(entry, own)
   return [plain, OWN_LABELS[plain] ?? []]
     .flat()
