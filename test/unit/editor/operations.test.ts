@@ -1,0 +1,126 @@
+/** The writer's operations in an editor. test/unit/writing has what they write. */
+import { describe, expect, test } from 'vitest'
+import * as Y from 'yjs'
+import { anchorOn, heldSpan } from '#shared/text/anchors.ts'
+import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
+import { passagesOfDoc, wordsOfSpan } from '#shared/text/passages.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
+import { applyChange } from '#shared/writing/change.ts'
+import type { Operation } from '#shared/writing/operations.ts'
+import type { ReadText } from '#shared/writing/workingCopy.ts'
+import { readText, write } from '#shared/writing/write.ts'
+import { testId } from '../../harness/ids.ts'
+import { applyToEditor, markSelection, runOperations } from '../../harness/merge/clientModules.ts'
+import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
+import { entryWith, linesIn, textOf } from '../../harness/operations.ts'
+import { SuggestedPlan } from '../../harness/suggesting.ts'
+import { docOf, rowsOf, typedOf } from '../../harness/taskRows.ts'
+
+const TITLE = '# 2027年工会工作计划\n'
+const BLOCKS = `${TITLE}## 一、月程安排\n三月份：\n1、组织春游\n2、职工体检\n五月份：\n1、读书活动`
+const MONTHS = `${TITLE}\n|月份|主要工作|\n|---|---|\n|三月|1.组织春游¶2.**职工**体检|\n|五月|1.读书活动¶2.插花讲座|`
+const MERGED = `${TITLE}\n|月份|工作内容|负责人|\n|---|---|---|\n|3月|组织春游|王芳|\n|^|职工体检|李红|\n|5月|读书活动||`
+
+/** A ¶ is a line break in a cell, and a cell with ^ is merged with the month above it. */
+function docWithCells(source: string): Y.Doc {
+  const { front, blocks } = textOf(source)
+  const doc = new Y.Doc()
+  const cells = blocks.flatMap(({ cell, ...block }) => {
+    const isMerged = source.includes('^') && block.text === '3月'
+    const own = cell && { cell: isMerged ? { ...cell, rows: 2 } : cell }
+    return block.text === '^' ? [] : { ...block, ...own, text: block.text.replaceAll('¶', '\n') }
+  })
+  writeBlocks(doc, front, cells)
+  return doc
+}
+
+const OPERATIONS: Record<string, (text: ReadText) => Operation> = {
+  'a new owner and month': (text) => ({
+    type: 'set',
+    entry: entryWith(text, '体检'),
+    changes: { due: '5月', owners: '陈静' },
+  }),
+  'a move to a new month': (text) => ({ type: 'move', entry: entryWith(text, '春游'), months: [4] }),
+  'a new item': () => ({
+    type: 'add',
+    id: testId(),
+    kind: 'monthlyItem',
+    months: [3],
+    changes: { what: '举办棋赛' },
+  }),
+  'a deletion': (text) => ({ type: 'delete', entry: entryWith(text, '体检') }),
+}
+
+describe.each(
+  Object.entries({ 'item blocks': BLOCKS, 'a row for each month': MONTHS, 'merged cells': MERGED }),
+)('with %s', (_name, source) => {
+  test.each(Object.entries(OPERATIONS))(
+    '%s is one undo step, and the same change by suggestions',
+    (_title, operationOn) => {
+      const plan = new SuggestedPlan(docWithCells(source))
+      const { doc } = plan.draft
+      const { editor } = new HeadlessEditor(doc)
+      const text = readText(blocksOfDoc(doc))
+      const { change } = write(text, [operationOn(text)], testId)
+      const wanted = readText(applyChange(text, change))
+      expect(linesIn(wanted)).not.toEqual(linesIn(text))
+
+      applyToEditor(editor, change)
+      expect(blocksOfDoc(doc).blocks).toEqual(wanted.blocks)
+      plan.submit()
+      expect(new Set(plan.acceptAll())).toEqual(new Set(['applied']))
+      expect(linesIn(readText(blocksOfDoc(plan.doc)))).toEqual(linesIn(wanted))
+      editor.commands.undo()
+      expect(blocksOfDoc(doc).blocks).toEqual(text.blocks)
+    },
+  )
+})
+
+test('words that move to another month’s row keep their formats', () => {
+  const author = new HeadlessEditor(docWithCells(MONTHS))
+  runOperations(author.editor, [{ type: 'move', entry: entryWith(typedOf(author), '体检'), months: [5] }])
+  expect(author.editor.state.doc.toString()).toContain('paragraph("3.", bold("职工"), "体检")')
+})
+
+test('a comment between two edits of a sentence keeps its words, and the cursor its place', () => {
+  const doc = docOf(`${TITLE}## 一、主要措施\n5月在礼堂举办棋赛，经费500元。`)
+  const author = new HeadlessEditor(doc)
+  const anchor = anchorOn(passagesOfDoc(doc), {
+    from: { passage: 2, offset: 3 },
+    to: { passage: 2, offset: 5 },
+  })
+  author.selectAfter('举办')
+  const changes = { due: '11月', budget: '800元' }
+  runOperations(author.editor, [{ type: 'set', entry: entryWith(typedOf(author), '棋赛'), changes }])
+  author.type('象')
+  expect(author.lines()[2]).toBe('11月在礼堂举办象棋赛，经费800元。')
+  const now = passagesOfDoc(doc)
+  const held = anchor && heldSpan(doc, now, anchor)
+  expect(held && wordsOfSpan(now.passages, held)).toBe('礼堂')
+})
+
+test('[R11] one undo takes back a value and the confirmation that it gave', () => {
+  const doc = docOf(`${TITLE}## 一、主要措施\n5月举办棋赛。`)
+  const author = new HeadlessEditor(doc)
+  runOperations(author.editor, [{ type: 'move', entry: entryWith(typedOf(author), '棋赛'), months: [6] }])
+  expect(Object.values(frontOf(doc).verdicts ?? {})).toEqual(['right'])
+  author.editor.commands.undo()
+  expect([author.lines()[2], frontOf(doc).verdicts]).toEqual(['5月举办棋赛。', undefined])
+})
+
+test('[R13] selected words on a cell’s second line become a goal in place of their item', () => {
+  const author = new HeadlessEditor(docWithCells(MONTHS))
+  author.selectAfter('2.', '插花讲座')
+  markSelection(author.editor, 'goal')
+  expect(rowsOf(author).slice(2)).toMatchObject([
+    { kind: 'monthlyItem', entry: { quote: '读书活动' } },
+    { kind: 'goal', entry: { quote: '插花讲座' }, months: [5] },
+  ])
+})
+
+test('[R4] an item that is dragged under another month takes it as its time, with no correction', () => {
+  const author = new HeadlessEditor(docOf(BLOCKS.replace('职工体检', '3月职工体检')))
+  author.selectAfter('职工体检')
+  author.press('Alt+ArrowDown')
+  expect(typedOf(author).plan.monthly.at(-1)).toMatchObject({ quote: '5月职工体检', months: [5], fixed: [] })
+})
