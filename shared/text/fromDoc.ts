@@ -120,7 +120,7 @@ export function nodeOf(element: Y.XmlElement, depth = 1): TextNode {
 
 const PLACE = 'at-'
 /** Whether a block has an id of its own; one that has none is named by its place. */
-export const isNamed = ({ id }: Block): boolean => !id.startsWith(PLACE)
+export const isNamed = ({ id }: Pick<Block, 'id'>): boolean => !id.startsWith(PLACE)
 
 export const idOfPlace = (place: number): BlockId => BlockId.parse(`${PLACE}${place}`)
 

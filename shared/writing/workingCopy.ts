@@ -70,6 +70,7 @@ export class WorkingCopy {
   apply(step: Step): void {
     this.blocks = applyStep(this.blocks, step)
     this.steps.push(step)
+    if (step.type === 'mark') this.visited.add(step.block)
   }
 
   /** Takes the steps of `write` back unless it returns true. */

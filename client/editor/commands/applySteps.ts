@@ -6,9 +6,12 @@ import type { Block } from '#shared/plan/block.ts'
 import { parseFix } from '#shared/plan/fix.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { READ_AS } from '#shared/plan/readAs.ts'
+import { isNamed } from '#shared/text/fromDoc.ts'
+import { namesItsText } from '#shared/text/passages.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { nodesOfBlocks } from '#shared/text/toDoc.ts'
 import type { Attributes, Step } from '#shared/writing/change.ts'
+import { blocksOfEditor } from '../readings/blocks.ts'
 import { setFix } from '../readings/setFix.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { linesByBlock } from './fixPlaces.ts'
@@ -157,6 +160,31 @@ function addStep(tr: Transaction, step: Step): void {
   }
 }
 
+/** A block that a program wrote without an id is named by its place. It gets an id when a step refers to it. */
+function withIds(tr: Transaction, steps: readonly Step[]): Step[] {
+  const { doc } = tr
+  const given = new Map<BlockId, BlockId>()
+  const name = (id: BlockId): BlockId => {
+    if (isNamed({ id }) || given.has(id)) return given.get(id) ?? id
+    const place = blocksOfEditor(doc).findIndex((block) => block.id === id)
+    const own = newBlockId()
+    let count = 0
+    doc.descendants((node, position, parent) => {
+      const isBlock = namesItsText(node.type.name) || (node.isTextblock && parent === doc)
+      if (isBlock && count++ === place) tr.setNodeAttribute(position, 'id', own)
+      return !node.isTextblock && parent?.type.name !== NODES.tableRow
+    })
+    given.set(id, own)
+    return own
+  }
+  return steps.map((step): Step => {
+    if (step.type === 'insert') return { ...step, before: step.before && name(step.before) }
+    if (step.type === 'move')
+      return { ...step, blocks: step.blocks.map(name), before: step.before && name(step.before) }
+    return { ...step, block: name(step.block), ...(step.type === 'copy' && { source: name(step.source) }) }
+  })
+}
+
 /**
  * Call it inside `asOneUndo`. The Yjs binding compares the text before and after a transaction. It would rewrite all
  * that lies between two edits of a block, detaching the comments there, and could take a block beside a new or removed
@@ -171,7 +199,9 @@ export function applySteps(editor: Editor, steps: readonly Step[]): void {
     tr = begin()
     edited.clear()
   }
-  for (const step of steps) {
+  const named = withIds(tr, steps)
+  flush()
+  for (const step of named) {
     const isOfWords = step.type === 'edit' || step.type === 'copy' || step.type === 'mark'
     const isOfRows =
       step.type === 'insertRow' ||

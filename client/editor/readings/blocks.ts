@@ -1,7 +1,5 @@
 import { Fragment, type Node } from '@tiptap/pm/model'
-import type { EditorState } from '@tiptap/pm/state'
 import type { Block } from '#shared/plan/block.ts'
-import type { BlockId } from '#shared/plan/ids.ts'
 import { READ_AS } from '#shared/plan/readAs.ts'
 import { blocksOfNodes, isNamed, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
 import { NODES } from '#shared/text/schema.ts'
@@ -74,12 +72,6 @@ function blocksOfNode(node: Node, place: number, tables: number): readonly Block
 /** The blocks of a node in the last converted document. */
 export const cachedBlocks = (node: Node): readonly Block[] => kept.get(node)?.blocks ?? []
 export const countBlocks = (node: Node): number => cachedBlocks(node).length
-
-/** The first block of the top-level node that has the cursor. */
-export function blockAtCursor({ doc, selection }: EditorState): BlockId | undefined {
-  const node = doc.maybeChild(selection.$from.index(0))
-  return node === null ? undefined : blocksOfNodes([textNode(node)])[0]?.id
-}
 
 /** The document's blocks. Unchanged nodes keep their block objects. */
 export function blocksOfEditor(doc: Node): Block[] {

@@ -1,8 +1,9 @@
 /** Saves a draft in one undo step. */
 import type { Editor } from '@tiptap/core'
+import type { BlockId } from '#shared/plan/ids.ts'
 import type { Operation, Refusal, SetFields } from '#shared/writing/operations.ts'
 import { runOperations } from '../../editor/commands/write.ts'
-import { blockAtCursor } from '../../editor/readings/blocks.ts'
+import { cachedBlocks } from '../../editor/readings/blocks.ts'
 import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
 import { loadEngine } from '../../sync/merge/loadEngine.ts'
 import type { Draft } from './draft.ts'
@@ -27,6 +28,12 @@ export const operationOf = ({
   keepsSentence,
 })
 
+/** The first block of the top-level node that has the cursor. */
+function blockAtCursor({ state }: Editor): BlockId | undefined {
+  const node = typedPlanOf(state) && state.doc.maybeChild(state.selection.$from.index(0))
+  return node ? cachedBlocks(node)[0]?.id : undefined
+}
+
 function run(editor: Editor, operation: Operation): Obstacle | null {
   const reason = runOperations(editor, [operation]).get(0)
   return reason === undefined ? null : { reason }
@@ -41,7 +48,7 @@ export async function saveFields(
   const { opened, words } = draft
   const { block, kind, adding } = opened
   if (adding) {
-    const cursor = adding.atCursor ? blockAtCursor(editor.state) : undefined
+    const cursor = adding.atCursor ? blockAtCursor(editor) : undefined
     const { months, after: near } = adding
     return run(editor, { type: 'add', id: block, kind, changes: words, months, near, cursor })
   }

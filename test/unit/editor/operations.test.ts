@@ -4,6 +4,7 @@ import * as Y from 'yjs'
 import { anchorOn, heldSpan } from '#shared/text/anchors.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { passagesOfDoc, wordsOfSpan } from '#shared/text/passages.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { applyChange } from '#shared/writing/change.ts'
 import type { Operation } from '#shared/writing/operations.ts'
@@ -97,6 +98,17 @@ test('a comment between two edits of a sentence keeps its words, and the cursor 
   const now = passagesOfDoc(doc)
   const held = anchor && heldSpan(doc, now, anchor)
   expect(held && wordsOfSpan(now.passages, held)).toBe('礼堂')
+})
+
+test('blocks that a program wrote without ids can be moved', () => {
+  const doc = docOf(BLOCKS)
+  for (const element of doc.getXmlFragment(BODY).toArray())
+    if (element instanceof Y.XmlElement) element.removeAttribute('id')
+  const author = new HeadlessEditor(doc)
+  runOperations(author.editor, [
+    { type: 'set', entry: entryWith(typedOf(author), '春游'), changes: { due: '4月', owners: '王芳' } },
+  ])
+  expect(author.lines().slice(2)).toEqual(['职工体检', '组织春游（负责人：王芳）', '读书活动'])
 })
 
 test('[R11] one undo takes back a value and the confirmation that it gave', () => {
