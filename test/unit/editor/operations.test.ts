@@ -10,6 +10,7 @@ import { applyChange } from '#shared/writing/change.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
+import { asOneUndo } from '../../../client/editor/yjs/undo.ts'
 import { testId } from '../../harness/ids.ts'
 import { applyToEditor, markSelection, runOperations } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
@@ -109,6 +110,18 @@ test('blocks that a program wrote without ids can be moved', () => {
     { type: 'set', entry: entryWith(typedOf(author), '春游'), changes: { due: '4月', owners: '王芳' } },
   ])
   expect(author.lines().slice(2)).toEqual(['职工体检', '组织春游（负责人：王芳）', '读书活动'])
+})
+
+test('operations inside a larger change are part of its undo step', () => {
+  const author = new HeadlessEditor(docOf(BLOCKS))
+  const before = author.listing()
+  asOneUndo(author.editor, () => {
+    for (const words of ['春游', '体检'])
+      runOperations(author.editor, [{ type: 'delete', entry: entryWith(typedOf(author), words) }])
+  })
+  expect(author.lines().slice(2)).toEqual(['读书活动'])
+  author.editor.commands.undo()
+  expect(author.listing()).toEqual(before)
 })
 
 test('[R11] one undo takes back a value and the confirmation that it gave', () => {
