@@ -113,9 +113,9 @@ describe('[R11] verdicts', () => {
   }
 
   test('a rejected entry stays rejected when its words change with another’s', () => {
-    const text = judged(proseOf('6月底前培训职工不少于200人。'), 'wrong', 'monthly')
-    expect(text.sourceOf(entryWith(text, '培训').block)?.reading.monthly[0]?.quote).toContain('200人')
-    const after = written(text, { type: 'set', entry: entryWith(text, '培训'), changes: { target: '300人' } })
+    const text = judged(proseOf('5月举办不少于200人参加的运动会。'), 'wrong', 'monthly')
+    expect(text.sourceOf(entryWith(text, '运动会').block)?.reading.monthly[0]?.quote).toContain('200人')
+    const after = written(text, { type: 'set', entry: entryWith(text, '运动会'), changes: { target: '300人' } })
     expect(rowsIn(after)).toMatchObject([{ kind: 'goal', entry: { value: 300 } }])
   })
 
