@@ -84,9 +84,9 @@ function without(blocks: readonly Block[], index: number): Block[] {
   const { list, images = [] } = blocks[index] ?? {}
   const rest = blocks.toSpliced(index, 1)
   // The later items of its list move up.
-  for (let at = index; list !== undefined; at++) {
+  for (let at = index; at < rest.length; at++) {
     const next = rest[at]
-    if (next?.list === undefined || next.list.depth < list.depth) break
+    if (list === undefined || next?.list === undefined || next.list.depth < list.depth) break
     if (next.list.depth > list.depth) continue
     if (next.list.index === 0) break
     rest[at] = { ...next, list: { ...next.list, index: next.list.index - 1 } }

@@ -17,7 +17,10 @@ function passageOf(copy: WorkingCopy, { of }: ChangeKind): Passage | null {
   const entry = copy.entryAt(of)
   const own = entry && placedOf(entry)
   const words = entry && (own ? wordsOfEntry(entry, own) : entry.span)
-  return words ? { block: entry.block.id, ...writtenSpan(entry.block, words) } : null
+  if (!words) return null
+  // A clause before the entry that only names its owner is not a part of it.
+  const start = Math.max(words.start, own?.start ?? 0)
+  return { block: entry.block.id, ...writtenSpan(entry.block, { start, end: words.end }) }
 }
 
 export function changeKind(copy: WorkingCopy, operation: ChangeKind): Refusal | null {

@@ -14,7 +14,7 @@ const SEPARATOR_AFTER = /^(?:[\s。；;，,、.！!]|(?<=\s)and\s){0,12}/u
 const MAX_MARKER = 8
 
 /** The number or bullet that ends at this offset; '' if there is none. */
-export function markerBefore(text: string, end: number): string {
+function markerBefore(text: string, end: number): string {
   for (let start = Math.max(0, end - MAX_MARKER); start < end; start++) {
     const isOpening = start === 0 || /[\s。；;：:，,]/u.test(text.charAt(start - 1))
     if (isOpening && markerLength(text.slice(start)) === end - start) return text.slice(start, end)

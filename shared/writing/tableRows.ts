@@ -36,6 +36,9 @@ function monthsLike(copy: WorkingCopy, sample: string, months: readonly number[]
   return (/\d/u.test(numeral) ? month : printChinese(month)) + unit
 }
 
+const covers = (cell: Cell, column: number): boolean =>
+  cell.column <= column && column < cell.column + (cell.columns ?? 1)
+
 /** Adds a row in its month's place, with the columns of its neighbour. Its cell for tasks has this id and text. */
 export function addRow(
   copy: WorkingCopy,
@@ -56,8 +59,6 @@ export function addRow(
   const joinsMonth = time !== undefined && like.row.months.join() === months.join()
   const row = above ? Math.max(endRow(like.cell), time && !joinsMonth ? endRow(time) : 0) : like.cell.row
   const spanning = all.filter(({ cell }) => cell.row < row && row < endRow(cell))
-  const covers = (cell: Cell, column: number): boolean =>
-    cell.column <= column && column < cell.column + (cell.columns ?? 1)
   const width = all.reduce((most, { cell }) => Math.max(most, cell.column + (cell.columns ?? 1)), 0)
   const cells = Array.from({ length: width }, (_, column): Block[] => {
     if (spanning.some(({ cell }) => covers(cell, column))) return []

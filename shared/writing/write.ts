@@ -23,6 +23,9 @@ export type Written = {
 const targetOf = (operation: Operation) =>
   operation.type === 'add' ? null : operation.type === 'kind' ? operation.of : operation.entry
 
+const isMove = ([, one]: [number, Operation]): boolean =>
+  one.type === 'move' || (one.type === 'set' && one.changes.due !== undefined)
+
 /**
  * The indexes of the operations, with those of each block together and from its last entry to its first: a new tail
  * then moves no entry that is still to be written. Moves go from the first, so that items keep their order.
@@ -37,8 +40,6 @@ function inWritingOrder(copy: WorkingCopy, operations: readonly Operation[]): [n
     )
     return target.span?.start ?? listed[target.index]?.start ?? 0
   }
-  const isMove = ([, one]: [number, Operation]): boolean =>
-    one.type === 'move' || (one.type === 'set' && one.changes.due !== undefined)
   const groups = Map.groupBy(
     operations.entries(),
     ([index, operation]) => targetOf(operation)?.block ?? index,

@@ -16,6 +16,9 @@ type Range = { from: number; to: number }
 
 const KINDS = { goal: 'goal', item: 'monthlyItem' } as const
 
+const textsOf = (all: readonly Block[] = []): Map<BlockId, string> =>
+  new Map(all.map(({ id, text }) => [id, text]))
+
 /** Marks passages of these blocks as one undo step, except those whose words were edited meanwhile. */
 export function markPassages(
   editor: Editor,
@@ -23,8 +26,6 @@ export function markPassages(
   passages: readonly Passage[],
   as: ReadAs['as'],
 ): void {
-  const textsOf = (all: readonly Block[] = []): Map<BlockId, string> =>
-    new Map(all.map(({ id, text }) => [id, text]))
   const [before, now] = [textsOf(blocks), textsOf(typedPlanOf(editor.state)?.blocks)]
   const unchanged = passages.filter(
     ({ block, start, end }) =>

@@ -51,13 +51,14 @@ describe('deleting an entry', () => {
   })
 })
 
+const valuesIn = (text: ReadText): string[] =>
+  rowsIn(text)
+    .filter(({ entry }) => /member/u.test(entry.quote))
+    .map(({ kind, months, cells }) => [kind, months.at(-1), cells.owners, cells.budget].join())
+
 describe('[R13] changing an entry’s kind', () => {
   const GOAL = 'Get membership up from 48 households to 80 by the end of September'
   const FIELDS = '(Owner: Jo; Budget: £50)'
-  const valuesIn = (text: ReadText): string[] =>
-    rowsIn(text)
-      .filter(({ entry }) => /member/u.test(entry.quote))
-      .map(({ kind, months, cells }) => [kind, months.at(-1), cells.owners, cells.budget].join())
 
   test.each([
     ['prose', `# Work plan 2027\n## Actions\n${GOAL} ${FIELDS}.`],
@@ -78,6 +79,13 @@ describe('[R13] changing an entry’s kind', () => {
     const entry = entryWith(text, 'member')
     const { goals } = written(text, { type: 'set', entry, changes: { target: '80 households' } }).plan
     expect(goals[0]).toMatchObject({ value: 80, owners: ['Jo'] })
+  })
+
+  test('keeps an owner that an earlier clause names', () => {
+    const text = proseOf('加强联系。以办公室为牵头单位，坚持每季度召开一次联席会议，交流工作经验。')
+    expect(rowsIn(text)).toMatchObject([{ kind: 'monthlyItem', entry: { owners: ['办公室'] } }])
+    const after = written(text, { type: 'kind', of: entryWith(text, '联席会议'), kind: 'goal' })
+    expect(rowsIn(after)).toMatchObject([{ kind: 'goal', entry: { owners: ['办公室'] } }])
   })
 
   test('of selected words leaves the text as it is', () => {
@@ -106,16 +114,20 @@ describe('[R13] changing an entry’s kind', () => {
   })
 })
 
-describe('[R11] verdicts', () => {
-  function judged(text: ReadText, verdict: Verdict, kind: 'goals' | 'monthly'): ReadText {
-    const verdicts = Object.fromEntries(text.plan[kind].map((one) => [verdictKey(one), verdict]))
-    return readText({ front: { ...text.front, verdicts }, blocks: text.blocks })
-  }
+function judged(text: ReadText, verdict: Verdict, kind: 'goals' | 'monthly'): ReadText {
+  const verdicts = Object.fromEntries(text.plan[kind].map((one) => [verdictKey(one), verdict]))
+  return readText({ front: { ...text.front, verdicts }, blocks: text.blocks })
+}
 
+describe('[R11] verdicts', () => {
   test('a rejected entry stays rejected when its words change with another’s', () => {
     const text = judged(proseOf('5月举办不少于200人参加的运动会。'), 'wrong', 'monthly')
     expect(text.sourceOf(entryWith(text, '运动会').block)?.reading.monthly[0]?.quote).toContain('200人')
-    const after = written(text, { type: 'set', entry: entryWith(text, '运动会'), changes: { target: '300人' } })
+    const after = written(text, {
+      type: 'set',
+      entry: entryWith(text, '运动会'),
+      changes: { target: '300人' },
+    })
     expect(rowsIn(after)).toMatchObject([{ kind: 'goal', entry: { value: 300 } }])
   })
 

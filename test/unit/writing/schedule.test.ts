@@ -119,11 +119,12 @@ test('an item that moves to a lunar festival’s month keeps those words', () =>
   expect(after.plan.monthly).toMatchObject([{ months: [9], fixed: [] }])
 })
 
+const added = (text: ReadText, entry: Partial<AddEntry>): ReadText =>
+  written(text, { type: 'add', id: testId(), kind: 'monthlyItem', changes: { what: '举办棋赛' }, ...entry })
+
 describe('adding a block', () => {
   const PLAN =
     '2027年工作计划\n一、工作目标\n1、建成书屋2个。\n各分会要认真落实。\n二、月程安排\n三月份：\n1、春游\n五月份：\n1、体检\n三、工作要求\n加强领导。'
-  const added = (text: ReadText, entry: Partial<AddEntry>): ReadText =>
-    written(text, { type: 'add', id: testId(), kind: 'monthlyItem', changes: { what: '举办棋赛' }, ...entry })
 
   test.each<[AddEntry['kind'], number[], string, number]>([
     ['goal', [], '书屋', 3],

@@ -30,10 +30,10 @@ const add = (text: ReadText, months: number[], changes: Changes = {}): ReadText 
     changes: { what: '举办棋赛', ...changes },
   })
 
-describe('a table with a row for each month', () => {
-  const monthly = (march: string, april: string): ReadText =>
-    tableOf('月份|主要工作', `三月|${march}`, `四月|${april}`, '六月|年中总结')
+const monthly = (march: string, april: string): ReadText =>
+  tableOf('月份|主要工作', `三月|${march}`, `四月|${april}`, '六月|年中总结')
 
+describe('a table with a row for each month', () => {
   test.each([
     [
       '1.组织春游¶2.职工体检¶3.走访职工',
