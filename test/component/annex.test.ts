@@ -140,7 +140,7 @@ test('a delegate, and a writer in 建议模式, see the notes and have no switch
   await plan.editor.selectAfter('王芳')
   await plan.type('、李红')
   await expect.poll(() => plan.editor.notes()).toContain('王芳、李红')
-  expect((await plan.suggesting.added.allTextContents()).join('')).toBe('、李红')
+  await expect.poll(async () => (await plan.suggesting.added.allTextContents()).join('')).toBe('、李红')
   await plan.suggesting.submit(1)
 })
 
