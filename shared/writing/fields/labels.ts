@@ -20,6 +20,10 @@ import { removal, replacements, type Wanted } from './ownWords.ts'
 /** Edits to apply one after another. */
 export type Way = TextEdit[]
 
+/** A value's closing punctuation would be its tail's. */
+const trimmed = (value: string): string =>
+  value.replace(/(?:[\s。；;，,•]|(?<!\.\w)\.|(?<=[^–—-])[–—-]+)+$/u, '').trim()
+
 /** Words that a field holds whole. A line break, an unmatched bracket or a label's colon would end it early. */
 export function asOneValue({ name, words, lang }: Wanted): string {
   const isWhole = (value: string): boolean => {
@@ -33,8 +37,6 @@ export function asOneValue({ name, words, lang }: Wanted): string {
     )
   }
   const oneLine = words.replace(/\s*[\n\t]\s*/gu, ' ').replaceAll('|', '/')
-  const trimmed = (value: string): string =>
-    value.replace(/(?:[\s。；;，,•]|(?<!\.\w)\.|(?<=[^–—-])[–—-]+)+$/u, '').trim()
   const balanced = trimmed(isBalanced(oneLine) ? oneLine : oneLine.replace(/[（()）]/gu, ' '))
   return isWhole(balanced) ? balanced : trimmed(balanced.replace(/(?<!\d)[:：] ?|[:：](?!\d)/gu, ' '))
 }

@@ -145,17 +145,18 @@ describe('setting a field', () => {
   })
 })
 
+/** Sets fields of an entry in the plan's last block but `back`, and reads the plan again. */
+function edited(lines: string[], kind: EntryKind, changes: Changes, back = 0) {
+  const { front, blocks } = readSource(lines.join('\n'), testId)
+  const read = makeReader()(front, blocks)
+  const at = blocks.length - 1 - back
+  const entry = entryIn(read, { block: blocks[at]?.id ?? testId(), kind, index: 0 })
+  if (entry === null) throw new Error('no such entry')
+  const { entry: next, text } = rewriteEntry(entry, changes, read.plan.lang)
+  return { text, before: read.plan, plan: readPlan(front, blocks.with(at, next.block)) }
+}
+
 describe('in a plan', () => {
-  /** Sets fields of an entry in the plan's last block but `back`, and reads the plan again. */
-  function edited(lines: string[], kind: EntryKind, changes: Changes, back = 0) {
-    const { front, blocks } = readSource(lines.join('\n'), testId)
-    const read = makeReader()(front, blocks)
-    const at = blocks.length - 1 - back
-    const entry = entryIn(read, { block: blocks[at]?.id ?? testId(), kind, index: 0 })
-    if (entry === null) throw new Error('no such entry')
-    const { entry: next, text } = rewriteEntry(entry, changes, read.plan.lang)
-    return { text, before: read.plan, plan: readPlan(front, blocks.with(at, next.block)) }
-  }
   const MEASURES = ['2027年工作计划', '一、主要工作']
   const SCHEDULE = ['2027年工作计划', '一、月度安排', '九月份：']
 
