@@ -2,6 +2,7 @@
 import { contentShares, sum, TABLE_EMS } from '#shared/plan/columns.ts'
 import { printedSize } from '#shared/plan/image.ts'
 import type { Orientation } from '#shared/plan/layout.ts'
+import { isAnnexTable } from '#shared/reading/render/annex.ts'
 import { type LaidOut, laidOut } from '#shared/reading/render/layout.ts'
 import { partsOf } from '#shared/reading/render/parts.ts'
 import type { RenderedBlock, Table, TableCell } from '#shared/reading/render/tree.ts'
@@ -31,7 +32,30 @@ export function columnShares(
   const own = [table.layout?.widths, table.widths].find((widths) => widths?.length === table.columns)
   if (own !== undefined) return own
   const cells = table.rows.flat().map((cell) => ({ ...cell, ems: contentEms(cell) }))
-  return contentShares(table.columns, cells, available)
+  const shares = contentShares(table.columns, cells, available)
+  // Other tables keep their widths, so that an adopted plan's file stays as it was.
+  return isAnnexTable(table) ? withWholeWords(table, shares, available) : shares
+}
+
+/** The width in em of a wide Latin letter, and of a cell's padding. */
+const LETTER_EMS = 0.62
+const PADDING_EMS = 1.2
+
+/** Widens each column to its longest word, at the cost of the widest column. */
+function withWholeWords({ rows }: Table, shares: readonly number[], available: number): number[] {
+  const least = shares.map(() => 0)
+  for (const { column, columnSpan, blocks } of rows.flat()) {
+    const text =
+      columnSpan === 1 ? blocks.map((block) => ('runs' in block ? blockText(block) : '')).join(' ') : ''
+    for (const [word] of text.matchAll(/[!-~£€]{1,14}/gu))
+      least[column] = Math.max(least[column] ?? 0, word.length * LETTER_EMS + PADDING_EMS)
+  }
+  const widened = shares.map((share, at) =>
+    Math.max(share, Math.ceil(((least[at] ?? 0) * sum(shares)) / available)),
+  )
+  const widest = shares.indexOf(Math.max(...shares))
+  const rest = (widened[widest] ?? 0) + sum(shares) - sum(widened)
+  return widened.with(widest, Math.max(rest, Math.ceil((shares[widest] ?? 0) / 2)))
 }
 
 const pageOf = (block: RenderedBlock): Orientation | undefined =>
