@@ -204,6 +204,18 @@ export const applyEdit = (text: string, edit: Edit): string =>
 export const withoutLabelled = (text: string, fields = fieldsIn(text)): string =>
   fieldDeletions(text, fields).reduceRight(applyEdit, text)
 
+/** The text with a clause's end and spaces in place of its bracketed fields, so that offsets stay the same. */
+export function withoutBracketedFields(text: string): string {
+  const fields = tailsIn(text).flatMap((tail) => (tail.isBracketed ? tail.fields : []))
+  const parts: string[] = []
+  let end = 0
+  for (const { from, to } of fieldDeletions(text, fields)) {
+    parts.push(text.slice(end, from), ';'.padEnd(to - Math.max(end, from)))
+    end = to
+  }
+  return parts.join('') + text.slice(end)
+}
+
 /** A text without its scoped fields, which say nothing about the lines around it. */
 export const withoutScoped = (text: string): string =>
   MAY_HAVE_SCOPE.test(text)

@@ -26,6 +26,12 @@ test.each([
   [`${JULY}Summer barbecue. Priya is in charge (Owner: Maureen)`, 'owners Priya / Maureen'],
   [`${JULY}Quiz night. Dev is organising (Owner: Maureen)`, 'owners Dev / Maureen'],
   [`${JULY}Quiz night. Sam is organising (Owner: Jo)\n- Raffle (Owner: Sam)`, 'owners Sam / Jo'],
+  [`${JULY}Coffee morning (Anneka, no cost) (Budget: £25)`, 'budget no cost / £25'],
+  [`${JULY}Walk the estate every three weeks (Repeats: monthly)`, 'frequency every three weeks / monthly'],
+  [
+    'Plan 2027\nOur aims\nWe’ll hold a picnic on 3rd July (This task’s budget: £400). Hattie is organising and we have put aside £350.',
+    'budget £350 / £400',
+  ],
   [`${MARCH}组织全体职工4月17日去植树`, 'due 4月17日 / 3月'],
   [`${MARCH}由王芳负责组织春游（负责人：—）`, 'owners 王芳 / '],
   [`${MARCH}陈静带队春游（负责人：李红）`, 'owners 陈静 / 李红'],

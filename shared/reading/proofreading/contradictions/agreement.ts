@@ -62,7 +62,7 @@ function agreesWithBudget(
   setting: Setting,
 ): boolean {
   const own = entry.amount
-  if (!own) return false
+  if (!own) return stated.value === 0
   if (stated.per !== undefined && own.per === undefined) return isRateOf(stated, own, entry, all, setting)
   if (stated.per === undefined && own.per !== undefined) return isRateOf(own, stated, entry, all, setting)
   const parts = all.flatMap((one) => (one.field === 'budget' && one.role === 'sum' ? one.amount : []))
@@ -158,6 +158,8 @@ export function agrees(
       return agreesWithTime(statement.time, valued, setting)
     case 'frequency': {
       const [stated, own] = [statement.recurrence, 'task' in entry ? entry.recurrence : null]
+      // 每三周一次 has no typed value, so only its words can agree.
+      if (stated === null) return valued.shown.frequency.includes(statement.words)
       return stated.every === own?.every && (stated.times ?? own.times ?? 1) === (own.times ?? 1)
     }
     case 'owners':

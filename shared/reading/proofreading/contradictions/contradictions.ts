@@ -6,7 +6,7 @@ import type { Front } from '#shared/plan/block.ts'
 import { monthIndex } from '#shared/plan/calendar/days.ts'
 import { planRange } from '#shared/plan/calendar/spans.ts'
 import type { Finding } from '#shared/plan/check.ts'
-import { type FieldName, fieldsIn, isBlank } from '#shared/plan/fields.ts'
+import { type FieldName, fieldsIn, isBlank, withoutBracketedFields } from '#shared/plan/fields.ts'
 import { hashOf } from '#shared/plan/hash.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
@@ -18,6 +18,7 @@ import { DOUBTED } from '../../reader/fields/withValues.ts'
 import type { BlockSource, PlanReading } from '../../reader/read.ts'
 import { readEntries } from '../../reader/readBlock.ts'
 import type { Span } from '../../reader/text/clauses.ts'
+import { HAS_CURRENCY } from '../../reader/values/currencies.ts'
 import { namesIn } from '../../reader/values/people.ts'
 import { formatMonths } from '../../render/notes.ts'
 import { cellsOf } from '../../table/cells.ts'
@@ -27,11 +28,11 @@ import {
   nameFinder,
   statedFigures,
   statedFrequencies,
+  statedNothing,
   statedOwners,
   statedSums,
   statedTimes,
   type Statement,
-  withoutBracketedFields,
 } from './statements.ts'
 
 export type Contradiction = Finding & { kind: 'contradiction'; entry: Reading }
@@ -49,7 +50,12 @@ const ANY_YEAR = { from: monthIndex(2000, 1), to: monthIndex(2000, 12) }
 /** The reader keeps the sources that an edit left alone, so only a changed block is searched again. */
 const statementsOf = memoizeWeak(({ block, context }: BlockSource) => {
   const text = withoutBracketedFields(block.text)
-  const values = [...statedTimes(text, context), ...statedSums(text), ...statedOwners(text)]
+  const values = [
+    ...statedTimes(text, context),
+    ...statedSums(text),
+    ...statedNothing(text),
+    ...statedOwners(text),
+  ]
   // Without a label or a correction, targets and frequencies are those of the sentence.
   const isEntered = Boolean(block.fix) || fieldsIn(block.text + context.below).length > 0
   return {
@@ -72,6 +78,10 @@ function withPlaces(source: BlockSource, kind: EntryKind, entries: readonly Read
   })
 }
 
+/** "We have put aside £350": a sum that the rules took for a goal may be the budget of the work before it. */
+const mayBeBudget = (entry: Reading | undefined): boolean =>
+  entry?.source === 'prose' && 'metric' in entry && HAS_CURRENCY.test(entry.unit ?? '')
+
 /** An item block is all about its item. Elsewhere an entry has its sentence, and what follows up to the next entry's. */
 function subjectsOf(source: BlockSource, entries: readonly Reading[], lang: Plan['lang']): Subject[] {
   const { text, kind } = source.block
@@ -80,7 +90,9 @@ function subjectsOf(source: BlockSource, entries: readonly Reading[], lang: Plan
   const sentences = sorted.map(([, placed]) => (kind === 'cell' ? placed : sentenceAround(text, placed)))
   return sorted.map(([entry, placed], at) => {
     const own = sentences[at] ?? placed
-    const next = sentences.slice(at + 1, at + 1 + NEIGHBOURS).find(({ start }) => start > own.start)
+    const next = sentences
+      .slice(at + 1, at + 1 + NEIGHBOURS)
+      .find(({ start }, step) => start > own.start && !mayBeBudget(sorted[at + 1 + step]?.[0]))
     const isWhole = kind === 'monthlyItem' && entry.source === 'block'
     const start = isWhole || (at === 0 && (kind === 'cell' || kind === 'goal')) ? 0 : own.start
     const end = isWhole ? text.length : Math.max(own.end, next?.start ?? text.length)
@@ -129,7 +141,7 @@ function isAccountedFor(
     if (placed.spans[statement.field]?.some((span) => span.label !== undefined && overlap(span, statement)))
       return true
     if (statement.field === 'budget' && 'metric' in entry && entry.value === statement.amount.value)
-      return true
+      return other === own || !mayBeBudget(entry)
     if (other === own) return false
     const [isOwn, isTheirs] = [contains(own.placed, statement), contains(placed, statement)]
     if (!isOwn && isTheirs && !overlap(placed, own.placed)) return true

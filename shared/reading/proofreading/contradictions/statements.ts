@@ -1,36 +1,24 @@
 /** The values that a text states outside its bracketed fields, whether or not an entry took them. */
-import { fieldDeletions, tailsIn } from '#shared/plan/fields.ts'
 import type { MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { overlap } from '../../reader/fields/spans.ts'
 import { goalsIn } from '../../reader/goals/goals.ts'
 import { quantitiesIn } from '../../reader/goals/quantities.ts'
 import { peopleIn } from '../../reader/phrases/people.ts'
-import { frequencyIn } from '../../reader/phrases/recurrence.ts'
+import { frequencyPhrase } from '../../reader/phrases/recurrence.ts'
 import { timesIn } from '../../reader/phrases/times.ts'
 import { clausesOf, type Span } from '../../reader/text/clauses.ts'
 import { type Sum, sumsIn } from '../../reader/values/money.ts'
+import { costsNothing } from '../../reader/values/open.ts'
 import { parseQuantity, type Quantity } from '../../reader/values/quantity.ts'
 import type { Time, TimeConventions } from '../../reader/values/time.ts'
 
 export type Statement = Span & { words: string } & (
     | { field: 'target'; quantity: Quantity; isGoal: boolean }
     | { field: 'due'; time: Time }
-    | { field: 'frequency'; recurrence: NonNullable<MonthlyItem['recurrence']> }
+    | { field: 'frequency'; recurrence: MonthlyItem['recurrence'] }
     | { field: 'owners' }
     | ({ field: 'budget' } & Sum)
   )
-
-/** The text with a clause's end and spaces in place of its bracketed fields, so that offsets stay the same. */
-export function withoutBracketedFields(text: string): string {
-  const fields = tailsIn(text).flatMap((tail) => (tail.isBracketed ? tail.fields : []))
-  const parts: string[] = []
-  let end = 0
-  for (const { from, to } of fieldDeletions(text, fields)) {
-    parts.push(text.slice(end, from), ';'.padEnd(to - Math.max(end, from)))
-    end = to
-  }
-  return parts.join('') + text.slice(end)
-}
 
 const located = (text: string, { start, end }: Span): Span & { words: string } => ({
   start,
@@ -45,6 +33,17 @@ export const statedTimes = (text: string, conventions: TimeConventions): Stateme
 export const statedSums = (text: string): Statement[] =>
   sumsIn(text).flatMap((sum) =>
     sum.role === 'difference' ? [] : { field: 'budget', ...sum, ...located(text, sum) },
+  )
+
+/** A clause such as "no cost" or 免费 states a sum too. */
+export const statedNothing = (text: string): Statement[] =>
+  Array.from(text.matchAll(/[^，,；;。.（()）\s][^，,；;。.（()）\n]*/gu)).flatMap(
+    ({ 0: clause, index: start }) => {
+      const words = clause.trimEnd()
+      if (!/\p{L}{2}/u.test(words) || !costsNothing(words)) return []
+      const amount = { comparator: '=' as const, value: 0, valueMax: null, unit: '' }
+      return { field: 'budget', role: 'total', amount, words, start, end: start + words.length }
+    },
   )
 
 const MAX_BARE_NUMBERS = 40
@@ -82,13 +81,13 @@ export function statedFigures(text: string): Statement[] {
 export const statedFrequencies = (text: string): Statement[] =>
   clausesOf(text, 'comma').flatMap(({ start, end }) => {
     const clause = text.slice(start, end)
-    const recurrence = frequencyIn(clause)
-    if (recurrence === null) return []
-    const at = start + Math.max(0, clause.indexOf(recurrence.text))
+    const found = frequencyPhrase(clause)
+    if (found === null) return []
+    const at = start + Math.max(0, clause.indexOf(found.text))
     return {
       field: 'frequency',
-      recurrence,
-      ...located(text, { start: at, end: at + recurrence.text.length }),
+      recurrence: found.recurrence,
+      ...located(text, { start: at, end: at + found.text.length }),
     }
   })
 
