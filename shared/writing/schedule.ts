@@ -94,7 +94,8 @@ export function moveBlock(
   for (const { id: block, kind, number } of lines) {
     const attributes = {
       months,
-      number: number === '' ? '' : null,
+      // A bullet is right in any month, but a typed number is not.
+      number: number != null && !/[\p{L}\p{N}]/u.test(number) ? number : null,
       monthHeading: null,
       lead: null,
       tail: null,

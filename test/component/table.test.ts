@@ -241,3 +241,21 @@ test('on a phone, every tapped row of a long list is selected, however tall the 
   for (let at = 1; at <= 8; at++) await table.row(`第${at}车间`).checkbox.click()
   await table.bar.text('已选8项').waitFor()
 })
+
+test('retyping a cell confirms a doubted sum, and moves an item to the day that its sentence has', async () => {
+  const plan = await mountTable(
+    '2027年工作计划\n一、月度安排\n三月份：\n1、义卖，预计收入900元\n2、组织全体职工4月17日去植树',
+  )
+  const { table, editor } = plan
+  for (const [row, column, words] of [
+    ['义卖', 'budget', '900元'],
+    ['植树', 'time', '4月17日'],
+  ] as const) {
+    await table.row(row).cell(column).click()
+    await plan.press('Backspace')
+    await plan.type(words)
+    await plan.press('Enter')
+  }
+  await expect.poll(() => table.group('4月').titles()).toHaveLength(1)
+  await expect.poll(() => editor.lines()).toContain('义卖，预计收入900元（经费：900元）')
+})

@@ -3,7 +3,8 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import { narrow } from '#shared/plan/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type Entry, readingOf, withText } from '#shared/writing/fields/entry.ts'
-import { emptyField, type FieldValues, parseField } from '#shared/reading/reader/fields/values.ts'
+import { emptyField, type FieldValues, hasValues, parseField } from '#shared/reading/reader/fields/values.ts'
+import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
 import { type Rewrite, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { type BlockReading, readBlock } from '#shared/reading/reader/readBlock.ts'
@@ -92,6 +93,15 @@ function readInPlan({ typed: { front, plan } }: OpenedEntry, entry: Entry): Read
   return (entry.kind === 'goal' ? goals : monthly).find(({ start }) => start === own?.start) ?? own
 }
 
+/** Whether entering a field's present words says something: they are in doubt, or not the entry's value. */
+function isUnsettled(opened: OpenedEntry, name: FieldName, words: string): boolean {
+  const reading: FieldValues & Partial<Pick<Reading, 'doubt'>> = opened.reading ?? {}
+  const months = name === 'due' ? valuesOf(opened, name, words)?.months : undefined
+  return (
+    DOUBTED[reading.doubt?.reason ?? ''] === name || (months !== undefined && !hasValues(reading, { months }))
+  )
+}
+
 export function draftOf(opened: OpenedEntry, changes: Changes, keepsSentence = false): Draft {
   const { entry, fields, sentence, typed } = opened
   const lang = langFor(changes.what ?? sentence, typed.plan)
@@ -100,7 +110,7 @@ export function draftOf(opened: OpenedEntry, changes: Changes, keepsSentence = f
   for (const field of fields) {
     const { name, shown, automatic } = field
     const own = changes[name]
-    if (own !== undefined && (own !== shown || automatic !== null))
+    if (own !== undefined && (own !== shown || automatic !== null || isUnsettled(opened, name, own)))
       words[name] = spell(opened, name, own, lang)
     const written = words[name] ?? shown
     const values = valuesOf(opened, name, written)

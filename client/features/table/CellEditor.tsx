@@ -55,15 +55,18 @@ export function CellEditor(props: CellEditorProps) {
   const form = useRef<HTMLFormElement>(null)
   const input = useRef<HTMLInputElement>(null)
   const initial = wordsOfCell(opened, column)
-  const changesFor = (own: string, added: Typed['beside']): Changes => ({
-    ...(own === initial ? {} : { ...preset, ...changesOfCell(opened, column, own) }),
+  /** Retyping a cell's words may confirm them, so only an untouched cell (null) has no changes. */
+  const changesFor = (own: string | null, added: Typed['beside']): Changes => ({
+    ...(own === null || (own === '' && initial === '')
+      ? {}
+      : { ...preset, ...changesOfCell(opened, column, own) }),
     ...added,
   })
   const kept = useDraft(journal, {
     name: `cell ${column} ${draftNameOf(opened)} ${preset?.owners ?? ''}`,
     label: heading,
     initial: UNTOUCHED,
-    words: (cell) => typedWords(opened, changesFor(cell.words ?? initial, cell.beside)),
+    words: (cell) => typedWords(opened, changesFor(cell.words === initial ? null : cell.words, cell.beside)),
     basis: () => draftBasisOf(opened),
     isOpen,
   })
@@ -75,7 +78,7 @@ export function CellEditor(props: CellEditorProps) {
   const value = typed ?? initial
   const { plan } = opened.typed
 
-  const changes = changesFor(value, beside)
+  const changes = changesFor(typed, beside)
   const proposed = isOpen ? draftOf(opened, changes, keepsSentence) : null
 
   useLayoutEffect(() => {
@@ -105,8 +108,9 @@ export function CellEditor(props: CellEditorProps) {
   /** Only 保存 or Enter, after the warning, overrides a colleague's words. */
   const save = async (move: Move, wanted = changes, isConfirmed = false): Promise<void> => {
     if (isLeaving.current) return undefined
-    if (Object.keys(wanted).length === 0) return close(move, false)
     const draft = draftOf(opened, wanted, keepsSentence)
+    const isSameTitle = column === 'title' && wanted.what === initial
+    if (Object.keys(draft.words).length === 0 || isSameTitle) return close(move, false)
     isLeaving.current = true
     const overrides = isConfirmed && obstacle?.reason === 'conflict' ? obstacle.theirs : undefined
     const found = await saveFields(editor, draft, { overrides }).finally(() => {
@@ -129,7 +133,7 @@ export function CellEditor(props: CellEditorProps) {
     // A month goes beside words that name none, and does not replace them.
     const added = { month: `${month}` }
     type({ beside: added })
-    void save('stay', changesFor(value, added))
+    void save('stay', changesFor(typed, added))
   }
 
   const onKeyDown = (event: KeyboardEvent): void => {

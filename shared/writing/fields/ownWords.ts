@@ -1,5 +1,5 @@
 /** The edits that replace a value's own words where they stand. */
-import { deletion, type FieldName } from '#shared/plan/fields.ts'
+import { deletion, type FieldName, withoutBracketedFields } from '#shared/plan/fields.ts'
 import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { pattern, withFlags } from '#shared/reading/reader/text/patterns.ts'
@@ -14,7 +14,7 @@ import {
   separatorFor,
 } from '#shared/reading/reader/fields/spans.ts'
 import { parseField } from '#shared/reading/reader/fields/values.ts'
-import { BODY_SUFFIX } from '#shared/reading/reader/values/people.ts'
+import { BODY_SUFFIX, namesIn } from '#shared/reading/reader/values/people.ts'
 import { parseTime } from '#shared/reading/reader/values/time.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { entriesOf, type Entry } from './entry.ts'
@@ -153,16 +153,24 @@ function standsAlone(text: string, span: Span, name: FieldName): boolean {
   return name === 'owners' && !isInWord && !BODY_SUFFIX.test(text.slice(span.start, span.end))
 }
 
-/** Dev is organising (Owner: Dev): replaces a labelled field's `old` words where the sentence repeats them. */
+/** Dev is organising (Owner: Dev): replaces a labelled field's `old` words where the entry's sentences repeat them. */
 export function editsOfRepeat(entry: Entry, own: Placed, wanted: Wanted, old: string): TextEdit[] {
-  const { start, end } = entry.block.kind === 'monthlyItem' ? own : sentenceAround(entry.text, own)
-  const sentence = maskQuoted(entry.text.slice(start, end))
+  // One name stands for one, and "Gemma and Raj are responsible" says the new value already.
+  const names = wanted.name === 'owners' ? [wanted.words, old].map(namesIn) : []
+  if (names[0]?.length !== names[1]?.length) return []
+  const { start } = entry.block.kind === 'monthlyItem' ? own : sentenceAround(entry.text, own)
+  const next = entriesOf(entry)
+    .filter((one) => one.start >= own.end)
+    .map((one) => sentenceAround(entry.text, one).start)
+  const end = Math.max(own.end, Math.min(entry.block.text.length, ...next))
+  const sentence = maskQuoted(withoutBracketedFields(entry.text).slice(start, end))
   const at = sentence.indexOf(old)
   const span = { start: start + at, end: start + at + old.length }
   const isRepeat =
     at >= 0 &&
     sentence.lastIndexOf(old) === at &&
     own.tails.every((tail) => !overlap(tail, span)) &&
+    !sentence.includes(wanted.words) &&
     standsAlone(sentence, { start: at, end: at + old.length }, wanted.name)
   return isRepeat ? editsInSentence(entry, { ...own, spans: { [wanted.name]: [span] } }, wanted) : []
 }

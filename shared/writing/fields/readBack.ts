@@ -1,7 +1,9 @@
 /** Reads an edit back: it must give the new value, and leave the rest alone. */
 import { type FieldName, isBlank } from '#shared/plan/fields.ts'
 import { isPending } from '#shared/reading/reader/items/items.ts'
-import { entriesOf, type Entry, entryOf, placedOf, readingOf, wordsOfField } from './entry.ts'
+import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
+import { readBlock } from '#shared/reading/reader/readBlock.ts'
+import { entriesOf, type Entry, entryOf, placedOf, readingOf, withText, wordsOfField } from './entry.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { isClock } from '#shared/reading/reader/fields/readFields.ts'
 import { rereadCells, wordsInRow } from './row.ts'
@@ -86,6 +88,14 @@ export function hasWords(entry: Entry, name: FieldName, words: string): boolean 
   // Only a goal block has a day, and an item keeps its hour.
   const { time, ...values } = said
   return hasValues(reading, values) && (entry.kind === 'goal' || (reading.time ?? '').includes(time ?? ''))
+}
+
+/** Whether the reader would ask about this field, and leave a budget out of the total. */
+export function isInDoubt(entry: Entry, name: FieldName): boolean {
+  const { block, context } = withText(entry, entry.text)
+  const { goals, monthly } = readBlock({ ...block, fix: null }, context)
+  const { doubt } = (entry.kind === 'goal' ? goals : monthly)[entry.index] ?? {}
+  return DOUBTED[doubt?.reason ?? ''] === name
 }
 
 export const isWrittenInRow = (before: Entry, after: Entry, name: FieldName, words: string): boolean =>

@@ -7,12 +7,13 @@ import type { Plan } from '#shared/plan/plan.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { FIELDS_OF, parseField } from '#shared/reading/reader/fields/values.ts'
 import { printedBudget } from '#shared/reading/render/budgetWords.ts'
+import { formatMonths } from '#shared/reading/render/notes.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { editBetween, type Entry, placedOf, sentenceOf, withText, wordsOfField } from './entry.ts'
 import { firstField, type Step, withoutLastField } from './firstField.ts'
 import { addedLabels, asOneValue, changedLabels, type Way } from './labels.ts'
 import { editsInSentence, editsOfRepeat, ONLY_MONTHS, type Wanted } from './ownWords.ts'
-import { changedOthers, hasWords, isWritten, isWrittenInRow } from './readBack.ts'
+import { changedOthers, hasWords, isInDoubt, isWritten, isWrittenInRow } from './readBack.ts'
 import { type CellEdit, cellEdits, editsInLine, waysInRow, wordsInRow } from './row.ts'
 
 /** The words of the fields that the author changed. '' empties a field. */
@@ -80,6 +81,18 @@ function inRow(
     .find(isRight)
 }
 
+/** A value that the row repeats in another cell, such as the month of the sentence's day, changes there too. */
+function withRepeatInRow(entry: Entry, { name, words, lang }: Wanted, edits: Way): Step | undefined {
+  const step = stepOf(entry, { name, words, lang }, edits)
+  const months = name === 'due' ? parseField(entry.kind, name, words, entry.context)?.months : undefined
+  const isInRowsMonth = months?.every((month) => entry.context.cell?.months.includes(month))
+  if (wordsInRow(entry, name) === null || isInRowsMonth || (name === 'due' && !months)) return undefined
+  for (const next of waysInRow(step.entry, name, months ? formatMonths(months, null, lang) : words))
+    if (isWritten(entry, next, name, words) && changedOthers(entry, next, name)?.length === 0)
+      return { entry: next, edits }
+  return undefined
+}
+
 /** Replaces the value's own words, in the sentence or in its row. */
 function inOwnWords(
   entry: Entry,
@@ -90,10 +103,11 @@ function inOwnWords(
   const { name, words } = wanted
   const mayChange = (other: Entry): boolean => hasWords(other, name, words) && isAlsoSet?.(other) === true
   const ways = editsInSentence(entry, own, wanted).map((edit) => [edit])
-  return (
-    (own.spans[name] ? undefined : inRow(entry, wanted, mayChange)) ??
+  const step =
+    (own.spans[name] ? withRepeatInRow(entry, wanted, ways[0] ?? []) : inRow(entry, wanted, mayChange)) ??
     firstRight(entry, wanted, ways, mayChange)
-  )
+  // A labelled field settles what the sentence leaves open, such as which of two sums counts.
+  return step && name === 'budget' && isInDoubt(step.entry, name) ? undefined : step
 }
 
 /** Writes a labelled field, unless the item's new heading says it all. A blank field clears what stands elsewhere. */
@@ -111,10 +125,10 @@ function inLabel(entry: Entry, own: Placed, wanted: Wanted): Step {
 }
 
 /** A budget as a sentence or a cell prints it: =400*20 is 8000元（400元×20）. */
-function inPrint(wanted: Wanted): Wanted {
+function inPrint({ table }: Entry, wanted: Wanted): Wanted {
   const { name, words, lang } = wanted
   if (name !== 'budget' || !/[=＝*＊]|\d ?(?:千|[kx]\b)/iu.test(words)) return wanted
-  const { sum, working } = printedBudget(words, lang)
+  const { sum, working } = printedBudget(words, lang, table?.conventions.currency)
   return { ...wanted, words: working ? sum + (lang === 'en' ? ` (${working})` : `（${working}）`) : sum }
 }
 
@@ -129,7 +143,9 @@ function writeField(
   const old = wordsOfField(entry, name) ?? wordsInRow(entry, name) ?? ''
   const isEmptyCell = isBlank(old) && entry.context.cell !== null
   const replaced =
-    !options.keepsSentence || isEmptyCell ? inOwnWords(entry, own, inPrint(wanted), options) : undefined
+    !options.keepsSentence || isEmptyCell
+      ? inOwnWords(entry, own, inPrint(entry, wanted), options)
+      : undefined
   if (replaced !== undefined) return { ...replaced, replacesWords: replaced.entry !== entry && !isEmptyCell }
 
   const step = inLabel(entry, own, wanted)
@@ -173,9 +189,11 @@ export function rewriteEntry(
     const words = isBlank(typed) ? '' : asOneValue({ name, words: typed, lang })
     const shown = wordsOfField(entry, name)
     const isSame = shown !== null && words === (isBlank(shown) ? '' : shown)
-    if (isSame || (entry.span && words === '')) continue
+    // Entering the words that are in doubt confirms them.
+    if ((isSame && !isInDoubt(entry, name)) || (entry.span && words === '')) continue
     // A figure that was just typed in the sentence was not shown in the field, so it stays.
-    const keepsSentence = options.keepsSentence || (shown !== null && wordsOfField(original, name) === null)
+    const isUnseen = shown !== null && wordsOfField(original, name) === null
+    const keepsSentence = options.keepsSentence || isSame || isUnseen
     const step = writeField(entry, { name, words, lang }, { ...options, keepsSentence })
     edits.push(...step.edits)
     replacesWords ||= step.replacesWords

@@ -107,6 +107,21 @@ describe('setting a field', () => {
     ['春游，经费500元。', { budget: '3千元' }, '春游，经费3000元。'],
     ['春游', { owners: '何静（工会\n罗斌' }, '春游（负责人：何静 工会 罗斌）'],
     ['Dev is organising (Owner: Dev).', { owners: 'Maureen' }, 'Maureen is organising (Owner: Maureen).'],
+    [
+      'Gemma and Raj will run it (Owner: Gemma).',
+      { owners: 'Gemma and Raj' },
+      'Gemma and Raj will run it (Owner: Gemma and Raj).',
+    ],
+    [
+      'Fireworks. Anneka has £800 for this.',
+      { budget: '£800' },
+      'Fireworks. Anneka has £800 for this (Budget: £800).',
+    ],
+    [
+      '春游，车费900元，另需门票600元。',
+      { budget: '1500元' },
+      '春游，车费900元，另需门票600元（经费：1500元）。',
+    ],
     ['Dev’s farewell (Owner: Dev).', { owners: 'Maureen' }, 'Dev’s farewell (Owner: Maureen).'],
     ['女工委换届（负责人：女工委）', { owners: '何静' }, '女工委换届（负责人：何静）'],
   ])('of an item under March: %s with %o', (text, changes, expected) => {
@@ -180,6 +195,13 @@ describe('in a plan', () => {
   ])('keeps an occasion in the title: %j', (lines, expected) => {
     const { text, plan } = edited(lines, 'monthlyItem', { due: '8月' })
     expect([text, plan.monthly[0]?.months]).toEqual([expected, [8]])
+  })
+
+  it('replaces a former owner in the sentence that follows', () => {
+    const text = 'Recruit 60 members by October (Owner: Bernadette). Bernadette will see to this.'
+    expect(edited(['Plan for 2027', 'Our aims', text], 'goal', { owners: 'Hattie' }).text).toBe(
+      text.replaceAll('Bernadette', 'Hattie'),
+    )
   })
 
   it('clears the month of a lunar festival', () => {

@@ -164,3 +164,24 @@ describe('a table with a row for each task', () => {
     ])
   })
 })
+
+describe('a value that the sentence and its row both state', () => {
+  const table = () =>
+    tableOf(
+      'Month|Activity|Who|Cost',
+      'January|Pay survey, closing on 29 January|Denise|£90',
+      'February|Branch AGM on 24 February, with £200 for sandwiches|Owen|£200',
+      'February|Pensions briefing|Owen|£55',
+    )
+
+  test.each<[string, Changes, number, string]>([
+    ['AGM', { budget: '£240' }, 1, 'February|Branch AGM on 24 February, with £240 for sandwiches|Owen|£240'],
+    ['survey', { due: '5 February' }, 0, 'February|Pay survey, closing on 5 February|Denise|£90'],
+    ['survey', { due: '5 January' }, 0, 'January|Pay survey, closing on 5 January|Denise|£90'],
+    ['Pensions', { budget: '100*3' }, 2, 'February|Pensions briefing|Owen|£300 (£100×3)'],
+  ])('changes in both: %s with %j', (words, changes, row, expected) => {
+    const after = set(table(), words, changes)
+    expect(rowsOf(after)[row]).toBe(expected)
+    expect(rowsIn(after).map(({ leftOut }) => leftOut)).toEqual([null, null, null])
+  })
+})
