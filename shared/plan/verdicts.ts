@@ -42,3 +42,15 @@ export const lostDashKey = (block: string): string => `${block} lostDash`
 
 export const notesLostDash = (verdicts: Verdicts = {}): boolean =>
   Object.keys(verdicts).some((key) => key.endsWith(lostDashKey('')))
+
+const NAME = 'name '
+
+/** A verdict that these words are a name. A sentence that still has a former owner is found by it. */
+export const nameKey = (name: string): string =>
+  NAME + Array.from({ length: name.length }, (_, at) => name.charCodeAt(at).toString(36)).join('_')
+
+export const namesOf = (verdicts: Verdicts = {}): string[] =>
+  Object.keys(verdicts)
+    .filter((key) => key.startsWith(NAME))
+    .map((key) => key.slice(NAME.length).split('_'))
+    .map((units) => units.map((unit) => String.fromCharCode(parseInt(unit, 36))).join(''))

@@ -58,6 +58,8 @@ export class WorkingCopy {
   blocks: readonly Block[]
   /** The entries that the author confirmed by entering a value. */
   readonly confirmed: Found[] = []
+  /** The former owners whom an entry's words still name. */
+  readonly formerOwners: string[] = []
   private readonly visited = new Set<BlockId>()
   private lastRead: ReadText
 

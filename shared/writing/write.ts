@@ -1,6 +1,6 @@
 /** The writer's entry: a text and a list of operations in, a change out. It is pure, so new ids are passed in. */
 import { BlockId } from '#shared/plan/ids.ts'
-import { type Verdicts, verdictKey } from '#shared/plan/verdicts.ts'
+import { nameKey, type Verdicts, verdictKey } from '#shared/plan/verdicts.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
 import { addEntry } from './addEntry.ts'
@@ -103,6 +103,7 @@ function verdictsAfter(copy: WorkingCopy): Verdicts {
     const now = verdict && copy.follow(before)
     if (now && stored[verdictKey(now.reading)] !== verdict) verdicts[verdictKey(now.reading)] = verdict
   }
+  for (const key of copy.formerOwners.map(nameKey)) if (stored[key] === undefined) verdicts[key] = 'right'
   return verdicts
 }
 

@@ -3,7 +3,7 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import { narrow } from '#shared/plan/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type Entry, readingOf, withText } from '#shared/writing/fields/entry.ts'
-import { emptyField, type FieldValues, hasValues, parseField } from '#shared/reading/reader/fields/values.ts'
+import { emptyField, type FieldValues, parseField } from '#shared/reading/reader/fields/values.ts'
 import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
 import { type Rewrite, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
@@ -93,13 +93,12 @@ function readInPlan({ typed: { front, plan } }: OpenedEntry, entry: Entry): Read
   return (entry.kind === 'goal' ? goals : monthly).find(({ start }) => start === own?.start) ?? own
 }
 
-/** Whether entering a field's present words says something: they are in doubt, or not the entry's value. */
+/** Whether entering a field's present words says something: they are in doubt, or the item is under another month. */
 function isUnsettled(opened: OpenedEntry, name: FieldName, words: string): boolean {
-  const reading: FieldValues & Partial<Pick<Reading, 'doubt'>> = opened.reading ?? {}
-  const months = name === 'due' ? valuesOf(opened, name, words)?.months : undefined
-  return (
-    DOUBTED[reading.doubt?.reason ?? ''] === name || (months !== undefined && !hasValues(reading, { months }))
-  )
+  const { reading, entry } = opened
+  const months = name === 'due' && entry.block.kind === 'monthlyItem' && valuesOf(opened, name, words)?.months
+  const isElsewhere = Array.isArray(months) && months.join() !== entry.months.join()
+  return isElsewhere || DOUBTED[reading?.doubt?.reason ?? ''] === name
 }
 
 export function draftOf(opened: OpenedEntry, changes: Changes, keepsSentence = false): Draft {

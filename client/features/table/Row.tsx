@@ -157,9 +157,11 @@ function RowView(props: RowProps) {
           <span className="task-when">
             {own([cells.time, cells.frequency].filter(Boolean).join(' '))}
             {item?.expected != null && <small className="soft"> {fix.times(item.expected)}</small>}
-            {editable && cells.time !== '' && months.length === 0 && !isCompleteTime(entry?.words?.due) && (
-              <small className="text-warn"> {words.whichMonth}</small>
-            )}
+            {editable &&
+              cells.time !== '' &&
+              cells.frequency === '' &&
+              months.length === 0 &&
+              !isCompleteTime(entry?.words?.due) && <small className="text-warn"> {words.whichMonth}</small>}
           </span>
           <span className="task-strip" style={{ backgroundImage: stripOf(term, months) }} />
         </>,

@@ -1,5 +1,6 @@
 /** Between a cell's words and the fields of its entry. */
 import { parseField } from '#shared/reading/reader/fields/values.ts'
+import { frequencyPhrase } from '#shared/reading/reader/phrases/recurrence.ts'
 import type { Changes } from '../fieldEditor/draft.ts'
 import type { OpenedEntry } from '../fieldEditor/openEntry.ts'
 import type { Column } from './cursor.ts'
@@ -29,8 +30,11 @@ export function fieldOfCell(
   words: string,
 ): 'what' | 'target' | 'due' | 'frequency' | 'owners' | 'budget' {
   if (column !== 'time') return column === 'title' ? 'what' : column
-  const { recurrence, months } = parseField(kind, 'due', words.trim()) ?? {}
-  return recurrence && !months ? 'frequency' : 'due'
+  const said = parseField(kind, 'due', words.trim())
+  // 每三周一次 has no typed value, but is a frequency all the same.
+  const repeats =
+    said === null ? kind !== 'goal' && frequencyPhrase(words) !== null : said.recurrence && !said.months
+  return repeats ? 'frequency' : 'due'
 }
 
 /** The new words replace what the cell held: 每月 in place of 3月 leaves no month. */

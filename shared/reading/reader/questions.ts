@@ -1,4 +1,5 @@
 import type { Block, Front } from '#shared/plan/block.ts'
+import { isBlank } from '#shared/plan/fields.ts'
 import type { FixFields } from '#shared/plan/fix.ts'
 import { hashOf } from '#shared/plan/hash.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
@@ -46,7 +47,11 @@ const keyOf = (kind: Question['kind'], block: BlockId, words: string): string =>
   `${kind} ${block} ${hashOf(words).toString(36)}`
 
 const isUndated = ({ source, months, recurrence, words }: MonthlyItem): boolean =>
-  source === 'block' && months.length === 0 && recurrence === null && !isCompleteTime(words?.due)
+  source === 'block' &&
+  months.length === 0 &&
+  recurrence === null &&
+  isBlank(words?.frequency ?? '') &&
+  !isCompleteTime(words?.due)
 
 function doubtQuestions(block: Block, goal: Goal, goals: readonly Goal[]): Question[] {
   const { doubt, quote, start } = goal

@@ -136,6 +136,10 @@ export function editsInSentence(entry: Entry, own: Placed, wanted: Wanted): Text
   const [span] = spans
   if (span === undefined || span.label !== undefined) return []
   if (name === 'due' && namesOccasion(entry, own, span)) return []
+  // Under another heading, the sentence's day may lie in the new month already.
+  const stated = parseField(entry.kind, name, entry.text.slice(span.start, span.end), entry.context)?.months
+  const isMoved = entry.block.kind === 'monthlyItem' && stated?.join() !== entry.months.join()
+  if (isMoved && ONLY_MONTHS.test(words) && stated?.join() === said?.months?.join()) return []
   // A price per head is not the budget, and neither is a sum that may be something else: 预计可收24000元.
   const isOtherSum =
     (own.reading.amount?.per !== undefined && !said?.amount?.per) ||

@@ -119,7 +119,7 @@ export function isWritten(before: Entry, after: Entry, name: FieldName, words: s
     before.text === after.text &&
     'months' in wanted &&
     hasValues(now.reading, wanted) &&
-    (span === undefined || (old.spans[name] === undefined && !time))
+    (span === undefined || (!time && before.months.join() !== after.months.join()))
   if (span === undefined || isUnderHeading) return isUnderHeading
   const shown = wordsOfField(after, name) ?? ''
   if (span.label !== undefined) return shown === words && (!isBlank(words) || !hasField(now.reading, name))

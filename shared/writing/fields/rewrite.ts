@@ -2,7 +2,7 @@
  * Sets a field by writing words: where its value stands in the sentence or the row, or else in a labelled field. Each
  * edit is read back, and the first that gives the value and leaves every other entry alone is taken.
  */
-import { applyEdit, BLANK, type FieldName, isBlank } from '#shared/plan/fields.ts'
+import { applyEdit, BLANK, type FieldName, isBlank, withoutLabelled } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { FIELDS_OF, parseField } from '#shared/reading/reader/fields/values.ts'
@@ -115,9 +115,13 @@ function inLabel(entry: Entry, own: Placed, wanted: Wanted): Step {
   const { name, words } = wanted
   const isMoved = name === 'due' && entry.block.kind === 'monthlyItem' && own.reading.source === 'block'
   const needsNoWords = words === '' || (isMoved && (ONLY_MONTHS.test(words) || entry.text.includes(words)))
-  const changed =
-    firstRight(entry, wanted, [...changedLabels(entry, own, wanted), ...(needsNoWords ? [[]] : [])]) ??
-    withoutLastField(entry, own, wanted)
+  const old = wordsOfField(entry, name)
+  // A dash shows that the sentence, which still has the old words, no longer holds.
+  const needsBlank = words === '' && old !== null && withoutLabelled(entry.text).includes(old)
+  const changed = needsBlank
+    ? undefined
+    : (firstRight(entry, wanted, [...changedLabels(entry, own, wanted), ...(needsNoWords ? [[]] : [])]) ??
+      withoutLastField(entry, own, wanted))
   if (changed !== undefined) return changed
   const value = { ...wanted, words: words || BLANK }
   const ways = [...(words === '' ? changedLabels(entry, own, value) : []), ...addedLabels(entry, own, value)]
@@ -189,8 +193,11 @@ export function rewriteEntry(
     const words = isBlank(typed) ? '' : asOneValue({ name, words: typed, lang })
     const shown = wordsOfField(entry, name)
     const isSame = shown !== null && words === (isBlank(shown) ? '' : shown)
-    // Entering the words that are in doubt confirms them.
-    if ((isSame && !isInDoubt(entry, name)) || (entry.span && words === '')) continue
+    // Entering the same words confirms them if they are in doubt, and moves an item that is under another month.
+    const isMoved =
+      entry.block.kind === 'monthlyItem' &&
+      monthsFor(entry, { name, words, lang }).join() !== entry.months.join()
+    if ((isSame && !isMoved && !isInDoubt(entry, name)) || (entry.span && words === '')) continue
     // A figure that was just typed in the sentence was not shown in the field, so it stays.
     const isUnseen = shown !== null && wordsOfField(original, name) === null
     const keepsSentence = options.keepsSentence || isSame || isUnseen

@@ -7,6 +7,7 @@ import { makeReader } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'
 import { importOf } from '../../harness/importing.ts'
+import { entryWith, textOf, written } from '../../harness/operations.ts'
 
 type Text = { front: Front; blocks: readonly Block[] }
 
@@ -29,9 +30,11 @@ test.each([
   [`${JULY}Coffee morning (Anneka, no cost) (Budget: £25)`, 'budget no cost / £25'],
   [`${JULY}Walk the estate every three weeks (Repeats: monthly)`, 'frequency every three weeks / monthly'],
   [
-    'Plan 2027\nOur aims\nWe’ll hold a picnic on 3rd July (This task’s budget: £400). Hattie is organising and we have put aside £350.',
+    'Plan 2027\nActivities\nWe’ll hold a picnic on 3rd July (This task’s budget: £400). Hattie is organising and we have put aside £350.',
     'budget £350 / £400',
   ],
+  [`${MEASURES}年底前建成阅览室1间（本目标经费：25000元），投入3万元。`, 'budget 3万元 / 25000元'],
+  [`${MEASURES}三八节当天组织插花（时间：3月12日）。`, 'due 三八节当天 / 3月12日'],
   [`${MARCH}组织全体职工4月17日去植树`, 'due 4月17日 / 3月'],
   [`${MARCH}由王芳负责组织春游（负责人：—）`, 'owners 王芳 / '],
   [`${MARCH}陈静带队春游（负责人：李红）`, 'owners 陈静 / 李红'],
@@ -113,4 +116,10 @@ test('[R16] a stored correction is compared with its sentence once the annex pri
   expect(inShort({ front: { ...front, fields: 'annex' }, blocks: corrected })).toEqual([
     'target 12人次 / 18人次',
   ])
+})
+
+test('[R16] a former owner stays a known name', () => {
+  const text = textOf(`${MARCH}走访困难职工，何秀英带队（负责人：何秀英）`)
+  const cleared = written(text, { type: 'set', entry: entryWith(text, '走访'), changes: { owners: '' } })
+  expect(inShort(cleared)).toEqual(['owners 何秀英 / '])
 })

@@ -122,6 +122,7 @@ describe('setting a field', () => {
       { budget: '1500元' },
       '春游，车费900元，另需门票600元（经费：1500元）。',
     ],
+    ['4月17日清理海滩', { due: '4月' }, '4月17日清理海滩'],
     ['Dev’s farewell (Owner: Dev).', { owners: 'Maureen' }, 'Dev’s farewell (Owner: Maureen).'],
     ['女工委换届（负责人：女工委）', { owners: '何静' }, '女工委换届（负责人：何静）'],
   ])('of an item under March: %s with %o', (text, changes, expected) => {

@@ -10,7 +10,7 @@ import { type FieldName, fieldsIn, isBlank, withoutBracketedFields } from '#shar
 import { hashOf } from '#shared/plan/hash.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { verdictKey } from '#shared/plan/verdicts.ts'
+import { namesOf, verdictKey } from '#shared/plan/verdicts.ts'
 import { kindOf, overlap, type Reading, sentenceAround, wordsAt } from '../../reader/fields/spans.ts'
 import type { Placed } from '../../reader/fields/placed.ts'
 import { type EntryKind, FIELDS_OF, hasValues, valuesIn } from '../../reader/fields/values.ts'
@@ -146,7 +146,7 @@ function isAccountedFor(
     const [isOwn, isTheirs] = [contains(own.placed, statement), contains(placed, statement)]
     if (!isOwn && isTheirs && !overlap(placed, own.placed)) return true
     // A goal that was read from the same words as an item has only inherited the item's old value.
-    const mayBeTheirs = !isOwn || (isTheirs && placed.start > own.placed.start)
+    const mayBeTheirs = overlap(placed, own.placed) ? isTheirs && placed.start > own.placed.start : !isOwn
     return (
       mayBeTheirs &&
       statement.field !== 'target' &&
@@ -161,7 +161,7 @@ const isOccasion = (statement: Statement, { entry, placed }: Subject): boolean =
   statement.field === 'due' &&
   statement.time.dates.every(({ isFestival }) => isFestival) &&
   (!isLabelled(placed, 'due') ||
-    ('festival' in entry && entry.festival !== null && entry.months.length === 1))
+    ('festival' in entry && entry.festival !== null && entry.months.length === 1 && entry.time === null))
 
 /** What an entry's row has in other cells, where a labelled field overrides it. A cell that other work takes is theirs. */
 function statementsInRow({ context }: BlockSource, own: Subject, near: readonly Subject[]): Statement[] {
@@ -202,7 +202,7 @@ export function contradictionsOf(
 ): Contradiction[] {
   const entries = Map.groupBy<string, Reading>([...plan.monthly, ...plan.goals], ({ block }) => block)
   const setting = { range: planRange(plan) ?? ANY_YEAR, conventions: text.conventions }
-  const knownNamesIn = nameFinder(plan, members)
+  const knownNamesIn = nameFinder(plan, members, namesOf(front.verdicts))
   const inBlock = (source: BlockSource): Contradiction[] => {
     const { block, context } = source
     const own = entries.get(block.id) ?? []

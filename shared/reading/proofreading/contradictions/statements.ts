@@ -113,10 +113,14 @@ const isInWord = (text: string, at: number): boolean =>
 /** The Dev of Dev Patel. */
 const GIVEN_NAME = /^\p{Lu}\p{Ll}{2,}(?= \p{Lu}\S+$)/u
 
-/** Finds the members and the plan's owners in a text. The plan's own body, such as 工会, is named throughout it. */
-export function nameFinder(plan: Plan, members: readonly string[]): (text: string) => Statement[] {
+/** Finds the members and the plan's present and former owners in a text. The plan's own body, such as 工会, is named throughout it. */
+export function nameFinder(
+  plan: Plan,
+  members: readonly string[],
+  former: readonly string[],
+): (text: string) => Statement[] {
   const heading = `${plan.title ?? ''} ${plan.organisation ?? ''}`
-  const owners = [...plan.goals, ...plan.monthly].flatMap((entry) => entry.owners)
+  const owners = [...plan.goals, ...plan.monthly].flatMap((entry) => entry.owners).concat(former)
   const givenNames = members.flatMap((name) => GIVEN_NAME.exec(name)?.[0] ?? [])
   const names = new Set([...members, ...givenNames, ...owners.filter((name) => !heading.includes(name))])
   const lengths = new Map<string, Set<number>>()
