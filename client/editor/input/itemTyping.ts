@@ -1,52 +1,26 @@
 import { type Editor, Extension, InputRule } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { TextSelection } from '@tiptap/pm/state'
+import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import { blockLabels, printNumber, typedNumber } from '#shared/plan/numbering.ts'
-import { renderedLines } from '#shared/reading/reader/items/monthDoubts.ts'
-import { isMonthNumber, monthNumbers } from '#shared/reading/reader/items/monthNumbers.ts'
-import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
+import { valueOf } from '#shared/plan/numerals.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { markdownHeading, NUMBER_SIGNS } from '../schema/nodes.ts'
-import { labelledTextOf } from '../readings/typedPlan.ts'
+import type { MonthLine } from '../readings/monthLine.ts'
+import { labelledTextOf, readerOf } from '../readings/typedPlan.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 
-/** A line with more months is a sentence, not a month heading. */
-const MAX_MONTHS = 3
-
-/** A typed month heading (三月份：), optionally followed by the first item. */
-type MonthLine = { months: string; heading: string; number: string | null; rest: number; isAlone: boolean }
-
-/** Parses a month heading: it ends with a colon or, on a line of its own, with 月份 or an English name or year. */
-function parseMonthLine(line: string): MonthLine | null {
-  const ownNumber = typedNumber(line)
-  const whole = monthHeadingOf(line)?.months ?? []
-  // 3、4月份： names two months, while 3、三月份： is item 3 of a list.
-  const skipped =
-    ownNumber?.level === 3 && (whole.length < 2 || whole[0] !== ownNumber.value) ? ownNumber.text.length : 0
-  const found = monthHeadingOf(line.slice(skipped))
-  if (found === null || found.months.length > MAX_MONTHS || line.includes('\n')) return null
-  const heading = line.slice(0, skipped + found.length)
-  const isAlone = heading.length === line.length
-  if (!/[：:]\s*$/u.test(heading) && !(isAlone && /(?:月份|[a-z.]|[a-z] \d{4})\s*$/iu.test(heading)))
-    return null
-  const number = typedNumber(line.slice(heading.length))?.text ?? null
-  const rest = heading.length + (number?.length ?? 0)
-  return { months: found.months.join(), heading, number, rest, isAlone }
-}
-
-/** Typing 七、八月份： triggers the heading rule at 七、. Recovers the months, unless 七、 is the expected number. */
-function monthLineFromHeading(editor: Editor, { attrs }: Node): MonthLine | null {
-  const plan = labelledTextOf(editor.state)
-  const at = plan?.blocks.findIndex(({ id }) => id === attrs['id']) ?? -1
-  if (plan === undefined || at < 0) return null
-  const blocks = plan.blocks.slice(0, at + 1)
-  const lines = renderedLines(blocks, blockLabels(plan.front, blocks))
-  const text = lines.at(-1)?.text ?? ''
-  const line = parseMonthLine(text)
-  if (line === null || !isMonthNumber(monthNumbers(lines, typedNumber), lines.length - 1)) return null
-  const before = text.length - (blocks[at]?.text.length ?? 0)
-  return { ...line, rest: line.rest - before }
+/** The month heading that a block is. Until the reader has loaded, only one month alone on its line is recognised. */
+function typedMonthLine({ state }: Editor, node: Node): MonthLine | null {
+  const [reader, text] = [readerOf(state), labelledTextOf(state)]
+  if (reader && text) return reader.monthLine(text, node)
+  const heading = node.textContent
+  const [, numeral, name = ''] = /^(?:(.{1,2})月(?:份[:：]?|[:：])|([A-Z][a-z]+):?)$/u.exec(heading) ?? []
+  const month = numeral ? valueOf(numeral) : ENGLISH_MONTHS.findIndex((one) => one === name) + 1
+  const isMonth =
+    month !== null && month >= 1 && month <= 12 && (isItem(node) || node.type.name === NODES.paragraph)
+  return isMonth ? { months: `${month}`, heading, number: null, rest: heading.length, isAlone: true } : null
 }
 
 const isItem = (node: Node | null): boolean => node?.type.name === NODES.monthlyItem
@@ -229,16 +203,13 @@ export const ItemTyping = Extension.create({
         if (line === null) return false
         const { node } = line
         if (node.type.name === NODES.heading) {
-          const month = node.attrs['level'] === 1 ? monthLineFromHeading(editor, node) : null
+          const month = typedMonthLine(editor, node)
           if (month !== null) beginMonth(editor, line, month)
           return month !== null
         }
         const isGoalOrItem = isItem(node) || node.type.name === NODES.goal
         if (!isGoalOrItem && node.type.name !== NODES.paragraph) return false
-        const month =
-          node.type.name === NODES.goal
-            ? null
-            : parseMonthLine(node.textBetween(0, node.content.size, undefined, '\n'))
+        const month = typedMonthLine(editor, node)
         if (month !== null && (month.isAlone || month.months !== node.attrs['months']))
           beginMonth(editor, line, month)
         else if (isGoalOrItem && node.content.size === 0) exitList(editor, line, false)

@@ -2,9 +2,9 @@ import { Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
+import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { visibleText } from '#shared/reading/inputs/html/visible.ts'
-import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
 import { NODE_DEPTH } from '#shared/text/schema.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
 import { undoManagerOf } from '../yjs/binding.ts'
@@ -25,10 +25,13 @@ const hasTooManyCells = (html: string): boolean => (html.match(/<t[dh][\s>]/giu)
 const isTooDeep = (node: Node, nodeDepth: number): boolean =>
   nodeDepth > NODE_DEPTH || node.children.some((child) => isTooDeep(child, nodeDepth + 1))
 
+/** Looser than the reader's grammar, which has not loaded. */
+const MAY_NAME_MONTH = new RegExp(`^.{0,12}(?:月|季度|${ENGLISH_MONTHS.join('|')})`, 'iu')
+
 /** Lines under a section's or month's heading are left for the reader. */
 function isHeadingLine({ textContent }: Node): boolean {
   const line = textContent.trim()
-  return (typedNumber(line)?.level ?? Infinity) < 3 || monthHeadingOf(line) !== null
+  return (typedNumber(line)?.level ?? Infinity) < 3 || MAY_NAME_MONTH.test(line)
 }
 
 export const clipboardContent = (event: ClipboardEvent): Pasted => ({

@@ -12,6 +12,7 @@ import { undoRepairKey } from '../yjs/safeUndo.ts'
 import { repairTails } from '../yjs/undoTails.ts'
 import { nestedNotes, type Notes, notesOf, sameItems } from './annexNotes.ts'
 import { shownReadings } from './entryRefs.ts'
+import { monthLineOf } from './monthLine.ts'
 import { decorateReadings, readingEvents } from './readingMarks.ts'
 import { type PlanReader, readerKey, type TypedPlanState } from './typedPlan.ts'
 
@@ -47,6 +48,7 @@ export const Reader = Extension.create({
     const read = makeReader()
     const reader: PlanReader = {
       read: memoizeWeak(({ front, blocks }) => ({ front, blocks, ...read(front, blocks) })),
+      monthLine: monthLineOf,
       decorator: (text) => {
         const { plan } = reader.read(text)
         const hasAnnex = text.front.fields === 'annex'

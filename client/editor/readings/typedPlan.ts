@@ -12,6 +12,7 @@ import { bindingOf } from '../yjs/binding.ts'
 import { type BlockDecorations, type DecorateBlock, decorateBlocks } from './blockDecorations.ts'
 import { blocksOfEditor } from './blocks.ts'
 import { Pacer } from './pacer.ts'
+import type { monthLineOf } from './monthLine.ts'
 
 /** The text's blocks with their numbers and month headings, which need no reader. */
 type LabelledText = { blocks: readonly Block[]; front: Front; labels: readonly BlockLabel[] }
@@ -21,6 +22,7 @@ export type PlanReader = {
   /** Returns the same object for the same text. */
   read: (text: LabelledText) => TypedPlanState
   decorator: (text: LabelledText) => DecorateBlock
+  monthLine: typeof monthLineOf
 }
 
 type State = {
@@ -36,7 +38,7 @@ type State = {
 const key = new PluginKey<State>('typedPlan')
 export const readerKey = new PluginKey('reader')
 
-const readerOf = (state: EditorState): PlanReader | undefined =>
+export const readerOf = (state: EditorState): PlanReader | undefined =>
   readerKey.get(state)?.spec['reader'] as PlanReader | undefined
 
 /** The blocks of exactly this state. Use `shownPlanOf` in code that runs on each key. */

@@ -70,7 +70,7 @@ test('a plan without entries, and a summary, have no annex', () => {
   expect(renderPlan(summary, 'annex')).toEqual(renderPlan(summary))
 })
 
-describe('R15: no words are lost from the paper', () => {
+describe('[R15] no words are lost from the paper', () => {
   test.each([
     ['monthlyItem', '春游（地点：西湖；负责人：王芳）。', '春游（地点：西湖）。', '1|春游|3月|王芳||'],
     ['monthlyItem', '春游（自愿参加，经费：3千元）', '春游（自愿参加）', '1|春游（自愿参加）|3月||3,000|'],
