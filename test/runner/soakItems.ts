@@ -65,6 +65,7 @@ export const ITEMS: readonly Item[] = [
         'writeFields',
         'taskTable',
         'operations',
+        'proseAndFields',
         'polish',
         'schedules',
       ].map((name) => `property/${name}`),

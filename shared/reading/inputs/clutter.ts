@@ -2,7 +2,7 @@
 import type { Block } from '#shared/plan/block.ts'
 import { type BlockLabel, typedNumber } from '#shared/plan/numbering.ts'
 import { isTitle } from '../reader/front/sections.ts'
-import { signingMonthLine } from '../reader/front/signature.ts'
+import { signingMonthLine } from '../reader/front/signingMonth.ts'
 import { TABLE } from '../reader/text/lines.ts'
 import { monthHeadingOf } from '../reader/phrases/monthHeadings.ts'
 import { toSimplified } from '../reader/text/toSimplified.ts'
