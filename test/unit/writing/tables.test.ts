@@ -166,7 +166,7 @@ describe('a table with a row for each task', () => {
 })
 
 describe('a value that the sentence and its row both state', () => {
-  const table = () =>
+  const table =
     tableOf(
       'Month|Activity|Who|Cost',
       'January|Pay survey, closing on 29 January|Denise|£90',
@@ -180,7 +180,7 @@ describe('a value that the sentence and its row both state', () => {
     ['survey', { due: '5 January' }, 0, 'January|Pay survey, closing on 5 January|Denise|£90'],
     ['Pensions', { budget: '100*3' }, 2, 'February|Pensions briefing|Owen|£300 (£100×3)'],
   ])('changes in both: %s with %j', (words, changes, row, expected) => {
-    const after = set(table(), words, changes)
+    const after = set(table, words, changes)
     expect(rowsOf(after)[row]).toBe(expected)
     expect(rowsIn(after).map(({ leftOut }) => leftOut)).toEqual([null, null, null])
   })
