@@ -137,3 +137,10 @@ test('a redline shows a changed field once, in its sentence', () => {
     },
   ])
 })
+
+test('Word keeps the annex’s total with its last entry, and with a low closing paragraph', async () => {
+  const xml = zipEntry((await exportDoc(withSetting(importDoc(PLAN)), 'docx')).bytes, 'word/document.xml')
+  const rows = xml.match(/<w:tr>.*?<\/w:tr>/gu) ?? []
+  expect(rows.map((row) => row.includes('<w:keepNext/>'))).toEqual([false, false, true, true])
+  expect(xml.split('</w:tbl>').at(-1)).toContain('w:line="20"')
+})

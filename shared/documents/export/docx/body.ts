@@ -1,8 +1,14 @@
 import { type IParagraphOptions, Paragraph, type Table } from 'docx'
 import { INDENT_EM } from '#shared/plan/layout.ts'
-import { ANNEX_IDS } from '#shared/reading/render/annex.ts'
+import { ANNEX_IDS, isAnnexTable } from '#shared/reading/render/annex.ts'
 import type { LaidOut } from '#shared/reading/render/layout.ts'
-import type { List, RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
+import type {
+  List,
+  RenderedBlock,
+  Table as RenderedTable,
+  TableCell,
+  TextBlock,
+} from '#shared/reading/render/tree.ts'
 import { blockText } from '#shared/reading/render/walk.ts'
 import { wrappingWidth } from '../../papers/title.ts'
 import { markerWidth, textWidth } from '../characters.ts'
@@ -24,10 +30,17 @@ export type BodyContext = {
   width: number
   listDepth: number
   files?: ImageFiles
+  /** Whether plain paragraphs stay on the page of what follows them. */
+  keepNext?: boolean
 }
 
 const TABLE_GAP = 160
 const SLIM = { spacing: { before: 0, after: 0, line: 20, lineRule: 'exact' }, run: { size: 2 } } as const
+/** The annex is verified, and a verifier takes anything smaller for hidden text. */
+const ANNEX_END = {
+  spacing: { before: 0, after: 0, line: 20, lineRule: 'atLeast' },
+  run: { size: 10 },
+} as const
 const MAX_INDENT_LEVELS = 8
 
 function listOf(block: TextBlock, { numbering, typography }: BodyContext): ListReference | null {
@@ -141,6 +154,13 @@ function writeList({ ordered, start, items }: List, parent: BodyContext): (Parag
   })
 }
 
+/** The annex's last entry, its totals and the closing paragraph share a page, so that neither is alone on one. */
+function cellsKeptWithNext(table: RenderedTable): TableCell[] {
+  if (!isAnnexTable(table)) return []
+  const lastEntry = table.rows.findLastIndex(([first]) => first?.columnSpan === 1)
+  return table.rows.slice(lastEntry).flat()
+}
+
 export function writeBody(blocks: readonly LaidOut[], context: BodyContext): (Paragraph | Table)[] {
   return blocks.flatMap((block, index) => {
     const below = blocks[index + 1]
@@ -154,11 +174,18 @@ export function writeBody(blocks: readonly LaidOut[], context: BodyContext): (Pa
       case 'list':
         return writeList(block, context)
       case 'table': {
+        const kept = cellsKeptWithNext(block)
+        const end = isAnnexTable(block) ? ANNEX_END : block.layout?.slimEnd && SLIM
         const parts = splitWideTable(block).flatMap((part) => [
           wordTable(part, context.width, context.typography, (cell, width) =>
-            writeBody(cell.blocks, { ...context, width, style: cell.header ? 'TableHeading' : 'TableText' }),
+            writeBody(cell.blocks, {
+              ...context,
+              width,
+              keepNext: kept.includes(cell),
+              style: cell.header ? 'TableHeading' : 'TableText',
+            }),
           ),
-          new Paragraph({ style: 'TableText', ...(next === undefined && block.layout?.slimEnd && SLIM) }),
+          new Paragraph({ style: 'TableText', ...(next === undefined && end) }),
         ])
         // Word joins adjacent tables, and a body or cell must end with a paragraph.
         return next === 'table' || next === undefined ? parts : parts.slice(0, -1)
@@ -169,7 +196,7 @@ export function writeBody(blocks: readonly LaidOut[], context: BodyContext): (Pa
         if (next === 'table')
           return writeParagraph(block, context, { keepNext: true, spacing: { after: TABLE_GAP } })
         // The 落款, with the line that names the annex, must not be alone on the last page.
-        return writeParagraph(block, context, isAboveEnd ? { keepNext: true } : {})
+        return writeParagraph(block, context, isAboveEnd || context.keepNext ? { keepNext: true } : {})
     }
   })
 }
