@@ -11,6 +11,7 @@ import { differingFields, langFor, monthsInWords } from './fieldWords.ts'
 import { addToMonthRow, monthCellsOf } from './monthRows.ts'
 import type { AddEntry, Refusal } from './operations.ts'
 import { endOfEntry, placeInSchedule } from './schedule.ts'
+import { labelLikeNeighbours } from './scheduleLabels.ts'
 import { addRow, taskCellsOf } from './tableRows.ts'
 import type { WorkingCopy } from './workingCopy.ts'
 import { writeFields } from './writeFields.ts'
@@ -111,6 +112,7 @@ function addBlock(copy: WorkingCopy, entry: Addition, text: string, lang: Plan['
   const next = copy.blocks[at]
   copy.apply({ type: 'insert', blocks: [...heading, block], before: next?.id ?? null })
   if (next && isEmptyLine(next)) copy.apply({ type: 'remove', block: next.id })
+  if (kind === 'monthlyItem') labelLikeNeighbours(copy, id)
 }
 
 /** The table that holds `near`. Without that, the one with the most items, unless items are blocks. */

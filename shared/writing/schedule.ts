@@ -7,7 +7,9 @@ import { sameRun } from '#shared/plan/numbering.ts'
 import type { Part, Plan } from '#shared/plan/plan.ts'
 import { monthOrder } from '#shared/plan/term.ts'
 import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
+import { isAllYear } from '#shared/reading/reader/values/time.ts'
 import { linesOf, removeBlock } from './editEntry.ts'
+import { closeNumbers, labelLikeNeighbours } from './scheduleLabels.ts'
 import type { WorkingCopy } from './workingCopy.ts'
 
 const orderOf = memoizeWeak(monthOrder)
@@ -22,6 +24,9 @@ const detailOf = memoize((heading): string | null => {
   return phrase?.time ?? phrase?.part ?? null
 })
 
+/** A line 全年 below a month is read as one of its items, but it heads the rest of that run. */
+const headsAllYear = ({ text }: Block): boolean => isAllYear(text.replace(/[:：]$/u, ''))
+
 type Item = { at: number; month: number | undefined; detail: string | null }
 
 function itemsIn(blocks: readonly Block[], from: number, to: number): Item[] {
@@ -29,11 +34,12 @@ function itemsIn(blocks: readonly Block[], from: number, to: number): Item[] {
   for (let at = from; at < to; at++) {
     const block = blocks[at]
     if (block?.kind !== 'monthlyItem') continue
-    const inherited = sameRun(blocks[at - 1], block) ? (items.at(-1)?.detail ?? null) : null
+    const above = sameRun(blocks[at - 1], block) ? items.at(-1) : undefined
+    const isUndated = headsAllYear(block) || (above !== undefined && above.month === undefined)
     items.push({
       at,
-      month: block.months?.[0],
-      detail: block.monthHeading ? detailOf(block.monthHeading) : inherited,
+      month: isUndated ? undefined : block.months?.[0],
+      detail: block.monthHeading ? detailOf(block.monthHeading) : (above?.detail ?? null),
     })
   }
   return items
@@ -49,7 +55,7 @@ export function endOfEntry(blocks: readonly Block[], at: number): number {
 /**
  * The index at which an item goes among those of a range; null if that has none. In order of preference: after the
  * run with the same month and part, after the month's plain run, before the month's first run, before the first later
- * month, after the last item.
+ * month, after the last dated item, after the last item.
  */
 export function placeInSchedule(
   plan: Plan,
@@ -64,14 +70,20 @@ export function placeInSchedule(
     ofMonth.findLast(({ detail }) => detail === part) ?? ofMonth.findLast(({ detail }) => detail === null)
   const isLater = (item: Item): boolean =>
     item.month !== undefined && rankOf(plan, item.month) > rankOf(plan, month)
-  return after(run) ?? ofMonth[0]?.at ?? items.find(isLater)?.at ?? after(items.at(-1)) ?? null
+  // An item under no heading may have a date in its words.
+  const isDated = (item: Item): boolean =>
+    item.month !== undefined ||
+    (blocks[item.at]?.months?.length === 0 && monthPhrases(blocks[item.at]?.text ?? '').length > 0)
+  const last = (month === undefined ? undefined : items.findLast(isDated)) ?? items.at(-1)
+  return after(run) ?? ofMonth[0]?.at ?? items.find(isLater)?.at ?? after(last) ?? null
 }
 
 /** Before these blocks leave, their month heading goes to the next item of their run. */
 export function handHeadingOn(copy: WorkingCopy, at: number, count: number): void {
   const [own, next] = [copy.blocks[at], copy.blocks[at + count]]
-  if (own?.monthHeading && next !== undefined && sameRun(own, next))
-    copy.apply({ type: 'set', block: next.id, attributes: { monthHeading: own.monthHeading } })
+  if (!own?.monthHeading || next === undefined || !sameRun(own, next)) return
+  const monthHeading = headsAllYear(next) ? '' : own.monthHeading
+  copy.apply({ type: 'set', block: next.id, attributes: { monthHeading } })
 }
 
 /** Moves an item block with its field lines to the end of its month's run. It keeps its id (RULES T4). */
@@ -88,22 +100,16 @@ export function moveBlock(
   for (const line of listed) removeBlock(copy, line.id)
   const lines = [item, ...below.filter((line) => !listed.includes(line))]
   const at = copy.indexOf(id)
+  closeNumbers(copy, id)
   handHeadingOn(copy, at, lines.length)
   const others = copy.blocks.toSpliced(at, lines.length)
   const place = placeInSchedule(copy.first.plan, others, { month: months[0], part }) ?? at
-  for (const { id: block, kind, number } of lines) {
-    const attributes = {
-      months,
-      // A bullet is right in any month, but a typed number is not.
-      number: number != null && !/[\p{L}\p{N}]/u.test(number) ? number : null,
-      monthHeading: null,
-      lead: null,
-      tail: null,
-    }
+  const attributes = { months, number: null, monthHeading: null, lead: null, tail: null }
+  for (const { id: block, kind } of lines)
     if (kind === 'monthlyItem') copy.apply({ type: 'set', block, attributes })
-  }
   const before = others[place]?.id ?? null
   if (place !== at) copy.apply({ type: 'move', blocks: lines.map((line) => line.id), before })
   const blocks = listed.map(({ text }): Block => ({ id: copy.newId(), kind: 'paragraph', text }))
   if (blocks.length > 0) copy.apply({ type: 'insert', blocks, before })
+  labelLikeNeighbours(copy, id)
 }

@@ -1,10 +1,10 @@
 /** Adds and removes the rows of a schedule that is a table. */
 import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { printChinese } from '#shared/plan/numerals.ts'
 import type { CellContext } from '#shared/reading/reader/items/cells.ts'
 import { rewriteCell } from './editEntry.ts'
 import { monthsInWords, UNDECIDED } from './fieldWords.ts'
+import { monthsLike } from './fields/monthsLike.ts'
 import { rankOf } from './schedule.ts'
 import type { ReadText, WorkingCopy } from './workingCopy.ts'
 
@@ -25,15 +25,14 @@ export const cellsOf = (blocks: readonly Block[], table: number | undefined): (B
 
 const endRow = ({ row, rows = 1 }: Cell): number => row + rows
 
-/** A month as the table's other rows name theirs: 四月份, 4 or April. */
-function monthsLike(copy: WorkingCopy, sample: string, months: readonly number[]): string {
+/** A new row's time, written like that of the first row that names a plain month. */
+function timeLike(copy: WorkingCopy, rows: readonly TaskCell[], months: readonly number[]): string {
   const { lang } = copy.first.plan
-  const [month, other] = months
-  const [, numeral, unit = ''] = /^(\d{1,2}|[一二三四五六七八九十]{1,2})(月份?)?$/u.exec(sample) ?? []
   // An empty time cell would repeat the time above it.
-  if (month === undefined) return UNDECIDED[lang]
-  if (numeral === undefined || other !== undefined) return monthsInWords(months, null, lang)
-  return (/\d/u.test(numeral) ? month : printChinese(month)) + unit
+  if (months.length === 0) return UNDECIDED[lang]
+  return (
+    rows.map(({ row }) => monthsLike(row.words, months)).find(Boolean) ?? monthsInWords(months, null, lang)
+  )
 }
 
 const covers = (cell: Cell, column: number): boolean =>
@@ -62,7 +61,7 @@ export function addRow(
   const width = all.reduce((most, { cell }) => Math.max(most, cell.column + (cell.columns ?? 1)), 0)
   const cells = Array.from({ length: width }, (_, column): Block[] => {
     if (spanning.some(({ cell }) => covers(cell, column))) return []
-    const words = column === time?.column ? monthsLike(copy, like.row.words, months) : ''
+    const words = column === time?.column ? timeLike(copy, [like, ...tasks], months) : ''
     const own = column === like.cell.column ? task : { id: copy.newId(), text: words }
     return [{ ...own, kind: 'cell', cell: { table, header: false, row, column } }]
   }).flat()

@@ -2,12 +2,17 @@
 import type { Block } from '#shared/plan/block.ts'
 import type { FieldName } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
+import { langOf } from '#shared/plan/lang.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { cellContexts, isSameCellContext } from '#shared/reading/reader/items/cells.ts'
 import { EMPTY_CELL } from '#shared/reading/reader/items/tables.ts'
+import { parseField } from '#shared/reading/reader/fields/values.ts'
 import { amountInCell } from '#shared/reading/reader/phrases/amounts.ts'
 import { parseMoney } from '#shared/reading/reader/values/money.ts'
 import { isOpenAnswer } from '#shared/reading/reader/values/open.ts'
+import { printedBudget } from '#shared/reading/render/budgetWords.ts'
+import { PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
+import { monthsLike } from './monthsLike.ts'
 import { type Entry, readingOf } from './entry.ts'
 
 export type CellEdit = { block: BlockId; before: string; text: string }
@@ -49,26 +54,37 @@ function withCell(entry: Entry, cell: Block, text: string): Entry {
   }
 }
 
-/** 4200元 as 0.42 under 经费（万元）: the figure alone, if its column has such figures or names their unit. */
-function bareFigure({ table, context }: Entry, { cell }: Block, words: string): string[] {
-  const unit = context.cell?.unit ?? ''
-  const [amount, one] = [parseMoney(words), amountInCell('1', unit)]
-  const isBare = table?.blocks.some(
-    (other) =>
-      other.cell?.table === cell?.table &&
-      other.cell?.column === cell?.column &&
-      /^[\d.,]+$|[（(][^（()）]*(?:元|\p{Sc})/u.test(other.text),
+const columnOf = ({ table }: Entry, { cell }: Block): Block[] =>
+  table?.blocks.filter((other) => other.cell?.table === cell?.table && other.cell?.column === cell?.column) ??
+  []
+
+/** 4200元 as 0.42 under 经费（万元）, if the column has bare figures or names their unit. A working follows in brackets. */
+function bareFigure(entry: Entry, cell: Block, words: string): string[] {
+  const [amount, one] = [parseMoney(words), amountInCell('1', entry.context.cell?.unit ?? '')]
+  const isBare = columnOf(entry, cell).some(({ text }) =>
+    /^[\d.,]+$|[（(][^（()）]*(?:元|\p{Sc})/u.test(text),
   )
-  return amount && one && (isBare || one.value !== 1)
-    ? [`${Number((amount.value / one.value).toPrecision(12))}`]
-    : []
+  if (!amount || !one || (!isBare && one.value === 1)) return []
+  const figure = `${Number((amount.value / one.value).toPrecision(12))}`
+  const lang = langOf([entry.text])
+  const { working } = printedBudget(words, lang, entry.table?.conventions.currency)
+  return [working ? PRINTED_WORDS[lang].aside(figure, working) : figure]
 }
+
+/** 4月 as 四月 in a column that writes its months so. A time that says more than a month keeps its words. */
+function plainMonth(entry: Entry, cell: Block, words: string): string[] {
+  const months = parseField(entry.kind, 'due', words, entry.context)?.months ?? []
+  if (monthsLike(words, months) !== words) return []
+  return [cell, ...columnOf(entry, cell)].flatMap(({ text }) => monthsLike(text, months) ?? []).slice(0, 1)
+}
+
+const IN_COLUMN_STYLE: Partial<Record<FieldName, typeof bareFigure>> = { budget: bareFigure, due: plainMonth }
 
 /** The entry with other words in its row's cell, best first. The last leaves a shared cell as it is. */
 export function* waysInRow(entry: Entry, name: FieldName, words: string): Generator<Entry> {
   const cell = cellFor(entry, name)
   if (cell !== undefined)
-    for (const text of [...(name === 'budget' ? bareFigure(entry, cell, words) : []), words])
+    for (const text of [...(IN_COLUMN_STYLE[name]?.(entry, cell, words) ?? []), words])
       yield withCell(entry, cell, text)
   if (entry.table !== undefined) yield entry
 }

@@ -115,7 +115,7 @@ describe('an item under February that names 17 April', () => {
 test('an item that moves to a lunar festival’s month keeps those words', () => {
   const text = scheduleOf('三月份：\n1、走访职工')
   const after = written(text, { type: 'set', entry: entryWith(text, '走访'), changes: { due: '中秋节前' } })
-  expect(linesIn(after).slice(1)).toEqual(['九月份：', '走访职工（时间：中秋节前）'])
+  expect(linesIn(after).slice(1)).toEqual(['九月份：', '1、走访职工（时间：中秋节前）'])
   expect(after.plan.monthly).toMatchObject([{ months: [9], fixed: [] }])
 })
 
@@ -162,4 +162,35 @@ test('deleting an item removes its field lines, and hands its month heading on',
   const after = written(text, { type: 'delete', entry: entryWith(text, '慰问') })
   expect(linesIn(after).slice(1, 4).join(' ')).toMatch(/^一月： (\d、)?订计划 三月：$/u)
   expect(rowsIn(after).flatMap(({ entry }) => entry.owners)).toEqual([])
+})
+
+const shown = (text: ReadText): string => linesIn(text).slice(1).join(' ')
+
+describe('[T2] a moved or added item is labelled like its neighbours', () => {
+  test.each([
+    ['二月\n1. 团拜\n2. 棋赛\n3. 家访\n六月\n1. 体检', 4, '二月 1. 团拜 2. 家访 四月 1. 棋赛 六月 1. 体检'],
+    ['2月：\n- 团拜\n- 棋赛\n6月：\n- 体检', 4, '2月： - 团拜 4月： - 棋赛 6月： - 体检'],
+    ['二月\n- 团拜\n- 棋赛\n六月\n- 体检', 6, '二月 - 团拜 六月 - 体检 - 棋赛'],
+    ['【二月】\n团拜\n棋赛\n【六月】\n体检\n郊游', 4, '【二月】 团拜 【四月】 棋赛 【六月】 体检 郊游'],
+    ['二月\n团拜\n棋赛\n六月\n体检\n郊游', 6, '二月 团拜 六月 体检 郊游 棋赛'],
+    ['二月\n①棋赛\n②团拜\n③家访\n六月\n①体检', 6, '二月 ①团拜 ②家访 六月 ①体检 ②棋赛'],
+    ['二月\n- 团拜\n六月\n- 棋赛\n全年\n- 每周值班', 9, '二月 - 团拜 九月 - 棋赛 全年 - 每周值班'],
+  ])('%j to month %i', (lines, month, expected) => {
+    expect(shown(moved(scheduleOf(lines), '棋赛', { months: [month] }))).toBe(expected)
+  })
+
+  test.each([
+    ['January', 'June', 'April'],
+    ['JANUARY:', 'JUNE:', 'APRIL:'],
+  ])('between %s and %s', (first, last, heading) => {
+    const text = textOf(`Work plan 2027\nSchedule\n${first}\n- Quiz night\n${last}\n- Plant sale`)
+    expect(shown(added(text, { months: [4], changes: { what: 'Book swap' } }))).toBe(
+      `${first} - Quiz night ${heading} - Book swap ${last} - Plant sale`,
+    )
+  })
+
+  test('a new last month goes above the items without one', () => {
+    const text = moved(scheduleOf(SCHEDULE), '座谈', { months: [] })
+    expect(itemsIn(moved(text, '慰问', { months: [11] }))).toMatch(/5运动会 11慰问 座谈$/u)
+  })
 })

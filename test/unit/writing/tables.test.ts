@@ -166,13 +166,12 @@ describe('a table with a row for each task', () => {
 })
 
 describe('a value that the sentence and its row both state', () => {
-  const table =
-    tableOf(
-      'Month|Activity|Who|Cost',
-      'January|Pay survey, closing on 29 January|Denise|£90',
-      'February|Branch AGM on 24 February, with £200 for sandwiches|Owen|£200',
-      'February|Pensions briefing|Owen|£55',
-    )
+  const table = tableOf(
+    'Month|Activity|Who|Cost',
+    'January|Pay survey, closing on 29 January|Denise|£90',
+    'February|Branch AGM on 24 February, with £200 for sandwiches|Owen|£200',
+    'February|Pensions briefing|Owen|£55',
+  )
 
   test.each<[string, Changes, number, string]>([
     ['AGM', { budget: '£240' }, 1, 'February|Branch AGM on 24 February, with £240 for sandwiches|Owen|£240'],
@@ -183,5 +182,27 @@ describe('a value that the sentence and its row both state', () => {
     const after = set(table, words, changes)
     expect(rowsOf(after)[row]).toBe(expected)
     expect(rowsIn(after).map(({ leftOut }) => leftOut)).toEqual([null, null, null])
+  })
+})
+
+const costed = (heading: string, figure: string): ReadText =>
+  tableOf(`月份|活动内容|${heading}`, `二月|元宵灯会|${figure}`, '五月|职工体检|')
+
+describe('a value is written like the others of its column', () => {
+  test.each([
+    ['4月', '四月'],
+    ['4月17日', '4月17日'],
+  ])('the time %s is %s', (due, cell) => {
+    expect(rowsOf(set(costed('经费', '900'), '灯会', { due }))[0]).toBe(`${cell}|元宵灯会|900`)
+  })
+
+  test.each([
+    ['经费', '900', '300元×80人', '24000（300元×80人）'],
+    ['经费', '900', '24000元', '24000'],
+    ['经费（万元）', '0.09', '300元×80人', '2.4（300元×80人）'],
+  ])('under %s beside %s, the budget %s is %s', (heading, figure, budget, cell) => {
+    const after = set(costed(heading, figure), '体检', { budget })
+    expect(rowsOf(after)[1]).toBe(`五月|职工体检|${cell}`)
+    expect(rowsIn(after)[1]?.cost).toMatchObject({ value: 24000, unit: '元' })
   })
 })

@@ -120,7 +120,7 @@ class Division {
     const to = run.map((node, index) => {
       const old = at(from, index)
       // A number that was pinned in its old month would be wrong in the new one.
-      const names = changesMonth(node, old) && !('number' in node.attrs) ? [...MONTH, 'number'] : MONTH
+      const names = changesMonth(node, old) ? [...MONTH, 'number'] : MONTH
       return changesMonth(node, old) || monthsOf(old)
         ? { ...old, attrs: copyValues(old.attrs, (node.type === old.type ? node : old).attrs, names) }
         : old
