@@ -4,7 +4,7 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Entry } from '#shared/reading/budget/total.ts'
 import { FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
-import type { AnnexColumn } from '#shared/reading/render/annex.ts'
+import { type AnnexColumn, uncapitalised } from '#shared/reading/render/annex.ts'
 import { changedFields, rowWords, unitIn } from '#shared/reading/table/rowWords.ts'
 import { type Leaf, leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'
@@ -84,6 +84,13 @@ function withTitle({ text }: ReviewedFile, { block }: EntryRef, before = '', aft
   return [text.stored, text.restore(text.body, wanted)]
 }
 
+/** A title's capital may be the annex's own. A new first word is taken as it was typed, because it may be a name. */
+function titlesInText(entry: Entry | undefined, before = '', after = ''): [before: string, after: string] {
+  if (!entry?.quote.includes(uncapitalised(before)) || entry.quote.includes(before)) return [before, after]
+  const hasSameStart = before.split(/\b/u)[0] === after.split(/\b/u)[0]
+  return [uncapitalised(before), hasSameStart ? uncapitalised(after) : after]
+}
+
 function* rowChanges(
   file: ReviewedFile,
   edit: RowEdit,
@@ -109,7 +116,11 @@ function* rowChanges(
   if (isRemark) now.budget = wordsOf({ ...after, notes: '' }, units[1]).budget ?? ''
   const changed = changedFields(old, now).filter((name) => FIELDS_OF[entry.kind].includes(name))
   const unsaid = new Set(authors.keys())
-  if (unsaid.delete('title')) yield changeOf(['title'], withTitle(file, entry, before.title, after.title))
+  if (unsaid.delete('title'))
+    yield changeOf(
+      ['title'],
+      withTitle(file, entry, ...titlesInText(entryOf(file, row), before.title, after.title)),
+    )
   for (const { columns, fields } of CELL_FIELDS) {
     const edited = columns.filter((column) => authors.has(column))
     const own = fields.filter((name) => changed.includes(name))

@@ -1,12 +1,16 @@
 import type { Amount } from '#shared/plan/plan.ts'
 import { ceilingOf } from '../budget/schema.ts'
 import { ANNEX_COLUMNS, annexCellId, type AnnexColumn, type AnnexIndex } from '../render/annex.ts'
-import { showAmount } from '../render/notes.ts'
+import { moneyWithUnit } from '../render/notes.ts'
 import type { Table } from '../render/tree.ts'
 import { boundNote, PRINTED_WORDS, printedRows } from '../table/printedRows.ts'
 import type { TaskTable } from '../table/table.ts'
 import { TABLE_WORDS } from '../table/words.ts'
 import { taskGrid } from './taskGrid.ts'
+
+/** A title may start in the middle of its sentence. A name such as iPad keeps its spelling. */
+const capitalised = (title: string): string =>
+  title.replace(/^[a-z](?![a-z]*[A-Z])/u, (letter) => letter.toUpperCase())
 
 /** The annex's table: each entry once, in the text's order, and a total for each currency. */
 export function annexTable({ rows, totals, lang }: TaskTable): { table: Table; index: AnnexIndex } {
@@ -18,12 +22,14 @@ export function annexTable({ rows, totals, lang }: TaskTable): { table: Table; i
   const unit = totals.length === 1 ? totals[0]?.unit : undefined
   const figure = (amount: Amount): string | number => {
     const value = ceilingOf(amount)
-    return totals.length === 1
-      ? value
-      : showAmount({ comparator: '=', value, valueMax: null, unit: amount.unit }, lang)
+    return totals.length === 1 ? value : moneyWithUnit(value, amount.unit)
   }
   const lines: Partial<Record<AnnexColumn, string | number>>[] = [
-    ...printed.map((row) => ({ ...row, budget: row.cost ? figure(row.cost) : '' })),
+    ...printed.map((row) => ({
+      ...row,
+      title: lang === 'en' ? capitalised(row.title) : row.title,
+      budget: row.cost ? figure(row.cost) : '',
+    })),
     ...totals.map((total) => ({ number: words.total, budget: figure(total), notes: boundNote(total, lang) })),
   ]
   const { budget, ...names } = TABLE_WORDS[lang].columns

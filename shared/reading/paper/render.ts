@@ -20,37 +20,17 @@ import { blockText, mayStartPage } from '../render/walk.ts'
 import { taskTableOf } from '../table/table.ts'
 import { annexTable } from './annexTable.ts'
 import { withAnnex } from './attach.ts'
+import { fittedHeadings, monthlessHeadings } from './monthlessHeadings.ts'
 import { paragraphEdits, printedNodes } from './printedNodes.ts'
 
 /** Imported numbers and month headings keep their source's line breaks, which the page does not show. */
 const oneLine = (text: string): string => text.replace(/[\t\r\n]+/gu, ' ').trimStart()
 
-const MONTHLESS_HEADINGS = {
-  chinese: { repeats: '全年：', other: '其他：' },
-  english: { repeats: 'All year:', other: 'Other:' },
-}
-
-/** Headings for items that were added without a month, which on paper would belong to the month above them. */
-function monthlessHeadings(blocks: readonly Block[], { lang, monthly }: Plan): string[] {
-  const words = MONTHLESS_HEADINGS[lang === 'en' ? 'english' : 'chinese']
-  const undated = new Map(monthly.filter(({ months }) => months.length === 0).map((one) => [one.block, one]))
-  let above = ''
-  return blocks.map(({ id, kind, months = [], text, monthHeading }) => {
-    if (months.length > 0) above = months.join()
-    // A row of a typed table, and a line such as 每月：…, state their own time.
-    if (kind !== 'monthlyItem' || /[^:：\s][\t |｜]+$/u.test(monthHeading ?? '')) above = ''
-    const item = months.length === 0 && !/[\t|｜]|^[^（(]{1,12}[:：]/u.test(text) && undated.get(id)
-    const heading = item && (item.recurrence === null ? words.other : words.repeats)
-    if (!heading || above === '' || above === heading) return ''
-    above = heading
-    return heading
-  })
-}
-
 /** The context of each top-level text block, in order. Ids cannot be the key: a merge may duplicate one. */
 export function blockContexts(front: Front, blocks: readonly Block[], plan: Plan): BlockContext[] {
   const labels = blockLabels(front, blocks)
-  const monthless = monthlessHeadings(blocks, plan)
+  // A plan without the setting must print as it always has.
+  const monthless = (front.fields ? fittedHeadings : monthlessHeadings)(blocks, plan)
   const signature = signatureLines(blocks)
   const corrected = new Map(
     [...plan.goals, ...plan.monthly]

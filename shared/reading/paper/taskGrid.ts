@@ -1,5 +1,6 @@
 /** The table of a plan's annex and of the separate 任务分解表. */
 import { paragraph } from '../render/build.ts'
+import { formatMoney } from '../render/notes.ts'
 import type { Table, TableCell, TextBlock } from '../render/tree.ts'
 
 export type TaskGrid = {
@@ -8,12 +9,6 @@ export type TaskGrid = {
   /** The indexes of the rows that hold a sum, and of the column of money. */
   sums: { rows: readonly number[]; column: number }
 }
-
-const formatMoney = (value: number): string =>
-  value.toLocaleString(
-    'en',
-    Number.isInteger(value) ? {} : { minimumFractionDigits: 2, maximumFractionDigits: 2 },
-  )
 
 function cell(column: number, text: string, align: TextBlock['align'], isBold = false): TableCell {
   const block = paragraph(text, align)

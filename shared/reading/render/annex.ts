@@ -31,6 +31,10 @@ export const ANNEX_IDS = {
 export const annexCellId = (row: number, column: AnnexColumn): BlockId =>
   BlockId.parse(`annex-${row}-${column}`)
 
+/** A title as it may stand in its sentence: an English annex gives it a capital. */
+export const uncapitalised = (title: string): string =>
+  title.replace(/^[A-Z]/u, (letter) => letter.toLowerCase())
+
 export const isAnnexTable = (block: RenderedBlock): boolean =>
   block.type === 'table' && block.rows[0]?.[0]?.id === annexCellId(0, 'number')
 

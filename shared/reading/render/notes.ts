@@ -27,6 +27,17 @@ export function showAmount(amount: Amount, lang: Plan['lang']): string {
   return lang === 'en' ? words.replace(THOUSANDS, ',') : words
 }
 
+/** A figure in a table's column of money: 12,500 or 500.50. */
+export const formatMoney = (value: number): string =>
+  value.toLocaleString(
+    'en',
+    Number.isInteger(value) ? {} : { minimumFractionDigits: 2, maximumFractionDigits: 2 },
+  )
+
+/** The same figure in a column with several currencies: 12,500元, NT$12,500 or 12,500 CHF. */
+export const moneyWithUnit = (value: number, unit: string): string =>
+  /\p{Sc}$/u.test(unit) ? unit + formatMoney(value) : formatMoney(value) + unit.replace(/^(?=[a-z])/iu, ' ')
+
 const PARTS: Record<NonNullable<Deadline['part']>, [chinese: string, english: string]> = {
   early: ['上旬', 'early'],
   mid: ['中旬', 'mid'],

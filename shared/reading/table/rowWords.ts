@@ -7,7 +7,7 @@ import { parseFrequency } from '../reader/values/frequency.ts'
 import { parseMoney } from '../reader/values/money.ts'
 import { costsNothing } from '../reader/values/open.ts'
 import type { AnnexColumn } from '../render/annex.ts'
-import { showAmount } from '../render/notes.ts'
+import { moneyWithUnit, showAmount } from '../render/notes.ts'
 import { PRINTED_WORDS } from './printedRows.ts'
 import { TABLE_WORDS } from './words.ts'
 
@@ -19,6 +19,9 @@ export type RowCells = Partial<Record<AnnexColumn, string>>
  * a working or a range in them that contradicts the figure.
  */
 export type RowWords = Partial<Record<FieldName | 'outdated', string>> & { remark: string }
+
+/** 15000 NT$, which a text writes as NT$15000. */
+const SIGN_AFTER = /(\d[\d,.–—]*) ([A-Z]+\$)/u
 
 /** Stands for a value in a pattern of `PRINTED_WORDS`. */
 const VALUE = '\0'
@@ -70,9 +73,10 @@ function budgetWords(figure: string, note: string, unit: string, lang: Lang): Ro
   }
   const amount = parseMoney(figure, unit)
   if (amount === null) return { budget: figure, remark: detail }
-  const isBare = /^[\d\s,.万萬千]+$/u.test(figure.normalize('NFKC'))
-  const sum =
-    isBare || comparator ? showAmount({ ...amount, ...(comparator && { comparator }) }, lang) : figure
+  const isPlain =
+    /^[\d\s,.万萬千]+$/u.test(figure.normalize('NFKC')) || figure === moneyWithUnit(amount.value, amount.unit)
+  const shown = showAmount({ ...amount, ...(comparator && { comparator }) }, lang)
+  const sum = isPlain || comparator ? shown.replace(SIGN_AFTER, '$2$1') : figure
   if (detail === '') return { budget: sum, remark: '' }
   const stated = parseMoney(detail, amount.unit)
   if (stated && !stated.per && ceilingOf(stated) !== ceilingOf(amount))

@@ -5,6 +5,7 @@ import { similarity } from '#shared/plan/similarity.ts'
 import { overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { clausesOf, sentencesIn } from '#shared/reading/reader/text/clauses.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { uncapitalised } from '#shared/reading/render/annex.ts'
 import type { RowCells } from '#shared/reading/table/rowWords.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import type { Passage } from '../operations.ts'
@@ -110,7 +111,9 @@ export function matchRows(text: ReadText, rows: readonly RowCells[]): Match[] {
       const between = blocks.slice(from, to + 1)
       const places = isReworded
         ? placesLike(title, between)
-        : [...placesOf(title, between), ...placesOf(title, blocks)]
+        : [between, blocks].flatMap((range) =>
+            [title, uncapitalised(title)].flatMap((one) => placesOf(one, range)),
+          )
       const isFree = (place: Passage): boolean => matches.every((one) => !meets(wordsOf(one), place))
       const place = places.find((one) => freeEntryAt(one) ?? isFree(one))
       const isOfGoals = (words: Passage): boolean =>

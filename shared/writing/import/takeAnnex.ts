@@ -21,7 +21,7 @@ const NOTE = /^附\s?件\s?[:：]\s*/u
 /** A title may be a sentence without its labelled fields, so only its start is looked for. */
 const TITLE_START = 8
 
-export const bareWords = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, '')
+export const bareWords = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, '').toLowerCase()
 
 /** 附件：任务分解表, or 2. 任务分解表 below the author's own attachments. */
 export const isAnnexNote = (line: string, name: string): boolean =>

@@ -45,6 +45,11 @@ const SOURCES = {
   'an attachment of its own': CHINESE.replace('云岭中学工会委员会', '附件：会员名册\n\n$&'),
   'budgets outside the total': CHINESE.replace('6000元', '300元/人').replace('约3000元', '待定'),
   'two currencies': CHINESE.replace('6000元', '£500'),
+  'three currencies': CHINESE.replace('6000元', 'NT$16,000').replace('约3000元', '$3200'),
+  'a title that starts inside its sentence': ENGLISH.replace(
+    'Quiz night',
+    'On 9 March, we will run a quiz (Owner: Jo)',
+  ),
   'a cleared value': CHINESE.replace('走访退休教师', '由孙丽负责走访退休教师（负责人：—）'),
   'a target of its own': CHINESE.replace('负责人：李明；', '目标：3个；$&').replace('，把书送到一线', ''),
   'a range and a bound': CHINESE.replace('6000元', '5000—6000元').replace('约3000', '不超过3000'),

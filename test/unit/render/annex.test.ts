@@ -255,3 +255,45 @@ test.each([
 ])('in the text, %s prints as %s', (text, printed) => {
   expect(linesOf(entryDoc('monthlyItem', text), 'inline')).toEqual([printed])
 })
+
+test('figures in several currencies have separators, and a sign stands before its figure', () => {
+  const doc = entryDoc(
+    'monthlyItem',
+    '春游（经费：23400元）',
+    '参访（经费：NT$16000）',
+    '购书（经费：$3200）',
+  )
+  expect(
+    linesOf(doc)
+      .slice(-6)
+      .map((line) => line.split('|')[4]),
+  ).toEqual(['23,400元', 'NT$16,000', '$3,200', '23,400元', 'NT$16,000', '$3,200'])
+})
+
+test.each([
+  ['On 9 March, we will run a quiz.', 'We will run a quiz'],
+  ['iPad lessons', 'iPad lessons'],
+])('the row of %s is titled %s', (text, title) => {
+  expect(linesOf(entryDoc('monthlyItem', text)).at(-1)?.split('|')[1]).toBe(title)
+})
+
+const printed = (fields: FieldPlacement | null, ...texts: [above: string, undated: string]): string[] => {
+  const doc = docOfNodes([
+    node('monthlyItem', { number: '', months: '10', monthHeading: '十月\n' }, '登山'),
+    node('monthlyItem', { number: '', months: '10' }, texts[0]),
+    node('monthlyItem', { months: '' }, texts[1]),
+  ])
+  if (fields) doc.getMap(FRONT).set('fields', fields)
+  return blocksToText(renderPlan(doc).document.blocks).split('\n').slice(2, -1)
+}
+
+describe('the heading of items without a month', () => {
+  test.each([
+    ['棋赛', '走访职工', ['其他'], ['其他：']],
+    ['棋赛', '走访职工（时间：全年）', ['全年'], ['其他：']],
+    ['全年', '每周值班一次', [], ['全年：']],
+  ])('between %s and %s is %j, and %j without the setting', (above, undated, fitted, released) => {
+    expect(printed('inline', above, undated)).toEqual([above, ...fitted])
+    expect(printed(null, above, undated)).toEqual([above, ...released])
+  })
+})

@@ -348,3 +348,24 @@ describe('an edited owner', () => {
     expect(remarks(plan)).toEqual([['走访退休教师', '“孙丽” → “赵磊”']])
   })
 })
+
+test.each<[string, string, XmlEdit, string, string]>([
+  [
+    'a title with the annex’s capital',
+    ENGLISH.replace('Quiz night', 'On 9 March, we will run a quiz'),
+    retype('We will run a quiz', 'We will run a music quiz'),
+    'a quiz',
+    'a music quiz',
+  ],
+  [
+    'a figure among several currencies',
+    CHINESE.replace('6000元', 'NT$16,000'),
+    retype('NT$16,000', 'NT$18,500'),
+    'NT$16,000',
+    'NT$18500',
+  ],
+])('an edit of %s reaches its sentence', async (_, source, edit, from, to) => {
+  const create = (): Y.Doc => annexDoc(source)
+  const plan = reviewed(edit, await exportDraft(create()), create())
+  expect(accepted(plan)).toBe(storedText(create()).replace(from, to))
+})
