@@ -185,6 +185,14 @@ function withIds(tr: Transaction, steps: readonly Step[]): Step[] {
   })
 }
 
+/** The cursor plugin looks up each deleted range in the text before the transaction, and throws beyond its end. */
+function reachesPastOldEnd({ doc, before }: Transaction, step: Step): boolean {
+  if (doc.content.size <= before.content.size) return false
+  if (step.type !== 'edit') return step.type === 'move' || step.type === 'removeRow'
+  const { node, position } = find(doc, step.block)
+  return position + node.nodeSize > before.content.size
+}
+
 /**
  * Call it inside `asOneUndo`. The Yjs binding compares the text before and after a transaction. It would rewrite all
  * that lies between two edits of a block, detaching the comments there, and could take a block beside a new or removed
@@ -213,7 +221,7 @@ export function applySteps(editor: Editor, steps: readonly Step[]): void {
       : isOfRows
         ? edited.size > 0
         : step.type === 'insert' || step.type === 'remove'
-    if (mustFlush) flush()
+    if (mustFlush || reachesPastOldEnd(tr, step)) flush()
     addStep(tr, step)
     if (isOfWords) edited.add(step.block)
     else if (step.type !== 'set') flush()
