@@ -32,11 +32,21 @@ export function columnShares(
   const own = [table.layout?.widths, table.widths].find((widths) => widths?.length === table.columns)
   if (own !== undefined) return own
   const cells = table.rows.flat().map((cell) => ({ ...cell, ems: contentEms(cell) }))
-  const shares = contentShares(table.columns, cells, available)
   // Other tables keep their widths, so that an adopted plan's file stays as it was.
-  return isAnnexTable(table) ? withWholeWords(table, shares, available) : shares
+  if (!isAnnexTable(table)) return contentShares(table.columns, cells, available)
+  // Most of an annex's cells are short or empty, so the few long ones wrap and leave room for the titles.
+  const usual = new Map(
+    Array.from(
+      Map.groupBy(cells, ({ column }) => column),
+      ([column, own]) => [column, Math.max(USUAL_EMS, (2 * sum(own.map(({ ems }) => ems))) / own.length)],
+    ),
+  )
+  const wrapped = cells.map((cell) => ({ ...cell, ems: Math.min(cell.ems, usual.get(cell.column) ?? 0) }))
+  return withWholeWords(table, contentShares(table.columns, wrapped, available), available)
 }
 
+/** A cell of this many em never wraps. */
+const USUAL_EMS = 3
 /** The width in em of a wide Latin letter, and of a cell's padding. */
 const LETTER_EMS = 0.62
 const PADDING_EMS = 1.2

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { sectionsOf } from '../../../client/features/meeting/sections.ts'
 import { exportPlan, FrozenFieldsError } from '#shared/documents/export/exportPlan.ts'
+import { columnShares } from '#shared/documents/export/pages.ts'
 import { withPrintedRanges } from '#shared/documents/export/printedRanges.ts'
 import { blocksToText } from '#shared/documents/export/text.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
@@ -143,4 +144,32 @@ test('Word keeps the annex’s total with its last entry, and with a low closing
   const rows = xml.match(/<w:tr>.*?<\/w:tr>/gu) ?? []
   expect(rows.map((row) => row.includes('<w:keepNext/>'))).toEqual([false, false, true, true])
   expect(xml.split('</w:tbl>').at(-1)).toContain('w:line="20"')
+})
+
+/** The widths of an annex's columns, in em of a portrait page. */
+function annexWidths(text: string): number[] {
+  const table = renderPlan(importDoc(text), 'annex').document.blocks.findLast((one) => one.type === 'table')
+  return table ? columnShares(table).map((share) => (share * 36.8) / 1000) : []
+}
+
+test('the annex gives its titles the room that mostly empty columns do not need', () => {
+  const items = Array.from(
+    { length: 9 },
+    (_, at) => `${at + 1}、走访一线班组，听取职工对食堂、宿舍和班车的意见`,
+  )
+  const [, title] = annexWidths(
+    [
+      '2027年工作计划\n一、月度安排\n三月份：',
+      ...items,
+      '10、春游（负责人：办公室、女工委；经费：100元×40人）',
+    ].join('\n'),
+  )
+  expect(title).toBeGreaterThan(14)
+})
+
+test('the annex breaks no name', () => {
+  const [, , , owners] = annexWidths(
+    'Plan 2027\nSchedule\nMarch\n- Visit every flat and ask about damp, heating and the bins (Owner: Mohammedali)',
+  )
+  expect(owners).toBeGreaterThan(7.5)
 })
