@@ -48,7 +48,8 @@ test('[L9][P3][P4] typing, tools and prefetched panels work offline, and merge w
   await colleague.ready()
 
   await laptop.goOnline()
-  await colleague.editor.block('教工合唱比赛').waitFor()
+  // The laptop's caret may stand inside these words, and `lines` leaves its name out.
+  await expect.poll(() => colleague.editor.lines()).toContain('教工合唱比赛')
   await colleague.editor.readings('8个').waitFor()
   const goal = (await laptop.convergedWith(colleague)).find((line) => line.includes('慰问困难教职工'))
   expect(goal).toContain('另加5人次')

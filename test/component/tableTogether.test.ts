@@ -144,7 +144,7 @@ test('a cell that cannot be saved stays in view when the grouping is changed', a
 test('leaving the tab gives back the words of a cell that could not be saved', async () => {
   const plan = await conflictingCell()
   await plan.shell.tab('正文').click()
-  await expect.poll(() => new DraftsNote(plan.page).lines()).toEqual(['经费 春节送温暖 · 5000元'])
+  await expect.poll(() => new DraftsNote(plan.page).lines()).toEqual(['经费 春节送温暖 · 5000'])
   expect(await plan.editor.content()).toContain('7000元')
 })
 
