@@ -36,7 +36,7 @@ test('[L12] a cell that a colleague has changed since opens with her value, and 
   await plan.table.row('春节送温暖').cell('budget').getByText('7,000').tap()
   await expect.poll(() => plan.table.input.inputValue()).toBe('7000元')
   await plan.table.editor.button('保存').tap()
-  await expect.poll(() => note.lines()).toEqual(['经费 春节送温暖 · 5000元'])
+  await expect.poll(() => note.lines()).toEqual(['经费 春节送温暖 · 5000'])
   expect(await storedText(plan.id)).toContain('7000元')
   await expectAccessible(note, { inBothSchemes: true })
 
@@ -58,7 +58,7 @@ test('[L12] the words of a deleted entry and of a new row are offered, and the n
   await plan.editor.clickEnd('春游')
   await plan.pressTimes('Backspace', 4)
   await expect.poll(() => storedText(plan.id)).not.toContain('春游')
-  await expect.poll(async () => (await note.lines()).toSorted()).toEqual(['内容 写春联', '经费 春游 · 800元'])
+  await expect.poll(async () => (await note.lines()).toSorted()).toEqual(['内容 写春联', '经费 春游 · 800'])
   await plan.table.openTab()
   await plan.table.button('添加到2月').click()
   await expect.poll(() => plan.table.input.inputValue()).toBe('写春联')
