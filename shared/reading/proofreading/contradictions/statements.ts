@@ -1,16 +1,16 @@
 /** The values that a text states outside its bracketed fields, whether or not an entry took them. */
 import type { MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { overlap } from '../../reader/fields/spans.ts'
+import { matchesOf, overlap } from '../../reader/fields/spans.ts'
 import { goalsIn } from '../../reader/goals/goals.ts'
 import { quantitiesIn } from '../../reader/goals/quantities.ts'
 import { peopleIn } from '../../reader/phrases/people.ts'
 import { frequencyPhrase } from '../../reader/phrases/recurrence.ts'
 import { timesIn } from '../../reader/phrases/times.ts'
 import { clausesOf, type Span } from '../../reader/text/clauses.ts'
-import { type Sum, sumsIn } from '../../reader/values/money.ts'
+import { parseMoney, type Sum, sumsIn } from '../../reader/values/money.ts'
 import { costsNothing } from '../../reader/values/open.ts'
 import { parseQuantity, type Quantity } from '../../reader/values/quantity.ts'
-import type { Time, TimeConventions } from '../../reader/values/time.ts'
+import { parseTime, type Time, type TimeConventions } from '../../reader/values/time.ts'
 
 export type Statement = Span & { words: string } & (
     | { field: 'target'; quantity: Quantity; isGoal: boolean }
@@ -26,14 +26,36 @@ const located = (text: string, { start, end }: Span): Span & { words: string } =
   words: text.slice(start, end),
 })
 
-export const statedTimes = (text: string, conventions: TimeConventions): Statement[] =>
-  timesIn(text, conventions).map((found) => ({ field: 'due', time: found.time, ...located(text, found) }))
+const MAX_BARE_NUMBERS = 40
+/** 5/22 and 1.2万 are too unsure to give an entry its value, but not to stand against one. */
+const SHORT_DATE = /(?<![\d/])\d{1,2}\/\d{1,2}(?![\d/])/gu
+const SCALED_FIGURE = /(?<![\d.])\d+(?:\.\d+)?[万萬千](?![\d\p{Script=Han}])/gu
+
+const matchesBeside = (text: string, pattern: RegExp, found: readonly Span[]): (Span & { words: string })[] =>
+  matchesOf(text, pattern)
+    .slice(0, MAX_BARE_NUMBERS)
+    .flatMap((span) => (found.some((one) => overlap(one, span)) ? [] : located(text, span)))
+
+export function statedTimes(text: string, conventions: TimeConventions): Statement[] {
+  const found = timesIn(text, conventions)
+  const short = matchesBeside(text, SHORT_DATE, found).flatMap((span) => {
+    const time = parseTime(span.words, conventions)
+    return time ? { ...span, time } : []
+  })
+  return [...found, ...short].map((one) => ({ field: 'due', time: one.time, ...located(text, one) }))
+}
 
 /** 比去年多500元 is no budget. */
-export const statedSums = (text: string): Statement[] =>
-  sumsIn(text).flatMap((sum) =>
+export function statedSums(text: string): Statement[] {
+  const found = sumsIn(text)
+  const scaled = matchesBeside(text, SCALED_FIGURE, found).flatMap((span): Sum[] => {
+    const amount = parseMoney(span.words)
+    return amount ? [{ ...span, amount, role: 'sum' }] : []
+  })
+  return [...found, ...scaled].flatMap((sum) =>
     sum.role === 'difference' ? [] : { field: 'budget', ...sum, ...located(text, sum) },
   )
+}
 
 /** A clause such as "no cost" or 免费 states a sum too. */
 export const statedNothing = (text: string): Statement[] =>
@@ -46,7 +68,6 @@ export const statedNothing = (text: string): Statement[] =>
     },
   )
 
-const MAX_BARE_NUMBERS = 40
 /** A number that is a word of its own, and no year. */
 const BARE_NUMBER = /(?<=^| )(?!20\d\d\b)\d+(?:[.,]\d+)*%?(?=[ ,.;]|$)/gu
 
