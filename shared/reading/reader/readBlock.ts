@@ -127,8 +127,10 @@ function applyFixes(block: Block, reading: BlockReading): BlockReading {
 function applyMarks(block: Block, context: BlockContext, reading: BlockReading): BlockReading {
   if (block.marks === undefined) return reading
   const [goalSpans, itemSpans] = [markedSpans(block, 'goal'), markedSpans(block, 'item')]
+  // A goal block shows all its words as its goal, wherever the figure stands.
+  const isWholeGoal = block.kind === 'goal' && reading.goals.length === 1 && coversText(block.text, itemSpans)
   const [asItems, asGoals] = [
-    replacedBy(block.text, itemSpans, reading.goals),
+    isWholeGoal ? reading.goals : replacedBy(block.text, itemSpans, reading.goals),
     replacedBy(block.text, goalSpans, reading.monthly),
   ]
   const found = reading.monthly.filter((item) => !asGoals.includes(item))

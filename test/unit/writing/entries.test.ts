@@ -174,3 +174,17 @@ test('an edit leaves struck words where they are', () => {
     marks: [{ name: 'strike', from: 0, to: 4 }],
   })
 })
+
+test('[R13] a goal block that is set as an item is one item, although its figure is in a later clause', () => {
+  const text = textOf(
+    'Plan 2027\nGoals\n1. A bulletin appears once a quarter, written by Jo, at £20 an issue.',
+  )
+  const { id, text: words } = text.blocks.at(-1) ?? { id: testId(), text: '' }
+  expect(rowsIn(text).map(({ kind }) => kind)).toContain('goal')
+  const after = written(text, {
+    type: 'kind',
+    kind: 'monthlyItem',
+    of: { block: id, start: 0, end: words.length },
+  })
+  expect(rowsIn(after).map(({ kind }) => kind)).toEqual(['monthlyItem'])
+})
