@@ -186,7 +186,9 @@ test.each(JOURNEYS)(
     expect(entries).toHaveLength(rows.length)
     for (const [at, [words, owner, budget]] of rows.entries()) {
       const cells = entries.find((one) => one[1]?.includes(words))
-      expect(cells).toEqual(expect.arrayContaining([owner, ...(texts[at] ?? [])]))
+      // The annex begins a title with a capital.
+      const onScreen = (texts[at] ?? []).map((cell) => cell.charAt(0).toUpperCase() + cell.slice(1))
+      expect(cells).toEqual(expect.arrayContaining([owner, ...onScreen]))
       expect(sumIn(cells), words).toBe(budget)
     }
     expect(sumIn(table.at(-1))).toBe(rows.reduce((sum, [, , budget = 0]) => sum + budget, 0))
