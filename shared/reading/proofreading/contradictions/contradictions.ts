@@ -50,12 +50,8 @@ const ANY_YEAR = { from: monthIndex(2000, 1), to: monthIndex(2000, 12) }
 /** The reader keeps the sources that an edit left alone, so only a changed block is searched again. */
 const statementsOf = memoizeWeak(({ block, context }: BlockSource) => {
   const text = withoutBracketedFields(block.text)
-  const values = [
-    ...statedTimes(text, context),
-    ...statedSums(text),
-    ...statedNothing(text),
-    ...statedOwners(text),
-  ]
+  const times = statedTimes(text, context)
+  const values = [...times, ...statedSums(text, times), ...statedNothing(text), ...statedOwners(text)]
   // Without a label or a correction, targets and frequencies are those of the sentence.
   const isEntered = Boolean(block.fix) || fieldsIn(block.text + context.below).length > 0
   return {

@@ -1,13 +1,16 @@
 /** The values that a text states outside its bracketed fields, whether or not an entry took them. */
 import type { MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { matchesOf, overlap } from '../../reader/fields/spans.ts'
+import { overlap } from '../../reader/fields/spans.ts'
 import { goalsIn } from '../../reader/goals/goals.ts'
 import { quantitiesIn } from '../../reader/goals/quantities.ts'
 import { peopleIn } from '../../reader/phrases/people.ts'
 import { frequencyPhrase } from '../../reader/phrases/recurrence.ts'
 import { timesIn } from '../../reader/phrases/times.ts'
 import { clausesOf, type Span } from '../../reader/text/clauses.ts'
+import { pattern, withFlags } from '../../reader/text/patterns.ts'
+import { ANY_PREFIX, ANY_SUFFIX } from '../../reader/values/currencies.ts'
 import { parseMoney, type Sum, sumsIn } from '../../reader/values/money.ts'
+import { NUMERAL, plainForm } from '../../reader/values/numbers.ts'
 import { costsNothing } from '../../reader/values/open.ts'
 import { parseQuantity, type Quantity } from '../../reader/values/quantity.ts'
 import { parseTime, type Time, type TimeConventions } from '../../reader/values/time.ts'
@@ -27,32 +30,53 @@ const located = (text: string, { start, end }: Span): Span & { words: string } =
 })
 
 const MAX_BARE_NUMBERS = 40
-/** 5/22 and 1.2万 are too unsure to give an entry its value, but not to stand against one. */
-const SHORT_DATE = /(?<![\d/])\d{1,2}\/\d{1,2}(?![\d/])/gu
-const SCALED_FIGURE = /(?<![\d.])\d+(?:\.\d+)?[万萬千](?![\d\p{Script=Han}])/gu
+/** A number with all that a time field could add to it: 5/22, 12号, 12th. */
+const DAY = withFlags(
+  'gi',
+  pattern`(?<![\d/.第])${NUMERAL}(?:/\d\d?(?![\d/])|[日号](?!楼)|(?:st|nd|rd|th)\b)`,
+)
+/** A number with all that a budget field could add to it: 两千块, 400 quid, 1.2万. */
+const FIGURE = withFlags('gi', pattern`(?<![\d/:第])(${ANY_PREFIX})?${NUMERAL}(${ANY_SUFFIX}(?![a-z]))?`)
+/** A smaller number without a currency is a count, an hour or a room. */
+const MIN_BARE_SUM = 100
+const BEFORE_NOUN = /^(?:%|(?!左右|上下|以[内內])\p{Script=Han})/u
 
-const matchesBeside = (text: string, pattern: RegExp, found: readonly Span[]): (Span & { words: string })[] =>
-  matchesOf(text, pattern)
+/**
+ * The matches that the rules of prose left alone. They are too unsure to give an entry its value, but not to stand
+ * against one, so the grammar of a field reads them.
+ */
+function unread(text: string, rule: RegExp, read: readonly Span[]): (Span & { hasCurrency: boolean })[] {
+  return Array.from(plainForm(text).matchAll(rule), ({ 0: words, 1: before, 2: after, index: start }) => ({
+    start,
+    end: start + words.length,
+    hasCurrency: Boolean(before ?? after),
+  }))
+    .filter((span) => read.every((one) => !overlap(one, span)))
     .slice(0, MAX_BARE_NUMBERS)
-    .flatMap((span) => (found.some((one) => overlap(one, span)) ? [] : located(text, span)))
+}
 
 export function statedTimes(text: string, conventions: TimeConventions): Statement[] {
   const found = timesIn(text, conventions)
-  const short = matchesBeside(text, SHORT_DATE, found).flatMap((span) => {
-    const time = parseTime(span.words, conventions)
+  const days = unread(text, DAY, found).flatMap((span) => {
+    const time = parseTime(located(text, span).words, conventions)
     return time ? { ...span, time } : []
   })
-  return [...found, ...short].map((one) => ({ field: 'due', time: one.time, ...located(text, one) }))
+  return [...found, ...days].map((one) => ({ field: 'due', time: one.time, ...located(text, one) }))
 }
 
-/** 比去年多500元 is no budget. */
-export function statedSums(text: string): Statement[] {
+/** 比去年多500元 is no budget, and 问卷200份 no sum. `times` are the text's. */
+export function statedSums(text: string, times: readonly Span[] = []): Statement[] {
   const found = sumsIn(text)
-  const scaled = matchesBeside(text, SCALED_FIGURE, found).flatMap((span): Sum[] => {
-    const amount = parseMoney(span.words)
-    return amount ? [{ ...span, amount, role: 'sum' }] : []
+  const loose = unread(text, FIGURE, [...found, ...times])
+  const counts = loose.length === 0 ? [] : quantitiesIn(text).filter(({ quantity }) => quantity.unit !== null)
+  const figures = loose.flatMap(({ hasCurrency, ...span }): Sum[] => {
+    const { words } = located(text, span)
+    const amount = /^20\d\d$/u.test(words) ? null : parseMoney(words)
+    const isCount = BEFORE_NOUN.test(text.slice(span.end)) || counts.some((one) => overlap(one, span))
+    const isSum = amount !== null && (hasCurrency || (!isCount && amount.value >= MIN_BARE_SUM))
+    return isSum ? [{ ...span, amount, role: 'sum' }] : []
   })
-  return [...found, ...scaled].flatMap((sum) =>
+  return [...found, ...figures].flatMap((sum) =>
     sum.role === 'difference' ? [] : { field: 'budget', ...sum, ...located(text, sum) },
   )
 }
