@@ -1,8 +1,7 @@
 /**
- * Labelled fields as words: 发展新会员（目标：不少于30人；负责人：王芳）. Finds and edits them, for the reader, the
+ * Labelled fields as words: 发展新会员（目标：不少于30人；负责人：王芳）. Finds and removes them, for the reader, the
  * fields editor and the merge. What a value means is the reader's business.
  */
-import type { Plan } from './plan.ts'
 
 /** In the order in which a tail lists them. */
 export const FIELD_NAMES = ['target', 'due', 'frequency', 'status', 'owners', 'budget'] as const
@@ -15,7 +14,7 @@ type Pair = { name: FieldName | null; start: number; from: number; to: number; s
 export type LabelledField = Pair & { name: FieldName }
 /** Labelled values in a row, with their brackets. `fields` leaves out other labels, such as 地点：. */
 export type Tail = { start: number; end: number; isBracketed: boolean; fields: LabelledField[] }
-type Edit = { from: number; to: number; text: string }
+export type Edit = { from: number; to: number; text: string }
 
 const SYNONYMS: Record<FieldName, string> = {
   target: '(?:工作|年度|量化|具[体體]|考核)?(?:目[标標]|指[标標])值?|targets?|KPI',
@@ -231,109 +230,13 @@ export function isFieldLine(text: string): boolean {
   return fields.length > 0 && !/[\p{L}\p{N}]/u.test(withoutLabelled(text, fields))
 }
 
-/** The edit that adds a field in its place among `fields` or, if there are none, in a new tail at `end`. */
-export function fieldInsertion(
-  fields: readonly LabelledField[],
-  end: number,
-  { name, label, value }: { name: FieldName; label: string; value: string },
-): Edit {
-  const insertion = (at: number, words: string): Edit => ({ from: at, to: at, text: value && words })
-  const isChinese = /\p{Script=Han}/u.test(label)
-  const separator = isChinese ? '；' : '; '
-  const next = fields.find((field) => FIELD_NAMES.indexOf(field.name) > FIELD_NAMES.indexOf(name))
-  if (next !== undefined) return insertion(next.start, label + value + separator)
-  const last = fields.at(-1)
-  if (last !== undefined) return insertion(last.to, separator + label + value)
-  return insertion(end, isChinese ? `（${label}${value}）` : ` (${label}${value})`)
-}
-
 /** Where a text ends, before its last punctuation. */
 export const endOfWords = (text: string): number =>
   text.trimEnd().replace(/[。；;，,：:]$|(?<!\.\w)\.$/u, '').length
 
-export type FieldId = { name: FieldName; scope?: Scope | undefined }
-
-/** Tells a goal's budget from that of the task in the same words. */
-export const fieldKey = ({ name, scope }: FieldId): string =>
-  scope ? `${name} ${scope.kind} ${scope.nth}` : name
-
-/** The edit that sets a field's value: in its place, in the tail that the text has, or in a new one. '' removes it. */
-export function fieldEdit(text: string, name: FieldName, label: string, value: string, scope?: Scope): Edit {
-  const fields = fieldsIn(text)
-  const own = fields.find((field) => fieldKey(field) === fieldKey({ name, scope }))
-  if (own === undefined) return fieldInsertion(fields, endOfWords(text), { name, label, value })
-  return value === '' ? deletion(text, own.start, own.to) : { from: own.from, to: own.to, text: value }
-}
-
 /** 本项负责人, Own budget: a field of only the words that it follows, and not of their paragraph. */
 export const isOwnField = (text: string, { start, from }: LabelledField): boolean =>
   /^(?:本[项項]|own )/iu.test(text.slice(start, from))
-
-export type LabelKey = FieldName | 'date' | 'day' | 'ownDue' | 'ownDate' | 'ownOwners' | 'ownBudget'
-
-/** The labels that are written. An item's `due` is its `date`, or its `day` beside a time of day. */
-export const FIELD_LABELS: Record<Plan['lang'], Record<LabelKey, string>> = {
-  'zh-Hans': {
-    target: '目标：',
-    due: '完成时限：',
-    date: '时间：',
-    frequency: '频次：',
-    status: '状态：',
-    owners: '负责人：',
-    budget: '经费：',
-    day: '日期：',
-    ownDue: '本项时限：',
-    ownDate: '本项时间：',
-    ownOwners: '本项负责人：',
-    ownBudget: '本项经费：',
-  },
-  'zh-Hant': {
-    target: '目標：',
-    due: '完成時限：',
-    date: '時間：',
-    frequency: '頻率：',
-    status: '狀態：',
-    owners: '負責人：',
-    budget: '經費：',
-    day: '日期：',
-    ownDue: '本項時限：',
-    ownDate: '本項時間：',
-    ownOwners: '本項負責人：',
-    ownBudget: '本項經費：',
-  },
-  en: {
-    target: 'Target: ',
-    due: 'Due: ',
-    date: 'Date: ',
-    frequency: 'Repeats: ',
-    status: 'Status: ',
-    owners: 'Owner: ',
-    budget: 'Budget: ',
-    day: 'Date: ',
-    ownDue: 'Own deadline: ',
-    ownDate: 'Own date: ',
-    ownOwners: 'Own lead: ',
-    ownBudget: 'Own budget: ',
-  },
-}
-
-const SCOPE_WORDS: Record<Plan['lang'], Record<Scope['kind'], string>> = {
-  'zh-Hans': { goal: '本目标', monthlyItem: '本事项' },
-  'zh-Hant': { goal: '本目標', monthlyItem: '本事項' },
-  en: { goal: 'This goal’s ', monthlyItem: 'This task’s ' },
-}
-
-/** The label of a field that is one entry's alone. */
-export function scopedLabel(name: FieldName, { kind, nth }: Scope, lang: Plan['lang']): string {
-  const plain = FIELD_LABELS[lang][name === 'due' && kind !== 'goal' ? 'date' : name]
-  const noun = plain
-    .toLowerCase()
-    .replace('目', '指')
-    .replace('due', 'deadline')
-    .replace('repeats', 'frequency')
-  const number = nth === null ? '' : `${lang === 'en' ? ' ' : ''}${nth}`
-  return SCOPE_WORDS[lang][kind] + noun.replace(/[:：]/u, `${number}$&`)
-}
 
 /** The words of a value that the author cleared, where deleting its words would bring another value back. */
 export const BLANK = '—'

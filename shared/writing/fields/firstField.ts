@@ -1,14 +1,7 @@
 /** Prose that is no entry becomes an item by its first field, and prose again without it. */
-import {
-  applyEdit,
-  deletion,
-  endOfWords,
-  FIELD_LABELS,
-  fieldInsertion,
-  isOwnField,
-  type LabelKey,
-  scopedLabel,
-} from '#shared/plan/fields.ts'
+import { FIELD_LABELS, type LabelKey, scopedLabel } from '#shared/plan/fieldLabels.ts'
+import { fieldInsertion } from '#shared/plan/fieldEdits.ts'
+import { applyEdit, deletion, endOfWords, isOwnField } from '#shared/plan/fields.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { kindOf, overlap } from '#shared/reading/reader/fields/spans.ts'
 import { clausesOf, sentencesIn } from '#shared/reading/reader/text/clauses.ts'

@@ -1,14 +1,7 @@
 /** The edits that give an entry a labelled field, or change the one that it has. */
-import {
-  endOfWords,
-  FIELD_LABELS,
-  fieldInsertion,
-  fieldsIn,
-  type LabelKey,
-  type LabelledField,
-  scopedLabel,
-  tailsIn,
-} from '#shared/plan/fields.ts'
+import { FIELD_LABELS, type LabelKey, scopedLabel } from '#shared/plan/fieldLabels.ts'
+import { fieldInsertion } from '#shared/plan/fieldEdits.ts'
+import { endOfWords, fieldsIn, type LabelledField, tailsIn } from '#shared/plan/fields.ts'
 import { sentencesIn } from '#shared/reading/reader/text/clauses.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { isClock } from '#shared/reading/reader/fields/readFields.ts'

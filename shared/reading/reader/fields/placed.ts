@@ -1,8 +1,8 @@
 /** Finds a block's goals and items: by the rules in the text without its fields, and by the fields themselves. */
 import type { Block } from '#shared/plan/block.ts'
+import { FIELD_LABELS } from '#shared/plan/fieldLabels.ts'
 import {
   endOfWords,
-  FIELD_LABELS,
   FIELD_NAMES,
   fieldDeletions,
   fieldsIn,
