@@ -37,6 +37,16 @@ function valuesOf(entry: Entry, lang: Plan['lang']): Map<ChangedField, string> {
   return new Map(values.filter(([, value]) => !isBlank(value)))
 }
 
+/** The same fields as the text has them: 1.5万 in a cell is printed as 15000元. */
+const writtenValuesOf = ({ words = {} }: Entry): Map<ChangedField, string> =>
+  new Map([
+    ['figure', words.target ?? ''],
+    ['months', words.due ?? ''],
+    ['recurrence', words.frequency ?? ''],
+    ['owners', words.owners ?? ''],
+    ['amount', words.budget ?? ''],
+  ])
+
 const wordsOf = (own: string): string[] => fieldsIn(own).map(({ start, to }) => own.slice(start, to))
 
 /** The number of labelled values that only the first text has. */
@@ -76,5 +86,8 @@ export function suggestedValues(
       (entry === '' && own !== '' ? own + LABELS[lang].colon : '') +
       words.value(words.fields[field], before, after),
   )
-  return { entry, lines, isComplete: changesOnly(fields, old, now) }
+  if (changesOnly(fields, old, now)) return { entry, lines, isComplete: true }
+  const written = readVersions(doc, versions, { lang, valuesOf: writtenValuesOf }).fields
+  const listed = written.filter((one) => fields.some(({ field }) => field === one.field))
+  return { entry, lines, isComplete: changesOnly(listed, old, now) }
 }

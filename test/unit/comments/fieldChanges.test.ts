@@ -215,6 +215,11 @@ const chinesePlan = (): Y.Doc =>
     '2027年工作计划\n一、月程安排\n三月份：\n1、春游（负责人：王芳；经费：800元）\n2、合唱比赛，经费600元\n3、体检',
   )
 
+const tablePlan = (): Y.Doc =>
+  importDoc(
+    '# 2027年工作计划\n\n## 活动安排\n\n| 月份 | 活动 | 负责人 | 经费 |\n|---|---|---|---|\n| 三月 | 两癌筛查 | 吴丽 | 1.5万 |',
+  )
+
 describe('the consultation report', () => {
   test.each<[string, string, () => Y.Doc, Edit]>([
     ['一、月程安排\n“春游”', '建议经费由800元改为700元', chinesePlan, replace('800', '700')],
@@ -227,6 +232,7 @@ describe('the consultation report', () => {
     ['一、月程安排\n“春游”', '建议删去负责人（原为王芳）', chinesePlan, replace('负责人：王芳；', '')],
     ['一、月程安排\n“合唱比赛”', '建议经费由600元改为900元', chinesePlan, replace('600', '900')],
     ['一、月程安排\n“体检”', '建议负责人定为李明', chinesePlan, insertAfter('体检', '（负责人：李明）')],
+    ['活动安排\n“两癌筛查”', '建议经费由15000元改为18000元', tablePlan, replace('1.5万', '18000')],
     ['Calendar\n“Quiz night”', 'Change the budget from £200 to £250', englishPlan, replace('200', '250')],
   ])('names %j and says "%s", also once that is accepted', (passage, text, create, edit) => {
     const plan = suggest(create(), edit)
