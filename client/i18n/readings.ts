@@ -11,17 +11,17 @@ const tenThousands = (value: number, wan: string): string =>
 export const enMonth = (month: number): string => ENGLISH_MONTHS[month - 1] ?? ''
 export const plural = (n: number, one: string, many = `${one}s`): string => `${n} ${n === 1 ? one : many}`
 
-/** $ and ¥ go before their figure. */
-export const isSymbol = (unit: string | null): boolean => /^\p{Sc}$/u.test(unit ?? '')
+/** £, ¥ and HK$ go before their figure. */
+export const isSymbol = (unit: string | null): boolean => /\p{Sc}$/u.test(unit ?? '')
 
 const withUnit = (figure: string, unit: string | null, space: string): string => {
   if (!unit) return figure
-  if (isSymbol(unit)) return `${unit}${figure}`
+  if (isSymbol(unit)) return unit + figure.replace(/\.\d$/u, '$&0')
   // An English plan is read on a Chinese screen as well: 6 evenings.
   return `${figure}${unit === '%' ? '' : /^[A-Za-z]/u.test(unit) ? ' ' : space}${unit}`
 }
 
-/** A figure in full, as every screen shows money: 12,500元, £3,000. */
+/** A figure in full, as every screen shows money: 12,500元, £275.50. */
 export const exactFigure = (value: number, unit: string | null, space = ''): string =>
   withUnit(value.toLocaleString('en'), unit, space)
 

@@ -45,7 +45,10 @@ function splitBudget(text: string, amount: Amount, unit: string): { price?: stri
   return total ? { price: after(total), rest: text.slice(0, total.index) } : { rest: text }
 }
 
-/** Writes × for a typed operator, and names the currency of each term that has only bare figures. */
+/**
+ * Writes × for a typed operator, and names the currency of each term that has only bare figures. A first figure that
+ * is smaller than another may be the count, as in 15*1000, so that term gets no currency.
+ */
 function printedWorking(working: string, unit: string, lang: Plan['lang']): string {
   const terms = working.split(/(\s*[+＋]\s*)/u).map((term) => {
     const factors = term.split(/(?<=\S)\s*[*＊×✕]\s*(?=\S)|(?<=[\d\p{Script=Han}])\s*[xX]\s*(?=[\d\p{Sc}])/u)
@@ -53,7 +56,8 @@ function printedWorking(working: string, unit: string, lang: Plan['lang']): stri
     const at = prices.findIndex(Boolean)
     const price = prices[at]
     const isBare = price && isPrice(factors[at] ?? '', price, unit)
-    return (isBare ? factors.with(at, showAmount(price, lang)) : factors).join('×')
+    const isLargest = prices.every((other) => !other || !price || other.value <= price.value)
+    return (isBare && isLargest ? factors.with(at, showAmount(price, lang)) : factors).join('×')
   })
   return terms.join('')
 }

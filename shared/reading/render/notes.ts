@@ -21,9 +21,10 @@ export function formatAmount({ comparator, value, valueMax, unit, per }: Amount,
 
 const THOUSANDS = /(?<=(?<![.\d])\d+)(?=(?:\d{3})+(?!\d))/gu
 
-/** For tables and totals, where English has £8,000. The notes of a text are sealed, and keep `formatAmount`. */
+/** For tables and totals, which have £275.50 and in English £8,000. The notes of a text are sealed, and keep `formatAmount`. */
 export function showAmount(amount: Amount, lang: Plan['lang']): string {
-  const words = formatAmount(amount, lang)
+  const plain = formatAmount(amount, lang)
+  const words = /\p{Sc}$/u.test(amount.unit) ? plain.replace(/\d\.\d(?!\d)/gu, '$&0') : plain
   return lang === 'en' ? words.replace(THOUSANDS, ',') : words
 }
 

@@ -4,7 +4,7 @@ import type { Deadline, Goal } from '#shared/plan/plan.ts'
 import { formatDeadline } from '#shared/reading/render/notes.ts'
 import { goalChips } from '../../../client/editor/readings/chips.ts'
 import { targetWords } from '../../../client/editor/readings/targetWords.ts'
-import { readingWords } from '../../../client/i18n/readings.ts'
+import { exactFigure, readingWords } from '../../../client/i18n/readings.ts'
 
 // The UI language is read from localStorage.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
@@ -85,4 +85,13 @@ it('chips format the target and deadline', () => {
   expect(chipsOf({ ...goal, comparator: '>=', value: 60_000, unit: '元', deadline: null })).toEqual([
     '≥6万元',
   ])
+})
+
+it.each([
+  [275.5, '£', '£275.50'],
+  [1275.25, '£', '£1,275.25'],
+  [9000, 'HK$', 'HK$9,000'],
+  [2.5, '万元', '2.5万元'],
+])('%d %s is shown as %s', (value, unit, shown) => {
+  expect(exactFigure(value, unit)).toBe(shown)
 })
