@@ -10,6 +10,7 @@ import { costsNothing } from '../reader/values/open.ts'
 import { showAmount } from '../render/notes.ts'
 import { timesPaid } from './repeats.ts'
 import { type BudgetTotal, ceilingOf, type LEFT_OUT } from './schema.ts'
+import { inSoleCurrency, type PricedPlan } from './soleCurrency.ts'
 import { isTotalLine } from './stated.ts'
 
 export type Entry = (Goal | MonthlyItem) & {
@@ -77,11 +78,11 @@ function add(amounts: readonly Amount[], unit: string): Amount {
     : { comparator, value: top, valueMax: null, unit }
 }
 
-function costOf(entry: Entry, plan: Plan): Amount | LeftOut {
+function costOf(entry: Entry, plan: PricedPlan): Amount | LeftOut {
   if (entry.kept) return entry.kept.cost ?? 'doubt'
   if (!entry.amount) return parseMoney(entry.words?.budget ?? '')?.per ? 'rate' : 'words'
   if (isDoubtful(entry)) return 'doubt'
-  const { per, ...amount } = entry.amount
+  const { per, ...amount } = inSoleCurrency(entry.amount, plan)
   if (per === undefined) return amount
   const count = 'task' in entry ? timesPaid(entry, per, planRange(plan)) : null
   if (count === null) return 'rate'
@@ -99,7 +100,7 @@ export const sumsOf = (costs: readonly Amount[]): Amount[] =>
 export type LeftOut = (typeof LEFT_OUT)[number]
 
 export function totalBudget(
-  plan: Plan,
+  plan: PricedPlan,
 ): BudgetTotal & { costs: Costs; leftOut: ReadonlyMap<Entry, LeftOut> } {
   const reviewed = new Set(plan.review)
   const entries: Entry[] = [...plan.monthly, ...plan.goals].filter(({ block }) => !reviewed.has(block))
