@@ -7,6 +7,7 @@ import { type LaidOut, laidOut } from '#shared/reading/render/layout.ts'
 import { partsOf } from '#shared/reading/render/parts.ts'
 import type { RenderedBlock, Table, TableCell } from '#shared/reading/render/tree.ts'
 import { blockText, mayStartPage, walk } from '#shared/reading/render/walk.ts'
+import { annexShares } from './annexWidths.ts'
 import { textWidth } from './characters.ts'
 
 /** The blocks from one page break to the next. */
@@ -31,41 +32,9 @@ export function columnShares(
 ): readonly number[] {
   const own = [table.layout?.widths, table.widths].find((widths) => widths?.length === table.columns)
   if (own !== undefined) return own
+  if (isAnnexTable(table)) return annexShares(table, available)
   const cells = table.rows.flat().map((cell) => ({ ...cell, ems: contentEms(cell) }))
-  // Other tables keep their widths, so that an adopted plan's file stays as it was.
-  if (!isAnnexTable(table)) return contentShares(table.columns, cells, available)
-  // Most of an annex's cells are short or empty, so the few long ones wrap and leave room for the titles.
-  const usual = new Map(
-    Array.from(
-      Map.groupBy(cells, ({ column }) => column),
-      ([column, own]) => [column, Math.max(USUAL_EMS, (2 * sum(own.map(({ ems }) => ems))) / own.length)],
-    ),
-  )
-  const wrapped = cells.map((cell) => ({ ...cell, ems: Math.min(cell.ems, usual.get(cell.column) ?? 0) }))
-  return withWholeWords(table, contentShares(table.columns, wrapped, available), available)
-}
-
-/** A cell of this many em never wraps. */
-const USUAL_EMS = 3
-/** The width in em of a wide Latin letter, and of a cell's padding. */
-const LETTER_EMS = 0.62
-const PADDING_EMS = 1.2
-
-/** Widens each column to its longest word, at the cost of the widest column. */
-function withWholeWords({ rows }: Table, shares: readonly number[], available: number): number[] {
-  const least = shares.map(() => 0)
-  for (const { column, columnSpan, blocks } of rows.flat()) {
-    const text =
-      columnSpan === 1 ? blocks.map((block) => ('runs' in block ? blockText(block) : '')).join(' ') : ''
-    for (const [word] of text.matchAll(/[!-~£€]{1,14}/gu))
-      least[column] = Math.max(least[column] ?? 0, word.length * LETTER_EMS + PADDING_EMS)
-  }
-  const widened = shares.map((share, at) =>
-    Math.max(share, Math.ceil(((least[at] ?? 0) * sum(shares)) / available)),
-  )
-  const widest = shares.indexOf(Math.max(...shares))
-  const rest = (widened[widest] ?? 0) + sum(shares) - sum(widened)
-  return widened.with(widest, Math.max(rest, Math.ceil((shares[widest] ?? 0) / 2)))
+  return contentShares(table.columns, cells, available)
 }
 
 const pageOf = (block: RenderedBlock): Orientation | undefined =>

@@ -106,8 +106,8 @@ export function withAnnex(text: readonly RenderedBlock[], table: Table, lang: Pl
   const { name } = PRINTED_WORDS[lang]
   const { blocks, number } = lang === 'en' ? { blocks: text, number: null } : withNote(text, name)
   const label = lang === 'en' ? 'Annex' : `附件${number ?? ''}`
-  // Between the margins of GB/T 9704, a column of targets leaves the sentences too little room.
-  const isWide = lang !== 'en' && table.columns === ANNEX_COLUMNS.length
+  // On an upright page, a column of targets leaves the sentences too little room.
+  const isWide = table.columns === ANNEX_COLUMNS.length
   return [
     ...blocks,
     { ...paragraph(label, 'left'), id: ANNEX_IDS.label, page: isWide ? 'landscape' : 'portrait' },

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { sectionsOf } from '../../../client/features/meeting/sections.ts'
 import { exportPlan, FrozenFieldsError } from '#shared/documents/export/exportPlan.ts'
-import { columnShares } from '#shared/documents/export/pages.ts'
+import { columnShares, sectionsOf as pagesOf } from '#shared/documents/export/pages.ts'
 import { withPrintedRanges } from '#shared/documents/export/printedRanges.ts'
 import { blocksToText } from '#shared/documents/export/text.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
@@ -139,17 +139,17 @@ test('a redline shows a changed field once, in its sentence', () => {
   ])
 })
 
-test('Word keeps the annex’s total with its last entry, and with a low closing paragraph', async () => {
+test('Word keeps the annex’s total with its last entry, and has no paragraph after it for a blank page', async () => {
   const xml = zipEntry((await exportDoc(withSetting(importDoc(PLAN)), 'docx')).bytes, 'word/document.xml')
   const rows = xml.match(/<w:tr>.*?<\/w:tr>/gu) ?? []
   expect(rows.map((row) => row.includes('<w:keepNext/>'))).toEqual([false, false, true, true])
-  expect(xml.split('</w:tbl>').at(-1)).toContain('w:line="20"')
+  expect(xml.split('</w:tbl>').at(-1)).toMatch(/^<w:sectPr/u)
 })
 
 /** The widths of an annex's columns, in em of a portrait page. */
-function annexWidths(text: string): number[] {
+function annexWidths(text: string, ems = 36.8): number[] {
   const table = renderPlan(importDoc(text), 'annex').document.blocks.findLast((one) => one.type === 'table')
-  return table ? columnShares(table).map((share) => (share * 36.8) / 1000) : []
+  return table ? columnShares(table).map((share) => (share * ems) / 1000) : []
 }
 
 test('the annex gives its titles the room that mostly empty columns do not need', () => {
@@ -170,6 +170,39 @@ test('the annex gives its titles the room that mostly empty columns do not need'
 test('the annex breaks no name', () => {
   const [, , , owners] = annexWidths(
     'Plan 2027\nSchedule\nMarch\n- Visit every flat and ask about damp, heating and the bins (Owner: Mohammedali)',
+    45,
   )
   expect(owners).toBeGreaterThan(7.5)
+})
+
+test('a note of a few words gets lines of five characters', () => {
+  const items = Array.from({ length: 9 }, (_, at) => `${at + 1}、走访一线班组，听取职工对食堂和班车的意见`)
+  const text = ['2027年工作计划\n一、月度安排\n三月份：', ...items, '10、咨询（经费：300元/人）'].join('\n')
+  expect(annexWidths(text).at(-1)).toBeGreaterThan(6)
+})
+
+test('an English annex with targets is set in landscape, and its titles get over a third of it', () => {
+  const doc = importDoc(`Plan 2027
+Goals
+- Grow the branch from 420 members (Target: 550 members; Owner: Branch Secretary; Due: the end of the year)
+Schedule
+March
+- Maureen will run a recruitment stall in the canteen on both of the open days (Budget: £1,250)`)
+  const { blocks } = renderPlan(doc, 'annex').document
+  const { orientation, blocks: annex = [] } = pagesOf(blocks).at(-1) ?? {}
+  const widths = annex.at(-1)?.layout?.widths ?? []
+  expect([orientation, widths.length]).toEqual(['landscape', 7])
+  expect(widths[1]).toBeGreaterThan(333)
+})
+
+test('the annex of a plan in one currency imports without a new field', async () => {
+  const text = '2027年活動計劃\n一、月度安排\n三月份：\n1、盆菜宴，經費HK$28,000\n2、派糭，預算八千元'
+  const { bytes } = await exportDoc(withSetting(importDoc(text)), 'md')
+  expect(decodeUtf8(bytes)).toContain('36,000')
+  expect(blocksOfDoc(importDoc(bytes)).blocks.at(-1)?.text).toBe('派糭，預算八千元')
+  const inline = withSetting(importDoc(text), 'inline')
+  expect([await sheet(inline), await sheet(importDoc(text))].map((html) => html.includes('36,000'))).toEqual([
+    true,
+    false,
+  ])
 })

@@ -32,15 +32,12 @@ export type BodyContext = {
   files?: ImageFiles
   /** Whether plain paragraphs stay on the page of what follows them. */
   keepNext?: boolean
+  /** Whether nothing follows these blocks in the file. */
+  endsFile?: boolean
 }
 
 const TABLE_GAP = 160
 const SLIM = { spacing: { before: 0, after: 0, line: 20, lineRule: 'exact' }, run: { size: 2 } } as const
-/** The annex is verified, and a verifier takes anything smaller for hidden text. */
-const ANNEX_END = {
-  spacing: { before: 0, after: 0, line: 20, lineRule: 'atLeast' },
-  run: { size: 10 },
-} as const
 const MAX_INDENT_LEVELS = 8
 
 function listOf(block: TextBlock, { numbering, typography }: BodyContext): ListReference | null {
@@ -154,7 +151,7 @@ function writeList({ ordered, start, items }: List, parent: BodyContext): (Parag
   })
 }
 
-/** The annex's last entry, its totals and the closing paragraph share a page, so that neither is alone on one. */
+/** The annex's last entry, its totals and any closing paragraph share a page, so that neither is alone on one. */
 function cellsKeptWithNext(table: RenderedTable): TableCell[] {
   if (!isAnnexTable(table)) return []
   const lastEntry = table.rows.findLastIndex(([first]) => first?.columnSpan === 1)
@@ -175,7 +172,7 @@ export function writeBody(blocks: readonly LaidOut[], context: BodyContext): (Pa
         return writeList(block, context)
       case 'table': {
         const kept = cellsKeptWithNext(block)
-        const end = isAnnexTable(block) ? ANNEX_END : block.layout?.slimEnd && SLIM
+        const end = (isAnnexTable(block) || block.layout?.slimEnd) && SLIM
         const parts = splitWideTable(block).flatMap((part) => [
           wordTable(part, context.width, context.typography, (cell, width) =>
             writeBody(cell.blocks, {
@@ -187,7 +184,10 @@ export function writeBody(blocks: readonly LaidOut[], context: BodyContext): (Pa
           ),
           new Paragraph({ style: 'TableText', ...(next === undefined && end) }),
         ])
-        // Word joins adjacent tables, and a body or cell must end with a paragraph.
+        // After a full page, LibreOffice prints a closing paragraph on a blank one, and a verifier takes a slim one for
+        // hidden text. So an annex that ends the file has none.
+        if (context.endsFile && isAnnexTable(block) && next === undefined) return parts.slice(0, -1)
+        // Word joins adjacent tables, and a section or cell must end with a paragraph.
         return next === 'table' || next === undefined ? parts : parts.slice(0, -1)
       }
       case 'signature':

@@ -83,7 +83,7 @@ function annexBookmarks(blocks: readonly RenderedBlock[]): [TextBlock, string][]
   )
 }
 
-function writePart(part: DocxPart, head: Head, numbering: WordNumbering) {
+function writePart(part: DocxPart, head: Head, numbering: WordNumbering, isLast: boolean) {
   const { threads = [], files, slips, number } = part
   const typography = TYPOGRAPHY[head.lang]
   const sections = sectionsOf(part.blocks, part.landscape ? 'landscape' : 'portrait')
@@ -111,6 +111,7 @@ function writePart(part: DocxPart, head: Head, numbering: WordNumbering) {
           width,
           listDepth: 0,
           files,
+          endsFile: isLast && index === sections.length - 1,
         }),
       ],
     }
@@ -127,7 +128,7 @@ export async function writeParts(
   const typography = TYPOGRAPHY[head.lang]
   const { fontTable } = typography
   const numbering = new WordNumbering(typography)
-  const written = parts.map((part) => writePart(part, head, numbering))
+  const written = parts.map((part, at) => writePart(part, head, numbering, at === parts.length - 1))
   const sections = written.flatMap(({ pages }) => pages)
   const file = new Document({
     title: printable(head.title ?? ''),

@@ -1,0 +1,46 @@
+/** The widths of an annex's columns. Most of its cells are short or empty, so the titles get most of the room. */
+import { sum, toShares } from '#shared/plan/columns.ts'
+import type { Table } from '#shared/reading/render/tree.ts'
+import { textOf } from '#shared/reading/render/walk.ts'
+import { textWidth } from './characters.ts'
+
+const TITLE_COLUMN = 1
+/** The width in em of a wide Latin letter, and of a cell's padding. */
+const LETTER_EMS = 0.6
+const PADDING_EMS = 1.2
+/** A Chinese cell of up to this many em stays on one line, and a longer one has lines of this length. */
+const LINE_EMS = { values: 4, notes: 5 }
+/** An English page has narrower margins and a smaller font, so it is this many times as wide in em. */
+const ENGLISH_ROOM = 1.22
+
+const isChinese = (text: string): boolean => /\p{Script=Han}/u.test(text)
+const widest = (widths: readonly number[]): number => widths.reduce((most, one) => Math.max(most, one), 0)
+
+/** The width at which no Latin word or figure breaks, and Chinese is still readable. */
+function leastWidth(text: string, line: number): number {
+  const words = Array.from(text.matchAll(/[!-~£€]{1,14}/gu), ([word]) => word.length * LETTER_EMS)
+  return widest([...words, isChinese(text) ? Math.min(textWidth(text), line) : 0])
+}
+
+/** `available` is the width of a Chinese page in em. */
+export function annexShares({ rows, columns }: Table, available: number): number[] {
+  const cells = rows.flat().filter(({ columnSpan }) => columnSpan === 1)
+  const texts = Array.from({ length: columns }, (_, at) =>
+    cells.flatMap(({ column, blocks }) => (column === at ? textOf(blocks) : [])),
+  )
+  const room = available * (isChinese(texts[0]?.[0] ?? '') ? 1 : ENGLISH_ROOM)
+  const needs = texts.map(([heading = '', ...values], at) => {
+    const line = at === columns - 1 ? LINE_EMS.notes : LINE_EMS.values
+    // A heading may wrap before its currency.
+    const least = widest([...heading.split(/(?=（)/u), ...values].map((text) => leastWidth(text, line)))
+    const excess = values.map((text) => Math.max(0, textWidth(text) * 1.1 - least))
+    return { least: least + PADDING_EMS, wanted: widest(excess), overflow: sum(excess) }
+  })
+  const spare = Math.max(0, room - sum(needs.map(({ least }) => least)))
+  const allOverflow = sum(needs.map(({ overflow }) => overflow)) || 1
+  // The spare room goes where the most text would wrap. The titles take what the others do not need.
+  const widths = needs.map(({ least, wanted, overflow }, at) =>
+    at === TITLE_COLUMN ? 0 : least + Math.min(wanted, (spare * overflow) / allOverflow),
+  )
+  return toShares(widths.with(TITLE_COLUMN, Math.max(room - sum(widths), ...widths)))
+}
