@@ -275,12 +275,13 @@ test('figures in several currencies have separators, and a sign stands before it
   ).toEqual(['23,400元', 'NT$16,000', '$3,200', '23,400元', 'NT$16,000', '$3,200'])
 })
 
+const docOf = (budgets: string[], item = '會員聯歡（經費：'): Y.Doc =>
+  entryDoc('monthlyItem', ...budgets.map((budget) => `${item}${budget}）`))
+const totalsOf = (doc: Y.Doc): string[] =>
+  linesOf(doc).flatMap((line) => (/^合[計计]/u.test(line) ? (line.split('|')[4] ?? '') : []))
+
 describe('a plan that names one currency', () => {
   const HONG_KONG = ['HK$28,000', '港幣6,500元', '$4,800', '八千蚊', '500']
-  const docOf = (budgets: string[], item = '會員聯歡（經費：'): Y.Doc =>
-    entryDoc('monthlyItem', ...budgets.map((budget) => `${item}${budget}）`))
-  const totalsOf = (doc: Y.Doc): string[] =>
-    linesOf(doc).flatMap((line) => (/^合[計计]/u.test(line) ? (line.split('|')[4] ?? '') : []))
 
   test.each([
     [HONG_KONG, ['47,800']],
