@@ -1,5 +1,6 @@
 /** Members' answers (对, 不对) to goals and items that were found in running text or in a table. */
 import { z } from 'zod'
+import type { FieldName } from './fields.ts'
 import { hashOf } from './hash.ts'
 import type { BlockId } from './ids.ts'
 import { isMarked } from './readAs.ts'
@@ -18,6 +19,14 @@ const YEARS = /(?:19|20)\d\d|[\d〇○零一二三四五六七八九]{2,4}(?=[�
 /** A verdict holds while its words stay the same. Years do not count, so it also holds in next year's copy. */
 export const verdictKey = ({ block, quote, metric }: Judged): string =>
   `${block} ${hashOf(`${metric ?? '-'} ${quote}`.replace(YEARS, '')).toString(36)}`
+
+/** A verdict that a member entered this field's value, where no label shows it: it stands in the sentence or the row. */
+export const enteredKey = ({ block, quote, metric = '-' }: Judged, field: FieldName): string =>
+  verdictKey({ block, quote, metric: `${metric} ${field}` })
+
+/** The blocks that have verdicts. */
+export const judgedBlocks = (verdicts: Verdicts = {}): ReadonlySet<string> =>
+  new Set(Object.keys(verdicts).map((key) => key.slice(0, key.indexOf(' '))))
 
 /** What a member made a goal or an item, as a block or by marking its words, is never dropped. */
 export const withoutRejected = <T extends Judged & { source: string; fixed: string[] }>(
@@ -42,6 +51,9 @@ export const lostDashKey = (block: string): string => `${block} lostDash`
 
 export const notesLostDash = (verdicts: Verdicts = {}): boolean =>
   Object.keys(verdicts).some((key) => key.endsWith(lostDashKey('')))
+
+/** The Dev of Dev Patel; any other name whole. */
+export const givenName = (name: string): string => /^\p{Lu}\p{Ll}{2,}(?= \p{Lu}\S+$)/u.exec(name)?.[0] ?? name
 
 const NAME = 'name '
 

@@ -1,4 +1,8 @@
 /** Makes a goal or an item of some words by marking them, so the text stays as it is (RULES R13). */
+import { endOfWords } from '#shared/plan/fields.ts'
+import type { Placed } from '#shared/reading/reader/fields/placed.ts'
+import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
+import { clausesOf, type Span } from '#shared/reading/reader/text/clauses.ts'
 import { hasField, kindOf, overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { writtenSpan } from './editEntry.ts'
 import { placedOf } from './fields/entry.ts'
@@ -23,27 +27,103 @@ function passageOf(copy: WorkingCopy, { of }: ChangeKind): Passage | null {
   return { block: entry.block.id, ...writtenSpan(entry.block, { start, end: words.end }) }
 }
 
-export function changeKind(copy: WorkingCopy, operation: ChangeKind): Refusal | null {
-  const { kind, months = [] } = operation
-  const words = passageOf(copy, operation)
-  if (words === null || words.start >= words.end || copy.block(words.block) === undefined) return 'gone'
+/** An entry that the words touch. Offsets are those of the text as written. */
+type Touched = {
+  kind: EntryKind
+  all: Span
+  /** Its first clause that is more than a date. */
+  name: Span
+  /** The figure or the time for which the reader took it. */
+  anchor: Span | undefined
+}
+
+function nameOf(text: string, { start: from, end: to, spans, tails }: Placed): Span {
+  const [date] = spans.due ?? []
+  const clauses = clausesOf(text, 'comma').map((clause) => {
+    const start = Math.max(from, clause.start)
+    return {
+      start: date && date.start <= start ? Math.max(start, date.end) : start,
+      end: Math.min(to, clause.end, tails[0]?.start ?? to),
+    }
+  })
+  return clauses.find(({ start, end }) => /\p{L}/u.test(text.slice(start, end))) ?? { start: from, end: to }
+}
+
+function touchedBy(copy: WorkingCopy, words: Passage): Touched[] {
+  return copy.entriesIn(words.block).flatMap((found) => {
+    const entry = overlap(quoteSpan(found.reading), words) ? copy.entryOf(found) : null
+    const own = entry && placedOf(entry)
+    if (!entry || !own) return []
+    const [anchor] = own.spans.target ?? own.spans.due ?? own.spans.frequency ?? []
+    return {
+      kind: entry.kind,
+      all: writtenSpan(entry.block, { start: own.start, end: wordsOfEntry(entry, own).end }),
+      name: writtenSpan(entry.block, nameOf(entry.text, own)),
+      anchor: anchor && writtenSpan(entry.block, anchor),
+    }
+  })
+}
+
+/** Words that have this share of an entry's name mean that entry, although they leave out an "and" or its later clauses. */
+const MIN_SHARE = 0.6
+
+const means = (words: Span, { name }: Touched): boolean =>
+  Math.min(words.end, name.end) - Math.max(words.start, name.start) >= MIN_SHARE * (name.end - name.start)
+
+function mark(copy: WorkingCopy, words: Passage, kind: EntryKind, months: readonly number[] = []): void {
   const { block, start: from, end: to } = words
-  const isInWords = ({ reading }: Found): boolean => overlap(quoteSpan(reading), words)
-  const before = copy.entriesIn(block)
   const readAs =
     kind === 'goal' ? { as: 'goal' as const, months: '' } : { as: 'item' as const, months: months.join() }
   copy.apply({ type: 'mark', block, from, to, readAs: { ...readAs, key: from } })
+}
+
+/** Marks all of the entry that the words mean, if that gives one entry with its name and takes in no other. */
+function markWhole(copy: WorkingCopy, words: Passage, old: Touched, { kind, months }: ChangeKind): boolean {
+  const { block } = words
+  const all = { block, start: Math.min(words.start, old.all.start), end: Math.max(words.end, old.all.end) }
+  const entriesAt = (span: Span): Found[] =>
+    copy.entriesIn(block).filter(({ reading }) => overlap(quoteSpan(reading), span))
+  return (
+    entriesAt(all).length === entriesAt(words).length &&
+    copy.attempt(() => {
+      mark(copy, all, kind, months)
+      const [made, other] = entriesAt(all).filter(({ reading }) => kindOf(reading) === kind)
+      return made !== undefined && other === undefined && overlap(quoteSpan(made.reading), old.name)
+    })
+  )
+}
+
+/** A mark replaces the entries of its kind that it touches, so one that only loses a later clause is marked too. */
+function keepStart(copy: WorkingCopy, words: Passage, { kind, all, anchor }: Touched): void {
+  const { text = '', kind: blockKind } = copy.block(words.block) ?? {}
+  const last = clausesOf(text, 'comma').findLast(({ end }) => end <= words.start)
+  if (blockKind === 'monthlyItem' && kind === blockKind) return
+  if (last && anchor && anchor.end <= last.end)
+    mark(copy, { block: words.block, start: all.start, end: endOfWords(text.slice(0, last.end)) }, kind)
+}
+
+export function changeKind(copy: WorkingCopy, operation: ChangeKind): Refusal | null {
+  const { kind, months } = operation
+  const words = passageOf(copy, operation)
+  if (words === null || words.start >= words.end || copy.block(words.block) === undefined) return 'gone'
+  const isInWords = ({ reading }: Found): boolean => overlap(quoteSpan(reading), words)
+  const [before, touched] = [copy.entriesIn(words.block), touchedBy(copy, words)]
+  const meant = touched.find((one) => one.kind !== kind && means(words, one))
+  if (!meant || !markWhole(copy, words, meant, operation)) mark(copy, words, kind, months)
+  const divided = touched.find((one) => one.kind === kind && one.name.end <= words.start)
+  if (divided) keepStart(copy, words, divided)
 
   // The entry that it replaces may have had its owner or budget from a correction, its row or another clause.
   const replaced = before.find(
     (one) => kindOf(one.reading) !== kind && copy.follow(one) === undefined,
   )?.reading
-  const now = copy.entriesIn(block).find((one) => isInWords(one) && kindOf(one.reading) === kind)
-  if (!replaced || !now) return null
-  const lost = differingFields(replaced, now.reading).filter(
-    (name) => hasField(replaced, name) && (name !== 'due' || !hasField(now.reading, name)),
-  )
-  restoreFields(copy, now, replaced, lost)
+  const now = copy.entriesIn(words.block).find((one) => isInWords(one) && kindOf(one.reading) === kind)
+  if (replaced && now) {
+    const lost = differingFields(replaced, now.reading).filter(
+      (name) => hasField(replaced, name) && (name !== 'due' || !hasField(now.reading, name)),
+    )
+    restoreFields(copy, now, replaced, lost)
+  }
   keepValues(
     copy,
     before.filter((one) => !isInWords(one)),

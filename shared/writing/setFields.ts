@@ -1,5 +1,5 @@
 /** Sets an entry's fields, and moves an item to the month of its new time. */
-import { fieldsIn, withoutLabelled } from '#shared/plan/fields.ts'
+import { fieldsIn } from '#shared/plan/fields.ts'
 import { corrected, parseFix } from '#shared/plan/fix.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
@@ -38,9 +38,8 @@ export function setFields(
   const result = writeFields(copy, entry, changes, options)
   const confirmed = needsVerdict(result) && foundAt(copy.entriesIn(id), result.entry)
   if (confirmed) copy.confirmed.push(confirmed)
-  for (const name of readingOf(entry)?.owners ?? [])
-    if (!readingOf(result.entry)?.owners.includes(name) && withoutLabelled(result.text).includes(name))
-      copy.formerOwners.push(name)
+  const owners = readingOf(result.entry)?.owners ?? []
+  copy.formerOwners.push(...(readingOf(entry)?.owners ?? []).filter((name) => !owners.includes(name)))
   if (changes.due !== undefined && isScheduled(entry)) {
     const reading = readingOf(result.entry)
     moveBlock(

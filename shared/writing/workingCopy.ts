@@ -1,6 +1,6 @@
 /** The text while a list of operations is written: its steps so far, and where the caller's entries are now. */
 import type { Block } from '#shared/plan/block.ts'
-import { endOfWords } from '#shared/plan/fields.ts'
+import { endOfWords, type FieldName } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { kindOf, quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
@@ -58,7 +58,9 @@ export class WorkingCopy {
   blocks: readonly Block[]
   /** The entries that the author confirmed by entering a value. */
   readonly confirmed: Found[] = []
-  /** The former owners whom an entry's words still name. */
+  /** The values that she entered in a sentence or a row, where no label shows it. */
+  readonly entered: { about: Found; field: FieldName }[] = []
+  /** The owners that an entry had, and no longer has. */
   readonly formerOwners: string[] = []
   private readonly visited = new Set<BlockId>()
   private lastRead: ReadText
@@ -77,10 +79,11 @@ export class WorkingCopy {
 
   /** Takes the steps of `write` back unless it returns true. */
   attempt(write: () => boolean): boolean {
-    const [blocks, count] = [this.blocks, this.steps.length]
+    const [blocks, count, entered] = [this.blocks, this.steps.length, this.entered.length]
     if (write()) return true
     this.blocks = blocks
     this.steps.length = count
+    this.entered.length = entered
     return false
   }
 

@@ -1,6 +1,5 @@
 /** The writer's entry: a text and a list of operations in, a change out. It is pure, so new ids are passed in. */
 import { BlockId } from '#shared/plan/ids.ts'
-import { nameKey, type Verdicts, verdictKey } from '#shared/plan/verdicts.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
 import { addEntry } from './addEntry.ts'
@@ -12,6 +11,7 @@ import type { CellEdit } from './fields/row.ts'
 import { moveToMonthRow } from './monthRows.ts'
 import type { Operation, Refusal, SetFields } from './operations.ts'
 import { moveItem, setFields } from './setFields.ts'
+import { verdictsAfter } from './verdicts.ts'
 import { type ReadText, WorkingCopy } from './workingCopy.ts'
 
 export type Written = {
@@ -83,28 +83,6 @@ function run(copy: WorkingCopy, operation: Operation, all: readonly Operation[])
     keepsSentence: operation.keepsSentence ?? false,
     isAlsoSet: (other) => isAlsoSet(copy, all, operation, other),
   })
-}
-
-/** A verdict is stored under its entry's words, so an edit of those needs it again: a rejected entry must not return. */
-function verdictsAfter(copy: WorkingCopy): Verdicts {
-  const { verdicts: stored = {} } = copy.first.front
-  const judged = new Set(Object.keys(stored).map((key) => key.slice(0, key.indexOf(' '))))
-  const edited = new Set(
-    copy.steps.flatMap((step) => (step.type === 'edit' && judged.has(step.block) ? step.block : [])),
-  )
-  const answers = [
-    ...[...edited]
-      .flatMap((block) => copy.firstEntriesIn(block))
-      .map((one) => [one, stored[verdictKey(one.reading)]] as const),
-    ...copy.confirmed.map((one) => [one, 'right'] as const),
-  ]
-  const verdicts: Verdicts = {}
-  for (const [before, verdict] of answers) {
-    const now = verdict && copy.follow(before)
-    if (now && stored[verdictKey(now.reading)] !== verdict) verdicts[verdictKey(now.reading)] = verdict
-  }
-  for (const key of copy.formerOwners.map(nameKey)) if (stored[key] === undefined) verdicts[key] = 'right'
-  return verdicts
 }
 
 /** A text with its reading. An editor has one already, and passes that. */

@@ -1,9 +1,9 @@
 /** Writes fields where an entry stands. */
 import { FIELD_NAMES, type FieldName } from '#shared/plan/fields.ts'
 import { parseFix, printFix, withoutFields } from '#shared/plan/fix.ts'
-import { kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
-import { editEntry, rewriteCell } from './editEntry.ts'
-import { entriesOf, type Entry, sentenceOf } from './fields/entry.ts'
+import { kindOf, quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
+import { editEntry, linesOf, rewriteCell, writtenSpan } from './editEntry.ts'
+import { entriesOf, type Entry, readingOf, sentenceOf } from './fields/entry.ts'
 import { type Changes, type Rewrite, rewriteEntry, type RewriteOptions } from './fields/rewrite.ts'
 import { differingFields, FIX_KEYS, langFor, wordsOfValue } from './fieldWords.ts'
 import type { Found, WorkingCopy } from './workingCopy.ts'
@@ -36,8 +36,18 @@ export function writeFields(
   if (replacesFix) copy.apply({ type: 'set', block: id, attributes: { fix: remaining ?? null } })
   editEntry(copy, id, result.edits)
   for (const { block, text } of result.cells) rewriteCell(copy, block, text)
+  noteEntered(copy, result)
   keepValues(copy, others)
   return result
+}
+
+/** The rest of the entry's sentence and row is to be compared with the values that replaced words there. */
+function noteEntered(copy: WorkingCopy, { entry, inPlace }: Rewrite): void {
+  const [own, [line]] = [readingOf(entry), inPlace.length === 0 ? [] : linesOf(copy, entry.block.id)]
+  if (own === undefined || line === undefined) return
+  const reading = { ...own, start: writtenSpan(line, quoteSpan(own)).start }
+  const about = { reading, index: entry.index, since: copy.steps.length }
+  copy.entered.push(...inPlace.map((field) => ({ about, field })))
 }
 
 /** Writes the fields in which an entry no longer has the values of `wanted`, as labelled fields. */

@@ -23,6 +23,19 @@ test('the head compares the total with the stated budget, and leads to what is m
   await expect.poll(() => plan.editor.lines()).toContain('春节送温暖（负责人：李明；经费：4000元）')
 })
 
+test('saving a doubted sum as it is counts it, and 全年 keeps a frequency', async () => {
+  const plan = await mountTable(
+    '2027年工作计划\n一、主要措施\n每季度召开一次例会。\n二、月度安排\n三月份：\n1、义卖，预计可收900元',
+  )
+  const { table } = plan
+  await table.button('1项未计入').click()
+  await table.row('义卖').cell('budget').click()
+  await table.editor.button('保存').click()
+  await expect.poll(() => table.group('3月').sum.textContent()).toBe('900元')
+  await table.row('例会').set('time', '全年')
+  await expect.poll(() => plan.editor.lines()).toContain('每季度召开一次例会（时间：全年）。')
+})
+
 test('five items get one owner in at most eight clicks, and one undo takes that back', async () => {
   const plan = await mount(TABLE_PLAN)
   const { table, editor } = plan

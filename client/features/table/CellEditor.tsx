@@ -1,5 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { type KeyboardEvent, useId, useLayoutEffect, useRef, useState } from 'react'
+import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
 import { MonthButtons } from '../../editor/toolbar/MonthButtons.tsx'
 import { commonWords } from '../../i18n/common.ts'
@@ -173,7 +174,10 @@ export function CellEditor(props: CellEditorProps) {
       }}
       onSubmit={(event) => {
         event.preventDefault()
-        void save(isTouch() ? 'stay' : afterSubmit.current, changes, true)
+        // Saving a cell as it is answers a doubt about its words.
+        const wanted =
+          DOUBTED[opened.reading?.doubt?.reason ?? ''] === field ? changesFor(value, beside) : changes
+        void save(isTouch() ? 'stay' : afterSubmit.current, wanted, true)
         afterSubmit.current = 'stay'
       }}
     >

@@ -1,6 +1,7 @@
 /** Between a cell's words and the fields of its entry. */
 import { parseField } from '#shared/reading/reader/fields/values.ts'
 import { frequencyPhrase } from '#shared/reading/reader/phrases/recurrence.ts'
+import { isAllYear } from '#shared/reading/reader/values/time.ts'
 import type { Changes } from '../fieldEditor/draft.ts'
 import type { OpenedEntry } from '../fieldEditor/openEntry.ts'
 import type { Column } from './cursor.ts'
@@ -37,9 +38,10 @@ export function fieldOfCell(
   return repeats ? 'frequency' : 'due'
 }
 
-/** The new words replace what the cell held: 每月 in place of 3月 leaves no month. */
+/** The new words replace what the cell held: 每月 in place of 3月 leaves no month. 全年 does not say how often. */
 export function changesOfCell(opened: OpenedEntry, column: EditedColumn, words: string): Changes {
   const old = wordsOfCell(opened, column)
-  const replaced = column === 'time' && old !== '' && { [shownIn(opened, 'due') ? 'due' : 'frequency']: '' }
+  const held = shownIn(opened, 'due') ? 'due' : 'frequency'
+  const replaced = column === 'time' && old !== '' && !isAllYear(words.trim()) && { [held]: '' }
   return { ...replaced, [fieldOfCell(opened, column, words)]: words }
 }

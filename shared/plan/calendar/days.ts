@@ -46,3 +46,11 @@ const pad = (value: number, length = 2): string => String(value).padStart(length
 
 export const isoDate = ({ month, day }: Day): string =>
   `${pad(yearOf(month), 4)}-${pad(monthOf(month))}-${pad(day)}`
+
+/** Whether each of the inner spans lies within one of the outer ones. */
+export const includesDays = (outer: readonly DaySpan[], inner: readonly DaySpan[]): boolean =>
+  inner.every(({ first, last }) =>
+    outer.some(
+      (span) => dayNumber(span.first) <= dayNumber(first) && dayNumber(last) <= dayNumber(span.last),
+    ),
+  )

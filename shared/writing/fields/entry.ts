@@ -1,5 +1,5 @@
 /** A goal or an item as words, with all that is needed to read them again after an edit. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/block.ts'
 import { endOfWords, type FieldName, tailsIn } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
@@ -26,6 +26,8 @@ export type Entry = {
   table?: Pick<PlanText, 'blocks' | 'cells' | 'conventions'>
   /** For a paragraph or a heading, whose time may date the blocks below it. */
   readAround?: PlanReading['readAround']
+  /** The paper leaves out bracketed fields, and prints all others. */
+  hasAnnex?: boolean
   /** The words of prose that is no entry yet. Its `index` is then -1. */
   span?: Span
 }
@@ -41,7 +43,7 @@ export const newEntry = (kind: EntryKind, months: readonly number[] = []): Entry
 
 /** A block's goal or item, by its index among those that the plan lists for the block. */
 export function entryIn(
-  { plan, text, sourceOf, readAround }: PlanReading,
+  { front, plan, text, sourceOf, readAround }: PlanReading & { front?: Front },
   { block: id, kind, index, span }: { block: BlockId; kind: EntryKind; index: number; span?: Span },
 ): Entry | null {
   const source = sourceOf(id)
@@ -55,6 +57,7 @@ export function entryIn(
     block,
     context,
     ...(context.cell && { table: text }),
+    ...(front?.fields === 'annex' && { hasAnnex: true }),
     ...((block.kind === 'paragraph' || block.kind === 'heading') && { readAround }),
   }
   if (span !== undefined)

@@ -73,13 +73,14 @@ function placeAt(text: string, end: number): Place {
   return { fields: tail?.fields ?? [], end }
 }
 
-/** The entry's last tail, and then the places for a new one. */
+/** The entry's last tail, and then the places for a new one. With an annex, a field joins no tail that is printed. */
 function placesFor(entry: Entry, own: Placed): Place[] {
-  const fields = own.tails.at(-1)?.fields ?? []
+  const tails = own.tails.filter(({ isBracketed }) => isBracketed || !entry.hasAnnex)
+  const fields = tails.at(-1)?.fields ?? []
   return [
     ...(fields.length > 0 ? [{ fields, end: 0 }] : []),
     ...tailPlaces(entry, own).flatMap((end) =>
-      own.tails.some((tail) => tail.start <= end && end <= tail.end) ? [] : placeAt(entry.text, end),
+      tails.some((tail) => tail.start <= end && end <= tail.end) ? [] : placeAt(entry.text, end),
     ),
   ]
 }

@@ -1,4 +1,5 @@
 /** The edits that replace a value's own words where they stand. */
+import { type DaySpan, includesDays } from '#shared/plan/calendar/days.ts'
 import { deletion, type FieldName, withoutBracketedFields } from '#shared/plan/fields.ts'
 import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
@@ -16,6 +17,7 @@ import {
 import { parseField } from '#shared/reading/reader/fields/values.ts'
 import { BODY_SUFFIX, namesIn } from '#shared/reading/reader/values/people.ts'
 import { parseTime } from '#shared/reading/reader/values/time.ts'
+import { ANY_YEAR, placeDates } from '#shared/reading/reader/values/time/placeDates.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { entriesOf, type Entry } from './entry.ts'
 
@@ -66,7 +68,13 @@ export function replacements(text: string, spans: Spans, { name, words }: Wanted
     if (head + own + rest !== words || own === '') return []
     const [first = ''] = /^[a-z]+ /u.exec(own) ?? []
     const isRepeated = text.slice(0, span.start).endsWith(` ${first}`)
-    return { from: span.start, to: span.end, text: isRepeated ? own.slice(first.length) : own }
+    // The article of "the May 16 meeting" is the meeting's.
+    const article = /^\p{Lu}/u.test(own) ? /^[Tt]he (?=\p{Lu})/u.exec(text.slice(span.start, span.end)) : null
+    return {
+      from: span.start + (article?.[0].length ?? 0),
+      to: span.end,
+      text: isRepeated ? own.slice(first.length) : own,
+    }
   })
 }
 
@@ -100,8 +108,25 @@ function fits(entry: Entry, own: Placed, span: Span, { name, words }: Wanted): b
   if (words === '') return true
   // 6月的最后一个周末 goes on after its span.
   if (name === 'due' && /^的(?:第|最[后後])/u.test(after)) return ONLY_MONTHS.test(words)
-  if (name !== 'due' || !/\b[io]n (?:the )?$/iu.test(entry.text.slice(0, span.start))) return true
-  return hasDay(words) === hasDay(entry.text.slice(span.start, span.end))
+  // A day and a month follow different words: "on 5 March", "the week beginning 8 March", "in April".
+  const followsWord = /(?<!\b(?:by|before))(?<=[a-z]) $/iu.test(entry.text.slice(0, span.start))
+  return name !== 'due' || !followsWord || hasDay(words) === hasDay(entry.text.slice(span.start, span.end))
+}
+
+/** 原定6月5日，现改于6月19日: whether the sentence has the new time, or a day of it, in other words than the span's. */
+function isStatedElsewhere(entry: Entry, own: Placed, span: Span, words: string): boolean {
+  const daysOf = (time: string): DaySpan[] | null =>
+    placeDates(parseTime(time, entry.context)?.dates ?? [], ANY_YEAR)
+  const wanted = daysOf(words)
+  const later = entriesOf(entry).flatMap(({ start }) => (start >= own.end ? start : []))
+  const to = Math.min(sentenceAround(entry.text, own).end, ...later)
+  const sentence = withoutBracketedFields(entry.text).slice(own.start, to)
+  return PHRASES.due(sentence).some(({ start, end }) => {
+    const days = overlap({ start: own.start + start, end: own.start + end }, span)
+      ? null
+      : daysOf(sentence.slice(start, end))
+    return wanted !== null && days !== null && days.length > 0 && includesDays(wanted, days)
+  })
 }
 
 /** 教师节 in 教师节慰问 dates the work, but is also part of its name. */
@@ -135,7 +160,8 @@ export function editsInSentence(entry: Entry, own: Placed, wanted: Wanted): Text
   const spans = own.spans[name] ?? (name === 'due' && said?.months && said.time ? daySpan(entry, own) : [])
   const [span] = spans
   if (span === undefined || span.label !== undefined) return []
-  if (name === 'due' && namesOccasion(entry, own, span)) return []
+  if (name === 'due' && (namesOccasion(entry, own, span) || isStatedElsewhere(entry, own, span, words)))
+    return []
   // Under another heading, the sentence's day may lie in the new month already.
   const stated = parseField(entry.kind, name, entry.text.slice(span.start, span.end), entry.context)?.months
   const isMoved = entry.block.kind === 'monthlyItem' && stated?.join() !== entry.months.join()
@@ -154,7 +180,9 @@ export function editsInSentence(entry: Entry, own: Placed, wanted: Wanted): Text
 function standsAlone(text: string, span: Span, name: FieldName): boolean {
   if (PHRASES[name](text).some(({ start, end }) => start === span.start && end === span.end)) return true
   const isInWord = /\w/u.test(text.charAt(span.start - 1)) || /[\w'’的]/u.test(text.charAt(span.end))
-  return name === 'owners' && !isInWord && !BODY_SUFFIX.test(text.slice(span.start, span.end))
+  // What else stands before a name may be that person's title: 理事长吴国华, "our treasurer Jo".
+  const isBare = /(?:^|[^\p{L} ] ?|[由请請给給和与與及]|\b(?:and|by|with) )$/u.test(text.slice(0, span.start))
+  return name === 'owners' && isBare && !isInWord && !BODY_SUFFIX.test(text.slice(span.start, span.end))
 }
 
 /** Dev is organising (Owner: Dev): replaces a labelled field's `old` words where the entry's sentences repeat them. */

@@ -5,6 +5,7 @@
 import { applyEdit, BLANK, type FieldName, isBlank, withoutLabelled } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
+import { overlap } from '#shared/reading/reader/fields/spans.ts'
 import { FIELDS_OF, parseField } from '#shared/reading/reader/fields/values.ts'
 import { printedBudget } from '#shared/reading/render/budgetWords.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
@@ -29,6 +30,8 @@ export type Rewrite = {
   cells: CellEdit[]
   /** Whether a value replaced words of the author's sentence or row, which `keepsSentence` would leave. */
   replacesWords: boolean
+  /** The fields whose new value stands in the sentence or the row, and under no label. */
+  inPlace: FieldName[]
 }
 
 export type RewriteOptions = {
@@ -81,13 +84,18 @@ function inRow(
     .find(isRight)
 }
 
+const hasDay = ({ kind, context }: Entry, words: string | null): boolean =>
+  /\d/u.test(parseField(kind, 'due', words ?? '', context)?.time ?? '')
+
 /** A value that the row repeats in another cell, such as the month of the sentence's day, changes there too. */
 function withRepeatInRow(entry: Entry, { name, words, lang }: Wanted, edits: Way): Step | undefined {
   const step = stepOf(entry, { name, words, lang }, edits)
+  const repeated = wordsInRow(entry, name)
   const months = name === 'due' ? parseField(entry.kind, name, words, entry.context)?.months : undefined
-  const isInRowsMonth = months?.every((month) => entry.context.cell?.months.includes(month))
-  if (wordsInRow(entry, name) === null || isInRowsMonth || (name === 'due' && !months)) return undefined
-  for (const next of waysInRow(step.entry, name, months ? formatMonths(months, null, lang) : words))
+  if (repeated === null || (name === 'due' && !months)) return undefined
+  const onlyMonths = months && !hasDay(entry, repeated) ? months : undefined
+  if (onlyMonths?.every((month) => entry.context.cell?.months.includes(month))) return undefined
+  for (const next of waysInRow(step.entry, name, onlyMonths ? formatMonths(onlyMonths, null, lang) : words))
     if (isWritten(entry, next, name, words) && changedOthers(entry, next, name)?.length === 0)
       return { entry: next, edits }
   return undefined
@@ -103,8 +111,12 @@ function inOwnWords(
   const { name, words } = wanted
   const mayChange = (other: Entry): boolean => hasWords(other, name, words) && isAlsoSet?.(other) === true
   const ways = editsInSentence(entry, own, wanted).map((edit) => [edit])
+  // In 年终聚餐 | 12月18日 the row gives the time, and 年终 is part of a name.
+  const isRows =
+    !own.spans[name] ||
+    (name === 'due' && hasDay(entry, wordsInRow(entry, name)) && !hasDay(entry, wordsOfField(entry, name)))
   const step =
-    (own.spans[name] ? withRepeatInRow(entry, wanted, ways[0] ?? []) : inRow(entry, wanted, mayChange)) ??
+    (isRows ? inRow(entry, wanted, mayChange) : withRepeatInRow(entry, wanted, ways[0] ?? [])) ??
     firstRight(entry, wanted, ways, mayChange)
   // A labelled field settles what the sentence leaves open, such as which of two sums counts.
   return step && name === 'budget' && isInDoubt(step.entry, name) ? undefined : step
@@ -166,12 +178,27 @@ function writeField(
   return { entry: reworded.entry, edits: [...step.edits, ...reworded.edits], replacesWords: true }
 }
 
-function reword(entry: Entry, what: string): { entry: Entry; edits: TextEdit[] } {
+function reword(entry: Entry, what: string): Step {
   const { start, end } = sentenceOf(entry)
   const own = editBetween(entry.text.slice(start, end), what)
   const edit = { ...own, from: start + own.from, to: start + own.to }
-  const span = entry.span && { start, end: start + what.length }
-  return { entry: withText({ ...entry, ...(span && { span }) }, applyEdit(entry.text, edit)), edits: [edit] }
+  const span = { start, end: start + what.length }
+  const next = withText(entry, applyEdit(entry.text, edit))
+  const placed = placedOf(next)
+  // Words that are no entry by themselves become one again by their first field.
+  const isProse = entry.span ?? (placedOf(entry) && !(placed && overlap(placed, span)))
+  return { entry: isProse ? { ...next, index: -1, span } : next, edits: [edit] }
+}
+
+/** The values whose words went with the old sentence. A new title changes no other cell of its row. */
+function lostValues(original: Entry, reworded: Entry, what: string): Changes {
+  const lost = FIELDS_OF[original.kind].flatMap((name) => {
+    const words = wordsOfField(original, name)
+    const now = wordsOfField(reworded, name)
+    const isKept = now !== null && (now === words || what.includes(now))
+    return words === null || isKept || name === 'status' ? [] : [[name, words] as const]
+  })
+  return Object.fromEntries(lost)
 }
 
 /** Gives an entry another sentence and these fields. No other entry changes. */
@@ -185,10 +212,12 @@ export function rewriteEntry(
     changes.what === undefined
       ? { entry: withText(original, original.text), edits: [] }
       : reword(original, changes.what)
+  const lost = changes.what === undefined ? {} : lostValues(original, reworded, changes.what)
   let entry = reworded
   let replacesWords = false
+  const inPlace: FieldName[] = []
   for (const name of FIELDS_OF[entry.kind]) {
-    const typed = changes[name]
+    const typed = changes[name] ?? lost[name]
     if (typed === undefined) continue
     const words = isBlank(typed) ? '' : asOneValue({ name, words: typed, lang })
     const shown = wordsOfField(entry, name)
@@ -200,11 +229,13 @@ export function rewriteEntry(
     if ((isSame && !isMoved && !isInDoubt(entry, name)) || (entry.span && words === '')) continue
     // A figure that was just typed in the sentence was not shown in the field, so it stays.
     const isUnseen = shown !== null && wordsOfField(original, name) === null
-    const keepsSentence = options.keepsSentence || isSame || isUnseen
+    const keepsSentence = options.keepsSentence || isSame || isUnseen || changes[name] === undefined
     const step = writeField(entry, { name, words, lang }, { ...options, keepsSentence })
     edits.push(...step.edits)
     replacesWords ||= step.replacesWords
+    if (step.entry !== entry && placedOf(step.entry)?.spans[name]?.[0]?.label === undefined)
+      inPlace.push(name)
     entry = step.entry
   }
-  return { entry, text: entry.text, edits, cells: cellEdits(original, entry), replacesWords }
+  return { entry, text: entry.text, edits, cells: cellEdits(original, entry), replacesWords, inPlace }
 }

@@ -1,5 +1,6 @@
 /** The writer's operations in an editor. test/unit/writing has what they write. */
 import { describe, expect, test } from 'vitest'
+import { verdictKey } from '#shared/plan/verdicts.ts'
 import * as Y from 'yjs'
 import { anchorOn, heldSpan } from '#shared/text/anchors.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
@@ -128,7 +129,9 @@ test('[R11] one undo takes back a value and the confirmation that it gave', () =
   const doc = docOf(`${TITLE}## 一、主要措施\n5月举办棋赛。`)
   const author = new HeadlessEditor(doc)
   runOperations(author.editor, [{ type: 'move', entry: entryWith(typedOf(author), '棋赛'), months: [6] }])
-  expect(Object.values(frontOf(doc).verdicts ?? {})).toEqual(['right'])
+  expect(typedOf(author).plan.monthly.map((item) => frontOf(doc).verdicts?.[verdictKey(item)])).toEqual([
+    'right',
+  ])
   author.editor.commands.undo()
   expect([author.lines()[2], frontOf(doc).verdicts]).toEqual(['5月举办棋赛。', undefined])
 })

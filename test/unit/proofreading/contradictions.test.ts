@@ -5,6 +5,8 @@ import { verdictKey } from '#shared/plan/verdicts.ts'
 import { contradictionsOf } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
+import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { testId } from '../../harness/ids.ts'
 import { importOf } from '../../harness/importing.ts'
 import { entryWith, textOf, written } from '../../harness/operations.ts'
@@ -43,6 +45,16 @@ test.each([
   [`${JULY}Picnic, allow 400 quid (Budget: £450)`, 'budget 400 quid / £450'],
   [`${JULY}Picnic, probably two hundred (Budget: £450)`, 'budget two hundred / £450'],
   [`${JULY}Picnic on the 12th (Date: 19 July)`, 'due 12th / 19 July'],
+  [`${MARCH}聚餐定于18/3举行（时间：3月11日）`, 'due 18/3 / 3月11日'],
+  [`${JULY}Quiz on 7/10 (Date: 17 July)`, 'due 7/10 / 17 July'],
+  [`${JULY}Apply for the grant by mid-July (Date: all year)`, 'due mid-July / all year'],
+  [`${MARCH}春游，由周小川主责（负责人：李红）`, 'owners 周小川主责 / 李红'],
+  [`${JULY}Quiz night, run by Noor (Owner: Maureen)`, 'owners Noor / Maureen'],
+  [`${JULY}Quiz night, with Sam at the door (Owner: Jo)\n- Raffle (Owner: Sam Lee)`, 'owners Sam / Jo'],
+  [`${MARCH}法律咨询，全年12次（频次：每两周）`, 'frequency 12次 / 每两周'],
+  [`${GOALS}建成阅览室1间（经费：5万元），投入3万元。`, 'budget 3万元 / 5万元'],
+  [`${GOALS}建成阅览室1间（负责人：李红），投入3万元，由王芳负责。`, 'owners 王芳 / 李红'],
+  [`${MEASURES}3月8日举办插花课（经费：5000元），花费控制在三千元以内。`, 'budget 三千元以内 / 5000元'],
   [`${MARCH}组织全体职工4月17日去植树`, 'due 4月17日 / 3月'],
   [`${MARCH}由王芳负责组织春游（负责人：—）`, 'owners 王芳 / '],
   [`${MARCH}陈静带队春游（负责人：李红）`, 'owners 陈静 / 李红'],
@@ -75,6 +87,9 @@ test.each([
   `${JULY}Picnic for 150 children in Room 12 (Budget: £350)`,
   `${JULY}Picnic on the 12th, allow 400 quid (Date: 12 July; Budget: £400)`,
   `${MARCH}发放问卷200份，迎接2027，在3号楼回收（时间：3月9日；经费：500元）`,
+  `${JULY}Quiz on 7/10 (Date: 10 July)`,
+  `${JULY}Quiz night, booked by May (Date: May; Owner: Jo)\n- Raffle (Owner: May Lee)`,
+  `${MARCH}春游，由于下雨顺延，经费由工会列支（负责人：李红）`,
   `${MARCH}陈静带队春游`,
   `${MARCH}由王芳负责，各科室配合（负责人：王芳、李红）`,
   `${MARCH}工会组织春游（负责人：李红）\n2、体检（负责人：工会）`,
@@ -134,3 +149,30 @@ test('[R16] a former owner stays a known name', () => {
   const cleared = written(text, { type: 'set', entry: entryWith(text, '走访'), changes: { owners: '' } })
   expect(inShort(cleared)).toEqual(['owners 何秀英 / '])
 })
+
+const changed = (source: string, words: string, ...steps: Changes[]): ReadText =>
+  steps.reduce(
+    (text, changes) => written(text, { type: 'set', entry: entryWith(text, words), changes }),
+    textOf(source),
+  )
+const tableWith = (row: string): string =>
+  `# Plan 2027\n\n| Activity | When | Who | Cost | Notes |\n|---|---|---|---|---|\n| ${row} |`
+
+test.each<[string, Changes[], string[]]>([
+  [`${MARCH}春游，由王芳负责，王芳带急救包`, [{ owners: '李红' }], ['owners 王芳 / 李红']],
+  [
+    `${MARCH}春游，由王芳负责，王芳带急救包`,
+    [{ owners: '李红' }, { budget: '800元' }],
+    ['owners 王芳 / 李红'],
+  ],
+  [`${MARCH}春游，由王芳负责，陈静带急救包`, [{ budget: '800元' }], []],
+  [tableWith('Outing, with Noor | May | Noor Ali | £600 | '), [{ owners: 'Jo' }], ['owners Noor / Jo']],
+  [tableWith('Outing | May | Jo | £720 | 12 weeks at £60'), [{ budget: '£840' }], ['budget £60 / £840']],
+  [tableWith('Outing | May | Jo | £720 | 12 weeks at £60'), [{ owners: 'Noor' }], []],
+])(
+  '[R16] a value that replaced words is compared with the rest of %j after %j',
+  (source, steps, expected) => {
+    expect(listed(source)).toEqual([])
+    expect(inShort(changed(source, source.includes('春游') ? '春游' : 'Outing', ...steps))).toEqual(expected)
+  },
+)

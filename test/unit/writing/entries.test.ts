@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { type Verdict, verdictKey } from '#shared/plan/verdicts.ts'
+import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { questionsOf } from '#shared/reading/reader/questions.ts'
+import type { Changes } from '#shared/writing/fields/rewrite.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { testId } from '../../harness/ids.ts'
@@ -118,6 +120,92 @@ function judged(text: ReadText, verdict: Verdict, kind: 'goals' | 'monthly'): Re
   const verdicts = Object.fromEntries(text.plan[kind].map((one) => [verdictKey(one), verdict]))
   return readText({ front: { ...text.front, verdicts }, blocks: text.blocks })
 }
+
+const titlesAfter = (lines: string, words: string, kind: EntryKind): string[] => {
+  const text = proseOf(lines)
+  const { block } = entryWith(text, '')
+  const start = lines.indexOf(words)
+  const next = written(text, { type: 'kind', of: { block, start, end: start + words.length }, kind })
+  return rowsIn(next).map((row) => `${row.kind} ${row.cells.title} ${row.cells.owners}`.trim())
+}
+
+describe('[R13] selected words', () => {
+  test.each([
+    [
+      '年底前完成集体合同续签，由主席亲自去谈。',
+      '年底前完成集体合同续签',
+      'goal 年底前完成集体合同续签，由主席亲自去谈',
+    ],
+    ['3月组织义务植树（负责人：王芳）。', '组织义务植树', 'goal 3月组织义务植树 王芳'],
+  ])('that name the entry of %s replace all of it', (lines, words, title) => {
+    expect(titlesAfter(lines, words, 'goal')).toEqual([title])
+  })
+
+  test('in a later clause leave the entry that they were part of', () => {
+    expect(
+      titlesAfter(
+        'The AGM will be held on 17 November, with Jo chairing it.',
+        'with Jo chairing it',
+        'monthlyItem',
+      ),
+    ).toEqual(['monthlyItem The AGM will be held on 17 November', 'monthlyItem with Jo chairing it'])
+  })
+})
+
+const otherCells = (one: ReadText): unknown[] =>
+  rowsIn(one).map(({ kind, cells }) => ({ ...cells, kind, title: '' }))
+
+describe('a new title', () => {
+  test.each([
+    ['3月20日召开职代会，经费8万元，由王芳负责。每月检查食堂。', '职代会', '职代会'],
+    ['去年讲座花了1200元，今年改在9月办，安排经费1500元。', '今年改', '安全讲座'],
+    ['入会率达到95%，由王芳负责。每月检查食堂。', '入会率', '职工入会'],
+    [
+      'We will hold a quiz in May (Owner: Jo). Sam will run a stall on 14 June, at a cost of £150.',
+      'stall',
+      'Stall',
+    ],
+  ])('in %s changes no other cell', (lines, words, what) => {
+    const text = proseOf(lines)
+    const next = written(text, { type: 'set', entry: entryWith(text, words), changes: { what } })
+    expect(otherCells(next)).toEqual(otherCells(text))
+    expect(
+      rowsIn(next).filter(({ cells }) => new RegExp(`^(?:\\p{L}.*)?${what}$`, 'u').test(cells.title)),
+    ).toHaveLength(1)
+  })
+})
+
+test.each<[string, Changes, string]>([
+  [
+    'We will elect officers at the May 16 meeting.',
+    { due: 'May 23' },
+    'We will elect officers at the May 23 meeting.',
+  ],
+  [
+    'We will hold a walk in the week beginning 8 March.',
+    { due: 'April' },
+    'We will hold a walk in the week beginning 8 March (Date: April).',
+  ],
+  [
+    '二、月度安排\n六月份：\n1、羽毛球比赛原定6月5日，现改于6月19日举行。',
+    { due: '6月19日' },
+    '1、羽毛球比赛原定6月5日，现改于6月19日举行（时间：6月19日）。',
+  ],
+  [
+    '6月续签合同，理事长吴华去谈（负责人：吴华）。',
+    { owners: '陈明' },
+    '6月续签合同，理事长吴华去谈（负责人：陈明）。',
+  ],
+  [
+    'We will hold a fair in May. Lead: Jo',
+    { budget: '£90' },
+    'We will hold a fair in May (Budget: £90). Lead: Jo',
+  ],
+])('with an annex, %s and %j leave a sentence that is fit to print', (lines, changes, line) => {
+  const { front, blocks } = proseOf(lines)
+  const text = readText({ front: { ...front, fields: 'annex' }, blocks })
+  expect(linesIn(written(text, { type: 'set', entry: entryWith(text, ''), changes })).at(-1)).toBe(line)
+})
 
 describe('[R11] verdicts', () => {
   test('a rejected entry stays rejected when its words change with another’s', () => {

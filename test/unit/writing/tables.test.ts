@@ -188,6 +188,14 @@ describe('a value that the sentence and its row both state', () => {
 const costed = (heading: string, figure: string): ReadText =>
   tableOf(`月份|活动内容|${heading}`, `二月|元宵灯会|${figure}`, '五月|职工体检|')
 
+test.each([
+  ['春游，5月9日出发|5月9日', '5月16日', '春游，5月16日出发|5月16日'],
+  ['春游，5月9日出发|5月9日', '6月6日', '春游，6月6日出发|6月6日'],
+  ['年终春游|12月18日', '12月11日', '年终春游|12月11日'],
+])('a day in the time column of %s is replaced by %s', (row, due, expected) => {
+  expect(rowsOf(set(tableOf('工作内容|时间', row, '体检|9月1日'), '春游', { due }))[0]).toBe(expected)
+})
+
 describe('a value is written like the others of its column', () => {
   test.each([
     ['4月', '四月'],

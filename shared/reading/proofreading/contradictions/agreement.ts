@@ -1,5 +1,5 @@
 /** Whether what a text states can be true beside an entry's value: the two are equal, or one includes the other. */
-import { dayNumber, type DaySpan } from '#shared/plan/calendar/days.ts'
+import { type DaySpan, includesDays } from '#shared/plan/calendar/days.ts'
 import type { MonthRange } from '#shared/plan/calendar/spans.ts'
 import type { FieldName } from '#shared/plan/fields.ts'
 import { times } from '#shared/plan/numerals.ts'
@@ -15,7 +15,7 @@ import { placeDates } from '../../reader/values/time/placeDates.ts'
 import type { Statement } from './statements.ts'
 
 /** An entry, with the words of its values. */
-export type Valued = { entry: Reading; shown: Record<FieldName, string>; isTimeLabelled: boolean }
+export type Valued = { entry: Reading; shown: Record<FieldName, string>; isTimeEntered: boolean }
 /** `range` is where a date without a year lies. */
 export type Setting = { range: MonthRange; conventions: TimeConventions }
 
@@ -107,30 +107,24 @@ function daysOf({ months, dates }: Time, entry: Reading, { range }: Setting): Da
       )
 }
 
-const includes = (outer: readonly DaySpan[], inner: readonly DaySpan[]): boolean =>
-  inner.every(({ first, last }) =>
-    outer.some(
-      (span) => dayNumber(span.first) <= dayNumber(first) && dayNumber(last) <= dayNumber(span.last),
-    ),
-  )
-
 const isWithin = (inner: readonly number[], outer: readonly number[]): boolean =>
   inner.every((month) => outer.includes(month))
 
-function agreesWithTime(stated: Time, { entry, shown, isTimeLabelled }: Valued, setting: Setting): boolean {
+function agreesWithTime(stated: Time, { entry, shown, isTimeEntered }: Valued, setting: Setting): boolean {
   // A year dates no work within the plan.
   if (stated.dates.every(isYear)) return true
   const own = parseTime(shown.due, setting.conventions)
   // Nobody can tell whether a date is 学期末.
-  if (own === null && isTimeLabelled) return false
-  if (own?.dates.every(isYear)) return true
+  if (own === null && isTimeEntered) return false
+  // Work that was moved to 全年 has lost its date.
+  if (own?.dates.every(isYear)) return !isTimeEntered
   // 年底 and 上半年 are deadlines without a month.
   const span = 'metric' in entry && entry.deadline?.month === null ? entry.deadline.part : undefined
   if (span && span === stated.deadline?.part) return true
   const [months, ownMonths] = [stated.months ?? [], own?.months ?? monthsOf(entry)]
   if (ownMonths.length === 0) return false
   const [days, ownDays] = [daysOf(stated, entry, setting), own && daysOf(own, entry, setting)]
-  if (days && ownDays && (includes(days, ownDays) || includes(ownDays, days))) return true
+  if (days && ownDays && (includesDays(days, ownDays) || includesDays(ownDays, days))) return true
   // Adjacent months of a list are separate spans, so lists are compared by their months.
   const isComparable = days?.length === 1 && ownDays?.length === 1
   return !isComparable && (isWithin(months, ownMonths) || isWithin(ownMonths, months))
@@ -155,9 +149,10 @@ export function agrees(
     case 'target':
       return 'metric' in entry && agreesWithTarget(statement, entry, all)
     case 'due':
-      return agreesWithTime(statement.time, valued, setting)
+      return statement.readings.some((time) => agreesWithTime(time, valued, setting))
     case 'frequency': {
       const [stated, own] = [statement.recurrence, 'task' in entry ? entry.recurrence : null]
+      if (statement.count !== undefined) return 'task' in entry && entry.expected === statement.count
       // 每三周一次 has no typed value, so only its words can agree.
       if (stated === null) return valued.shown.frequency.includes(statement.words)
       return stated.every === own?.every && (stated.times ?? own.times ?? 1) === (own.times ?? 1)

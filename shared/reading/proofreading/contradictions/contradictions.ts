@@ -3,14 +3,13 @@
  * annex would print both. A miss costs more than a false alarm here, because the author dismisses one in a step.
  */
 import type { Front } from '#shared/plan/block.ts'
-import { monthIndex } from '#shared/plan/calendar/days.ts'
 import { planRange } from '#shared/plan/calendar/spans.ts'
 import type { Finding } from '#shared/plan/check.ts'
 import { type FieldName, fieldsIn, isBlank, withoutBracketedFields } from '#shared/plan/fields.ts'
 import { hashOf } from '#shared/plan/hash.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { namesOf, verdictKey } from '#shared/plan/verdicts.ts'
+import { enteredKey, judgedBlocks, namesOf, verdictKey } from '#shared/plan/verdicts.ts'
 import { kindOf, overlap, type Reading, sentenceAround, wordsAt } from '../../reader/fields/spans.ts'
 import type { Placed } from '../../reader/fields/placed.ts'
 import { type EntryKind, FIELDS_OF, hasValues, valuesIn } from '../../reader/fields/values.ts'
@@ -18,7 +17,9 @@ import { DOUBTED } from '../../reader/fields/withValues.ts'
 import type { BlockSource, PlanReading } from '../../reader/read.ts'
 import { readEntries } from '../../reader/readBlock.ts'
 import type { Span } from '../../reader/text/clauses.ts'
-import { HAS_CURRENCY } from '../../reader/values/currencies.ts'
+import { ANY_PREFIX, ANY_SUFFIX } from '../../reader/values/currencies.ts'
+import { whole } from '../../reader/values/numbers.ts'
+import { ANY_YEAR } from '../../reader/values/time/placeDates.ts'
 import { namesIn } from '../../reader/values/people.ts'
 import { formatMonths } from '../../render/notes.ts'
 import { cellsOf } from '../../table/cells.ts'
@@ -26,6 +27,7 @@ import { agrees, type Setting, type Valued } from './agreement.ts'
 import {
   nameAt,
   nameFinder,
+  statedAgents,
   statedFigures,
   statedFrequencies,
   statedNothing,
@@ -38,26 +40,24 @@ import {
 export type Contradiction = Finding & { kind: 'contradiction'; entry: Reading }
 
 /** An entry of the plan with its place in its block. `scope` has the words that are about it. */
-type Subject = Valued & { placed: Placed; scope: Span }
+type Subject = Valued & { placed: Placed; sentence: Span; scope: Span }
 
 /** A statement is compared with this many entries on either side, which keeps a long block linear. */
 const NEIGHBOURS = 8
 /** An entry is compared with this many statements of a field, for the same reason. */
 const MAX_STATEMENTS = 40
-/** Stands in for an unknown period. */
-const ANY_YEAR = { from: monthIndex(2000, 1), to: monthIndex(2000, 12) }
 
 /** The reader keeps the sources that an edit left alone, so only a changed block is searched again. */
 const statementsOf = memoizeWeak(({ block, context }: BlockSource) => {
   const text = withoutBracketedFields(block.text)
   const times = statedTimes(text, context)
   const values = [...times, ...statedSums(text, times), ...statedNothing(text), ...statedOwners(text)]
-  // Without a label or a correction, targets and frequencies are those of the sentence.
-  const isEntered = Boolean(block.fix) || fieldsIn(block.text + context.below).length > 0
-  return {
-    text,
-    stated: [...values, ...(isEntered ? [...statedFigures(text), ...statedFrequencies(text)] : [])],
-  }
+  return { text, stated: values }
+})
+/** Until a value is entered, targets and frequencies are those of the sentence. */
+const figuresOf = memoizeWeak((source: BlockSource): Statement[] => {
+  const { text } = statementsOf(source)
+  return [...statedFigures(text), ...statedFrequencies(text)]
 })
 const placedIn = memoizeWeak(
   ({ block, context }: BlockSource): Placed[] => readEntries(block, context).entries,
@@ -74,12 +74,19 @@ function withPlaces(source: BlockSource, kind: EntryKind, entries: readonly Read
   })
 }
 
+const IS_CURRENCY = whole(ANY_PREFIX, ANY_SUFFIX)
+
 /** "We have put aside £350": a sum that the rules took for a goal may be the budget of the work before it. */
 const mayBeBudget = (entry: Reading | undefined): boolean =>
-  entry?.source === 'prose' && 'metric' in entry && HAS_CURRENCY.test(entry.unit ?? '')
+  entry !== undefined && 'metric' in entry && IS_CURRENCY.test(entry.unit ?? '')
 
 /** An item block is all about its item. Elsewhere an entry has its sentence, and what follows up to the next entry's. */
-function subjectsOf(source: BlockSource, entries: readonly Reading[], lang: Plan['lang']): Subject[] {
+function subjectsOf(
+  source: BlockSource,
+  entries: readonly Reading[],
+  lang: Plan['lang'],
+  front: Front,
+): Subject[] {
   const { text, kind } = source.block
   const pairs = [...withPlaces(source, 'monthlyItem', entries), ...withPlaces(source, 'goal', entries)]
   const sorted = pairs.toSorted(([, a], [, b]) => a.start - b.start)
@@ -93,26 +100,42 @@ function subjectsOf(source: BlockSource, entries: readonly Reading[], lang: Plan
     const start = isWhole || (at === 0 && (kind === 'cell' || kind === 'goal')) ? 0 : own.start
     const end = isWhole ? text.length : Math.max(own.end, next?.start ?? text.length)
     const { time, ...cells } = cellsOf(entry, lang)
-    const isTimeLabelled = isLabelled(placed, 'due')
+    const isTimeEntered = isEntered({ entry, placed }, 'due', front)
     // An item's `time` may be a day from its sentence, although its heading gives it another month.
     const inherited = 'task' in entry ? formatMonths(entry.months, entry.part, lang) : time
-    const due = isTimeLabelled ? wordsAt(text + source.context.below, placed.spans.due ?? []) : inherited
-    return { entry, placed, scope: { start, end }, shown: { ...cells, due, status: '' }, isTimeLabelled }
+    const words = wordsAt(text + source.context.below, placed.spans.due ?? []) || source.context.cell?.words
+    const due = (isTimeEntered && words) || inherited
+    return {
+      entry,
+      placed,
+      sentence: own,
+      scope: { start, end },
+      shown: { ...cells, due, status: '' },
+      isTimeEntered,
+    }
   })
 }
 
 const isLabelled = ({ spans }: Placed, field: FieldName): boolean => spans[field]?.[0]?.label !== undefined
 
-/** Whether the paper prints a value that the entry's sentence did not give it. */
+/** Whether the author gave the entry this value, under a label or in place of its old words. */
+const isEntered = (
+  { entry, placed }: Pick<Subject, 'entry' | 'placed'>,
+  field: FieldName,
+  { verdicts }: Front,
+): boolean => isLabelled(placed, field) || verdicts?.[enteredKey(entry, field)] === 'right'
+
+/** Whether the entry has a value that the reader did not find in its sentence. */
 function isFromElsewhere(
-  { entry, placed }: Subject,
+  subject: Subject,
   field: FieldName,
   { block, context }: BlockSource,
   front: Front,
 ): boolean {
+  const { entry, placed } = subject
   const kind = kindOf(entry)
   if (!FIELDS_OF[kind].includes(field)) return false
-  if (isLabelled(placed, field)) return true
+  if (isEntered(subject, field, front)) return true
   const isCorrected = entry.fixed.length > 0 && !hasValues(entry, valuesIn(kind, field, placed.reading))
   // Without the annex, the last look lists the corrections that are not printed.
   if (isCorrected) return front.fields === 'annex' || field === 'owners' || field === 'budget'
@@ -136,13 +159,19 @@ function isAccountedFor(
     const { entry, placed } = other
     if (placed.spans[statement.field]?.some((span) => span.label !== undefined && overlap(span, statement)))
       return true
-    if (statement.field === 'budget' && 'metric' in entry && entry.value === statement.amount.value)
-      return other === own || !mayBeBudget(entry)
-    if (other === own) return false
+    const isFigure =
+      statement.field === 'budget' && 'metric' in entry && entry.value === statement.amount.value
+    if (other === own) return isFigure
+    if (isFigure && !mayBeBudget(entry)) return true
     const [isOwn, isTheirs] = [contains(own.placed, statement), contains(placed, statement)]
-    if (!isOwn && isTheirs && !overlap(placed, own.placed)) return true
+    // A goal without a budget does not account for a sum: it may have been read from that sum alone.
+    const isLeft = statement.field === 'budget' && 'metric' in entry && !entry.amount
+    if (!isOwn && isTheirs && !overlap(placed, own.placed) && !isLeft) return true
     // A goal that was read from the same words as an item has only inherited the item's old value.
-    const mayBeTheirs = overlap(placed, own.placed) ? isTheirs && placed.start > own.placed.start : !isOwn
+    // A clause of their sentence that is neither's, such as 由王芳负责, is about both.
+    const mayBeTheirs = overlap(placed, own.placed)
+      ? isTheirs && placed.start > own.placed.start
+      : !isOwn && (isTheirs || !contains(own.sentence, statement))
     return (
       mayBeTheirs &&
       statement.field !== 'target' &&
@@ -155,14 +184,14 @@ function isAccountedFor(
 /** 教师节慰问 names an occasion. `check` compares an item's festival with its month. */
 const isOccasion = (statement: Statement, { entry, placed }: Subject): boolean =>
   statement.field === 'due' &&
-  statement.time.dates.every(({ isFestival }) => isFestival) &&
+  statement.readings.every(({ dates }) => dates.every(({ isFestival }) => isFestival)) &&
   (!isLabelled(placed, 'due') ||
     ('festival' in entry && entry.festival !== null && entry.months.length === 1 && entry.time === null))
 
-/** What an entry's row has in other cells, where a labelled field overrides it. A cell that other work takes is theirs. */
-function statementsInRow({ context }: BlockSource, own: Subject, near: readonly Subject[]): Statement[] {
+/** What an entry's row has in its own columns. A cell that other work takes is theirs. */
+function statementsInRow({ context }: BlockSource, near: readonly Subject[]): Statement[] {
   const { cell } = context
-  if (cell === null || kindOf(own.entry) === 'goal') return []
+  if (cell === null) return []
   const isShared = (field: FieldName): boolean =>
     near.some(({ entry, placed }) => kindOf(entry) !== 'goal' && !isLabelled(placed, field))
   const { amount, owner, unit, words } = cell
@@ -172,7 +201,20 @@ function statementsInRow({ context }: BlockSource, own: Subject, near: readonly 
       ? []
       : statedSums(/\d$/u.test(amount) ? amount + unit : amount)),
     ...(owner === null || isShared('owners') ? [] : namesIn(owner).map((name) => nameAt(name, 0))),
-  ].filter(({ field }) => isLabelled(own.placed, field))
+  ]
+}
+
+const rowOf = ({ block: { cell } }: BlockSource): string => (cell ? `${cell.table} ${cell.row}` : '')
+
+/** The remarks of an entry's row: the cells with words that give it no value, and have no entry. */
+function remarksIn(row: readonly BlockSource[], { context: { cell } }: BlockSource): BlockSource[] {
+  const columns = [cell?.timeCell, cell?.ownerCell, cell?.amountCell]
+  return row.filter(
+    ({ block, reading }) =>
+      !columns.includes(block.id) &&
+      reading.goals.length + reading.monthly.length === 0 &&
+      /\p{L}/u.test(block.text),
+  )
 }
 
 /** The statements in each subject's scope. Both lists are in text order. */
@@ -199,20 +241,32 @@ export function contradictionsOf(
   const entries = Map.groupBy<string, Reading>([...plan.monthly, ...plan.goals], ({ block }) => block)
   const setting = { range: planRange(plan) ?? ANY_YEAR, conventions: text.conventions }
   const knownNamesIn = nameFinder(plan, members, namesOf(front.verdicts))
+  const judged = judgedBlocks(front.verdicts)
+  const rows = Map.groupBy(sources(), rowOf)
+  const statementsIn = (source: BlockSource, hasEntered: boolean): Statement[] => {
+    const { text: prose, stated } = statementsOf(source)
+    const read = [...stated, ...knownNamesIn(prose)]
+    return hasEntered ? [...read, ...statedAgents(prose, read), ...figuresOf(source)] : read
+  }
   const inBlock = (source: BlockSource): Contradiction[] => {
     const { block, context } = source
     const own = entries.get(block.id) ?? []
-    const hasLabels = /[:：]/u.test(block.text + context.below)
-    if (own.length === 0 || !(hasLabels || block.fix || block.months?.length || context.cell)) return []
-    const { text: prose, stated } = statementsOf(source)
-    const statements = [...stated, ...knownNamesIn(prose)].sort((a, b) => a.start - b.start)
-    if (statements.length === 0 && !(hasLabels && context.cell)) return []
-    const subjects = subjectsOf(source, own, plan.lang)
+    if (own.length === 0) return []
+    const hasEntered =
+      judged.has(block.id) || Boolean(block.fix) || fieldsIn(block.text + context.below).length > 0
+    if (!(hasEntered || block.months?.length || context.cell)) return []
+    const statements = statementsIn(source, hasEntered).toSorted((a, b) => a.start - b.start)
+    if (statements.length === 0 && !(hasEntered && context.cell)) return []
+    const subjects = subjectsOf(source, own, plan.lang, front)
+    const remarks = hasEntered && context.cell ? remarksIn(rows.get(rowOf(source)) ?? [], source) : []
+    const inRemarks = remarks.flatMap((one) => statementsIn(one, true))
     return statementsAbout(subjects, statements).flatMap((about, at) => {
       const subject = subjects[at]
       if (subject === undefined) return []
       const near = subjects.slice(Math.max(0, at - NEIGHBOURS), at + 1 + NEIGHBOURS)
-      const inRow = statementsInRow(source, subject, near)
+      const inRow = (
+        hasEntered && kindOf(subject.entry) !== 'goal' ? [...statementsInRow(source, near), ...inRemarks] : []
+      ).filter(({ field }) => isEntered(subject, field, front))
       const byField = Map.groupBy([...about, ...inRow], ({ field }) => field)
       const all = [...byField.values()].flatMap((list) => list.slice(0, MAX_STATEMENTS))
       const others = all.filter(
@@ -230,7 +284,7 @@ export function contradictionsOf(
   }
   return sources()
     .flatMap(inBlock)
-    .filter(({ judged }) => front.verdicts?.[verdictKey(judged)] !== 'right')
+    .filter((one) => front.verdicts?.[verdictKey(one.judged)] !== 'right')
 }
 
 function contradiction(

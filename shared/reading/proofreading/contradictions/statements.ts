@@ -1,6 +1,7 @@
 /** The values that a text states outside its bracketed fields, whether or not an entry took them. */
 import type { MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { overlap } from '../../reader/fields/spans.ts'
+import { givenName } from '#shared/plan/verdicts.ts'
+import { matchesOf, overlap } from '../../reader/fields/spans.ts'
 import { goalsIn } from '../../reader/goals/goals.ts'
 import { quantitiesIn } from '../../reader/goals/quantities.ts'
 import { peopleIn } from '../../reader/phrases/people.ts'
@@ -17,8 +18,8 @@ import { parseTime, type Time, type TimeConventions } from '../../reader/values/
 
 export type Statement = Span & { words: string } & (
     | { field: 'target'; quantity: Quantity; isGoal: boolean }
-    | { field: 'due'; time: Time }
-    | { field: 'frequency'; recurrence: MonthlyItem['recurrence'] }
+    | { field: 'due'; readings: Time[] }
+    | { field: 'frequency'; recurrence: MonthlyItem['recurrence']; count?: number | null }
     | { field: 'owners' }
     | ({ field: 'budget' } & Sum)
   )
@@ -55,13 +56,22 @@ function unread(text: string, rule: RegExp, read: readonly Span[]): (Span & { ha
     .slice(0, MAX_BARE_NUMBERS)
 }
 
+/** 2/10 may be either day, unless the plan shows its order. */
+function readingsOf(words: string, conventions: TimeConventions): Time[] {
+  const [first, second] = words.split('/')
+  const orders = second === undefined ? [] : [`${first}月${second}日`, `${second}月${first}日`]
+  const own = parseTime(words, conventions)
+  return own ? [own] : orders.flatMap((one) => parseTime(one) ?? [])
+}
+
 export function statedTimes(text: string, conventions: TimeConventions): Statement[] {
   const found = timesIn(text, conventions)
-  const days = unread(text, DAY, found).flatMap((span) => {
-    const time = parseTime(located(text, span).words, conventions)
-    return time ? { ...span, time } : []
-  })
-  return [...found, ...days].map((one) => ({ field: 'due', time: one.time, ...located(text, one) }))
+  return [
+    ...found.map((one) => ({ ...located(text, one), readings: [one.time] })),
+    ...unread(text, DAY, found)
+      .map((span) => located(text, span))
+      .map((one) => ({ ...one, readings: readingsOf(one.words, conventions) })),
+  ].flatMap((one) => (one.readings.length === 0 ? [] : { field: 'due', ...one }))
 }
 
 /** 比去年多500元 is no budget, and 问卷200份 no sum. `times` are the text's. */
@@ -124,10 +134,19 @@ export function statedFigures(text: string): Statement[] {
 
 /** Each clause is read whole, because its words may divide a frequency: 每月召开三次例会. */
 export const statedFrequencies = (text: string): Statement[] =>
-  clausesOf(text, 'comma').flatMap(({ start, end }) => {
+  clausesOf(text, 'comma').flatMap(({ start, end }): Statement | Statement[] => {
     const clause = text.slice(start, end)
     const found = frequencyPhrase(clause)
-    if (found === null) return []
+    // 全年12次 says how often in all.
+    if (found === null)
+      return quantitiesIn(clause)
+        .filter(({ quantity }) => quantity.unit === '次' || quantity.unit === 'times')
+        .map(({ quantity, ...span }) => ({
+          field: 'frequency',
+          recurrence: null,
+          count: quantity.value,
+          ...located(text, { start: start + span.start, end: start + span.end }),
+        }))
     const at = start + Math.max(0, clause.indexOf(found.text))
     return {
       field: 'frequency',
@@ -150,13 +169,20 @@ export const statedOwners = (text: string): Statement[] =>
     return peopleIn(sentence).owners.map((name) => nameAt(name, start + Math.max(0, sentence.indexOf(name))))
   })
 
+/** Who does the work, whatever the verb: 由张建宏主责, "run by Sunita". */
+const AGENT =
+  /(?<=(?:^|[，,；;。（(\s])由)(?![于於此])\p{Script=Han}{2,16}|(?<=[a-z] by )\p{Lu}\p{Ll}+(?: \p{Lu}[\p{L}'’-]+)?/gu
+
+/** The agents that are no known name and no time, both of which are in `read`. */
+export const statedAgents = (text: string, read: readonly Span[]): Statement[] =>
+  matchesOf(text, AGENT).flatMap((span) =>
+    read.some((one) => overlap(one, span)) ? [] : { field: 'owners', ...located(text, span) },
+  )
+
 const LATIN = /[\p{Script=Latin}\d]/u
 /** Whether an offset lies inside a word of a script that separates its words. */
 const isInWord = (text: string, at: number): boolean =>
   LATIN.test(text.charAt(at - 1)) && LATIN.test(text.charAt(at))
-
-/** The Dev of Dev Patel. */
-const GIVEN_NAME = /^\p{Lu}\p{Ll}{2,}(?= \p{Lu}\S+$)/u
 
 /** Finds the members and the plan's present and former owners in a text. The plan's own body, such as 工会, is named throughout it. */
 export function nameFinder(
@@ -166,8 +192,10 @@ export function nameFinder(
 ): (text: string) => Statement[] {
   const heading = `${plan.title ?? ''} ${plan.organisation ?? ''}`
   const owners = [...plan.goals, ...plan.monthly].flatMap((entry) => entry.owners).concat(former)
-  const givenNames = members.flatMap((name) => GIVEN_NAME.exec(name)?.[0] ?? [])
-  const names = new Set([...members, ...givenNames, ...owners.filter((name) => !heading.includes(name))])
+  const known = [...members, ...owners.filter((name) => !heading.includes(name))]
+  // The May of May Chen is also a month.
+  const given = known.map(givenName).filter((name) => parseTime(name) === null && !heading.includes(name))
+  const names = new Set([...known, ...given])
   const lengths = new Map<string, Set<number>>()
   for (const name of names)
     if (name.length >= 2)

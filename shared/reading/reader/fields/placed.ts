@@ -105,7 +105,7 @@ export function readAround<T extends Readings>(
 export function wordsBefore(text: string, tails: readonly Tail[], tail: Tail): Span {
   const previous = tails[tails.indexOf(tail) - 1]
   const from = previous?.end ?? 0
-  const last = sentencesIn(text.slice(from, tail.start).replace(/^[，,、]/u, ' ')).at(-1)
+  const last = sentencesIn(text.slice(from, tail.start).replace(/^[，,、.]/u, ' ')).at(-1)
   if (last === undefined) return previous ? wordsBefore(text, tails, previous) : { start: 0, end: 0 }
   const start = from + last.start
   return trimSpan(text, { start, end: start + endOfWords(text.slice(start, from + last.end)) })

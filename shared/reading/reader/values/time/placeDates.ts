@@ -47,6 +47,9 @@ function spanOf(date: ListedDate, year: number | undefined, range: MonthRange): 
 
 export const yearFrom = (from: MonthIndex): MonthRange => ({ from, to: from + 11 })
 
+/** Stands in for an unknown period. */
+export const ANY_YEAR: MonthRange = { from: monthIndex(2000, 1), to: monthIndex(2000, 12) }
+
 /**
  * One span for each date or range; null if a day does not exist, or a range runs backwards. A date without a year
  * takes that of its neighbour, or else lies in `period`. `nextYear` is what 明年 means.

@@ -1,0 +1,57 @@
+/** The verdicts that a change stores beside its steps. */
+import { FIELD_NAMES, withoutLabelled } from '#shared/plan/fields.ts'
+import {
+  enteredKey,
+  givenName,
+  judgedBlocks,
+  nameKey,
+  type Verdict,
+  verdictKey,
+  type Verdicts,
+} from '#shared/plan/verdicts.ts'
+import type { Reading } from '#shared/reading/reader/fields/spans.ts'
+import type { Found, WorkingCopy } from './workingCopy.ts'
+
+type Answer = { about: Found; keyOf: (reading: Reading) => string; verdict: Verdict | undefined }
+
+const KEYS: Answer['keyOf'][] = [
+  verdictKey,
+  ...FIELD_NAMES.map((field) => (reading: Reading) => enteredKey(reading, field)),
+]
+
+/** A verdict is stored under its entry's words, so an edit of those needs it again: a rejected entry must not return. */
+function carriedOver(copy: WorkingCopy): Answer[] {
+  const { verdicts = {} } = copy.first.front
+  const judged = judgedBlocks(verdicts)
+  const edited = new Set(
+    copy.steps.flatMap((step) => (step.type === 'edit' && judged.has(step.block) ? step.block : [])),
+  )
+  return [...edited]
+    .flatMap((block) => copy.firstEntriesIn(block))
+    .flatMap((about) => KEYS.map((keyOf) => ({ about, keyOf, verdict: verdicts[keyOf(about.reading)] })))
+}
+
+/** The former owners whom the text still names. */
+function stillNamed({ formerOwners, blocks }: WorkingCopy): string[] {
+  return [...new Set(formerOwners)].filter((name) => {
+    const words = givenName(name)
+    return blocks.some(({ text }) => text.includes(words) && withoutLabelled(text).includes(words))
+  })
+}
+
+export function verdictsAfter(copy: WorkingCopy): Verdicts {
+  const { verdicts: stored = {} } = copy.first.front
+  const confirmed = copy.confirmed.map((about): Answer => ({ about, keyOf: verdictKey, verdict: 'right' }))
+  const entered = copy.entered.map(({ about, field }): Answer => ({
+    about,
+    keyOf: (reading) => enteredKey(reading, field),
+    verdict: 'right',
+  }))
+  const verdicts: Verdicts = {}
+  for (const { about, keyOf, verdict } of [...carriedOver(copy), ...confirmed, ...entered]) {
+    const now = verdict && copy.follow(about)
+    if (now && stored[keyOf(now.reading)] !== verdict) verdicts[keyOf(now.reading)] = verdict
+  }
+  for (const key of stillNamed(copy).map(nameKey)) if (stored[key] === undefined) verdicts[key] = 'right'
+  return verdicts
+}
