@@ -5,7 +5,6 @@ import type { DecorationSet } from '@tiptap/pm/view'
 import { check, type Finding } from '#shared/plan/check.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { withSoleCurrency } from '#shared/reading/budget/soleCurrency.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'
@@ -48,12 +47,7 @@ export const Reader = Extension.create({
   addProseMirrorPlugins() {
     const read = makeReader()
     const reader: PlanReader = {
-      read: memoizeWeak(({ front, blocks }) => {
-        const reading = read(front, blocks)
-        // A plan without the setting keeps the totals that it always had.
-        const plan = front.fields ? withSoleCurrency(reading.plan, blocks) : reading.plan
-        return { front, blocks, ...reading, plan }
-      }),
+      read: memoizeWeak(({ front, blocks }) => ({ front, blocks, ...read(front, blocks) })),
       monthLine: monthLineOf,
       decorator: (text) => {
         const { plan } = reader.read(text)

@@ -4,14 +4,12 @@ import type * as Y from 'yjs'
 import { planRange } from '#shared/plan/calendar/spans.ts'
 import type { FileContent, FileContents, FileHash } from '#shared/plan/files/file.ts'
 import { type KeptBudgets, withYearBudgets } from '#shared/reading/budget/kept.ts'
-import { withSoleCurrency } from '#shared/reading/budget/soleCurrency.ts'
 import { type RenderedPlan, renderPlan } from '#shared/reading/paper/render.ts'
 import { asTyped } from '#shared/reading/render/annex.ts'
 import { entriesByBlock } from '#shared/reading/render/printedFields.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
-import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { type Adoption, withAdoption } from './adoption.ts'
 import { writeReport } from './consultationReport.ts'
 import { writeCsv } from './csv.ts'
@@ -189,10 +187,7 @@ export async function exportPlan(
     return { name, mediaType: MEDIA_TYPES[format], bytes, losses: [] }
   }
   const kept = source.adoption && hasFigures({ ...options, format }) ? source.kept : null
-  const budgeted = withYearBudgets(rendered, kept)
-  // A draft with either setting has the totals of its table on the screen.
-  const isPriced = !source.frozen && !annex && frontOf(source.doc).fields
-  const costed = isPriced ? withSoleCurrency(budgeted, blocksOfDoc(source.doc).blocks) : budgeted
+  const costed = withYearBudgets(rendered, kept)
   if (options.report === 'tasks') {
     const text = { plan: costed, document: asTyped(rendered) }
     const file = await writeTaskTable(text, editionOf(source), ReportFormat.parse(format), options)

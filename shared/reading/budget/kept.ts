@@ -1,11 +1,8 @@
 /** A year's tables and files show the budgets that it keeps from its release, with today's reading as a note. */
 import type { Amount, Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { isAnnexTable } from '../render/annex.ts'
 import type { RenderedDocument } from '../render/tree.ts'
-import { textOf } from '../render/walk.ts'
 import { isReleased, withCurrentBudgets } from './reread.ts'
 import { ceilingOf } from './schema.ts'
-import { type PricedPlan, withSoleCurrency } from './soleCurrency.ts'
 import { currencyKey, type Entry, totalBudget } from './total.ts'
 
 type KeptItem = Pick<MonthlyItem, 'block' | 'task' | 'months'> & { budget: number | null }
@@ -14,7 +11,7 @@ type KeptItem = Pick<MonthlyItem, 'block' | 'task' | 'months'> & { budget: numbe
 export type KeptBudgets = { currency: string; stated?: number | null; items: KeptItem[] }
 
 /** `keptTotal` replaces the total that today's reader finds in the text. */
-export type CostedPlan = PricedPlan & { keptTotal?: Amount | null }
+export type CostedPlan = Plan & { keptTotal?: Amount | null }
 
 const nameOf = ({ block, task, months }: Omit<KeptItem, 'budget'>): string =>
   JSON.stringify([block, task, months])
@@ -32,10 +29,7 @@ export function withYearBudgets(
   frozen: { plan: Plan; document: RenderedDocument },
   kept: KeptBudgets | null | undefined,
 ): CostedPlan {
-  const { blocks } = frozen.document
-  const reread = withCurrentBudgets(frozen)
-  // These totals must agree with the annex. A paper without one keeps the totals that it was adopted with.
-  const plan = blocks.some(isAnnexTable) ? withSoleCurrency(reread, [{ text: textOf(blocks) }]) : reread
+  const plan = withCurrentBudgets(frozen)
   if (!kept) return plan
   const { costs, leftOut } = totalBudget(plan)
   const keep = <T extends Entry>(entry: T, cost: Amount | null): T => {

@@ -10,7 +10,6 @@ import { costsNothing } from '../reader/values/open.ts'
 import { showAmount } from '../render/notes.ts'
 import { timesPaid } from './repeats.ts'
 import { type BudgetTotal, ceilingOf, type LEFT_OUT } from './schema.ts'
-import { inSoleCurrency, type PricedPlan } from './soleCurrency.ts'
 import { isTotalLine } from './stated.ts'
 
 export type Entry = (Goal | MonthlyItem) & {
@@ -78,11 +77,11 @@ function add(amounts: readonly Amount[], unit: string): Amount {
     : { comparator, value: top, valueMax: null, unit }
 }
 
-function costOf(entry: Entry, plan: PricedPlan): Amount | LeftOut {
+function costOf(entry: Entry, plan: Plan): Amount | LeftOut {
   if (entry.kept) return entry.kept.cost ?? 'doubt'
   if (!entry.amount) return parseMoney(entry.words?.budget ?? '')?.per ? 'rate' : 'words'
   if (isDoubtful(entry)) return 'doubt'
-  const { per, ...amount } = inSoleCurrency(entry.amount, plan)
+  const { per, ...amount } = entry.amount
   if (per === undefined) return amount
   const count = 'task' in entry ? timesPaid(entry, per, planRange(plan)) : null
   if (count === null) return 'rate'
@@ -100,7 +99,7 @@ export const sumsOf = (costs: readonly Amount[]): Amount[] =>
 export type LeftOut = (typeof LEFT_OUT)[number]
 
 export function totalBudget(
-  plan: PricedPlan,
+  plan: Plan,
 ): BudgetTotal & { costs: Costs; leftOut: ReadonlyMap<Entry, LeftOut> } {
   const reviewed = new Set(plan.review)
   const entries: Entry[] = [...plan.monthly, ...plan.goals].filter(({ block }) => !reviewed.has(block))

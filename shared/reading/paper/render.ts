@@ -8,7 +8,6 @@ import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
-import { withSoleCurrency } from '../budget/soleCurrency.ts'
 import { readPlan } from '../reader/read.ts'
 import { withoutStruck } from '../reader/text/struck.ts'
 import type { AnnexIndex, PrintedText } from '../render/annex.ts'
@@ -99,7 +98,7 @@ export function renderPlan(doc: Y.Doc, placement?: FieldPlacement): RenderedPlan
       : { document: { ...head, blocks: [...top, ...renderBody(printed, contexts)] }, plan, typed }
   // The annex shows corrected owners and amounts, so the text needs no notes.
   const withoutNotes = contexts.map((context) => ({ ...context, note: '' }))
-  const { table, index } = annexTable(taskTableOf(withSoleCurrency(plan, blocks), withoutStruck(blocks)))
+  const { table, index } = annexTable(taskTableOf(plan, withoutStruck(blocks)))
   const body = withAnnex([...top, ...renderBody(printed, withoutNotes)], table, lang)
   return { document: { ...head, blocks: body }, plan, typed, annex: index }
 }

@@ -6,7 +6,6 @@ import { sum } from '#shared/plan/sum.ts'
 import { type TermMonth, termOf } from '#shared/plan/term.ts'
 import type { CostedPlan } from '../budget/kept.ts'
 import { ceilingOf } from '../budget/schema.ts'
-import { inSoleCurrency } from '../budget/soleCurrency.ts'
 import { type BudgetLine, statedTotal } from '../budget/stated.ts'
 import { currencyKey, type Entry, type LeftOut, totalBudget } from '../budget/total.ts'
 import type { EntryKind } from '../reader/fields/values.ts'
@@ -124,14 +123,13 @@ export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): Ta
       ),
     )
   }
-  const stated = plan.keptTotal === undefined ? statedTotal(lines, period) : plan.keptTotal
   return {
     lang,
     period,
     term,
     rows,
     totals: sums.map(({ total }) => total),
-    stated: stated && inSoleCurrency(stated, plan),
+    stated: plan.keptTotal === undefined ? statedTotal(lines, period) : plan.keptTotal,
   }
 }
 

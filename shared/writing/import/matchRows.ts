@@ -2,7 +2,6 @@
 import type { Block } from '#shared/plan/block.ts'
 import { pairBy } from '#shared/plan/pairBy.ts'
 import { similarity } from '#shared/plan/similarity.ts'
-import { withSoleCurrency } from '#shared/reading/budget/soleCurrency.ts'
 import { overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { clausesOf, sentencesIn } from '#shared/reading/reader/text/clauses.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
@@ -81,7 +80,7 @@ function toEndOfClause(place: Passage, blocks: readonly Block[]): Passage {
 
 export function matchRows(text: ReadText, rows: readonly RowCells[]): Match[] {
   const blocks = text.blocks.filter(({ level }) => level !== 0)
-  const entries = taskTableOf(withSoleCurrency(text.plan, text.blocks), withoutStruck(text.blocks)).rows
+  const entries = taskTableOf(text.plan, withoutStruck(text.blocks)).rows
   const pairs = pairByTitle(
     entries.map(({ cells }) => cells),
     rows,

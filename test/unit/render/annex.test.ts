@@ -2,8 +2,6 @@ import { describe, expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { blocksToText } from '#shared/documents/export/text.ts'
 import type { FieldPlacement } from '#shared/plan/block.ts'
-import { withYearBudgets } from '#shared/reading/budget/kept.ts'
-import { totalBudget } from '#shared/reading/budget/total.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { asTyped, isAnnexBlock } from '#shared/reading/render/annex.ts'
@@ -247,9 +245,6 @@ describe('the annex comes after a plan’s own attachments', () => {
 
 test.each([
   ['春游（负责人：王芳；经费：=400*20）', '春游（负责人：王芳；经费：8000元（400元×20））'],
-  ['春游（经费：15*1000）', '春游（经费：15000元（15×1000））'],
-  ['春游（经费：15*1000人）', '春游（经费：15000元（15元×1000人））'],
-  ['Fair (Budget: =£55.10*5)', 'Fair (Budget: £275.50 (£55.10×5))'],
   ['春游（经费：3千元）', '春游（经费：3000元）'],
   ['春游（经费：5000元，其中奖品2000元）', '春游（经费：5000元，其中奖品2000元）'],
   ['春游（负责人：—；经费：800元）', '春游（经费：800元）'],
@@ -273,62 +268,6 @@ test('figures in several currencies have separators, and a sign stands before it
       .slice(-6)
       .map((line) => line.split('|')[4]),
   ).toEqual(['23,400元', 'NT$16,000', '$3,200', '23,400元', 'NT$16,000', '$3,200'])
-})
-
-const docOf = (budgets: string[], item = '會員聯歡（經費：'): Y.Doc =>
-  entryDoc('monthlyItem', ...budgets.map((budget) => `${item}${budget}）`))
-const totalsOf = (doc: Y.Doc): string[] =>
-  linesOf(doc).flatMap((line) => (/^合[計计]/u.test(line) ? (line.split('|')[4] ?? '') : []))
-
-describe('a plan that names one currency', () => {
-  const HONG_KONG = ['HK$28,000', '港幣6,500元', '$4,800', '八千蚊', '500']
-
-  test.each([
-    [HONG_KONG, ['47,800']],
-    [['12000元', 'NT$42,000'], ['54,000']],
-    [['新臺幣3000元', '$200'], ['3,200']],
-    [
-      ['HK$100', '人民幣200元'],
-      ['HK$100', '200元'],
-    ],
-    [
-      ['HK$100', '¥200'],
-      ['HK$100', '200元'],
-    ],
-    [
-      ['HK$100', 'US$200'],
-      ['HK$100', '$200'],
-    ],
-    [
-      ['HK$100', '200元', '€300'],
-      ['HK$100', '200元', '€300'],
-    ],
-    [
-      ['HK$100', '新臺幣200元'],
-      ['HK$100', '200元'],
-    ],
-    [
-      ['100元', '$200'],
-      ['100元', '$200'],
-    ],
-  ])('%j comes to %j', (budgets, totals) => {
-    expect(totalsOf(docOf(budgets))).toEqual(totals)
-  })
-
-  test('元 is 人民币 in Simplified Chinese', () => {
-    expect(totalsOf(docOf(['HK$100', '200元'], '会员联欢（经费：'))).toEqual(['HK$100', '200元'])
-  })
-
-  test('the typed plan keeps its units, and only a paper with an annex is totalled anew', () => {
-    const doc = docOf(HONG_KONG)
-    const [released, annexed] = [renderPlan(doc), renderPlan(doc, 'annex')]
-    expect(annexed.plan).toEqual(released.plan)
-    expect(
-      [released, annexed].map((paper) =>
-        totalBudget(withYearBudgets(paper, null)).sums.map(({ total }) => `${total.value} ${total.unit}`),
-      ),
-    ).toEqual([['34500 HK$', '4800 $', '8500 元'], ['47800 HK$']])
-  })
 })
 
 test.each([
