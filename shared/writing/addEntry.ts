@@ -165,7 +165,15 @@ export function addEntry(copy: WorkingCopy, operation: AddEntry): Refusal | null
   if (!changes.what?.trim()) return 'needsWhat'
   const lang = langFor(changes.what, plan)
   const blank = newEntry(kind, operation.months)
-  const result = rewriteEntry({ ...blank, context: { ...blank.context, ...text.conventions } }, changes, lang)
+  const result = rewriteEntry(
+    {
+      ...blank,
+      context: { ...blank.context, ...text.conventions },
+      printing: copy.first.front.fields ?? 'typed',
+    },
+    changes,
+    lang,
+  )
   // A lunar festival has its month only in the plan's year.
   const isLunar = result.entry.months.length === 0 && parseField(kind, 'due', changes.due ?? '') !== null
   const [dated] = isLunar

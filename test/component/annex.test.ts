@@ -32,8 +32,8 @@ test('a blank plan has the annex, loses it to a pasted text with fields, and get
   const setting = await watchSetting(plan)
   expect(setting()).toBe('annex')
   await plan.editor.paste({ text: WITH_FIELDS })
-  await plan.placement.button('改为印在附件里').waitFor()
-  await expect.poll(setting).toBe('inline')
+  await plan.placement.button('仍印在正文里').waitFor()
+  await expect.poll(setting).toBeUndefined()
   await plan.press('ControlOrMeta+z')
   await expect.poll(setting).toBe('annex')
   await plan.editor.paste({ text: PROSE })
@@ -45,7 +45,7 @@ test('a blank plan has the annex, loses it to a pasted text with fields, and get
 
 test.each([
   ['annex', PROSE],
-  ['inline', WITH_FIELDS],
+  [undefined, WITH_FIELDS],
 ])('an imported plan gets the setting %s, and its copy keeps it', async (expected, text) => {
   const app = await mountPath('/')
   await app.importDialog.importText(text)

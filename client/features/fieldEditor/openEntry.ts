@@ -48,7 +48,9 @@ function shownInRow(entry: Entry, reading: Reading, name: FieldName, lang: Plan[
 export function openEntry(typed: TypedPlanState, ref: EntryRef & { adding?: NewEntry }): OpenedEntry | null {
   const { block, index, span, adding } = ref
   const { plan } = typed
-  const entry = adding ? newEntry(ref.kind, adding.months) : entryIn(typed, ref)
+  const entry: Entry | null = adding
+    ? { ...newEntry(ref.kind, adding.months), printing: typed.front.fields ?? 'typed' }
+    : entryIn(typed, ref)
   if (entry === null) return null
   const { kind } = entry
   const { start, end } = sentenceOf(entry)

@@ -56,7 +56,7 @@ function printedWorking(working: string, unit: string, lang: Plan['lang']): stri
     const at = prices.findIndex(Boolean)
     const price = prices[at]
     const isBare = price && isPrice(factors[at] ?? '', price, unit)
-    const isLargest = prices.every((other) => !other || !price || other.value <= price.value)
+    const isLargest = factors.every((other) => !price || !(Number(other) > price.value))
     return (isBare && isLargest ? factors.with(at, showAmount(price, lang)) : factors).join('×')
   })
   return terms.join('')

@@ -26,8 +26,8 @@ export type Entry = {
   table?: Pick<PlanText, 'blocks' | 'cells' | 'conventions'>
   /** For a paragraph or a heading, whose time may date the blocks below it. */
   readAround?: PlanReading['readAround']
-  /** The paper leaves out bracketed fields, and prints all others. */
-  hasAnnex?: boolean
+  /** How the paper prints bracketed fields. A plan without the setting prints them as they were typed. */
+  printing?: NonNullable<Front['fields']> | 'typed'
   /** The words of prose that is no entry yet. Its `index` is then -1. */
   span?: Span
 }
@@ -57,7 +57,7 @@ export function entryIn(
     block,
     context,
     ...(context.cell && { table: text }),
-    ...(front?.fields === 'annex' && { hasAnnex: true }),
+    ...(front && { printing: front.fields ?? 'typed' }),
     ...((block.kind === 'paragraph' || block.kind === 'heading') && { readAround }),
   }
   if (span !== undefined)

@@ -75,7 +75,7 @@ function placeAt(text: string, end: number): Place {
 
 /** The entry's last tail, and then the places for a new one. With an annex, a field joins no tail that is printed. */
 function placesFor(entry: Entry, own: Placed): Place[] {
-  const tails = own.tails.filter(({ isBracketed }) => isBracketed || !entry.hasAnnex)
+  const tails = own.tails.filter(({ isBracketed }) => isBracketed || entry.printing !== 'annex')
   const fields = tails.at(-1)?.fields ?? []
   return [
     ...(fields.length > 0 ? [{ fields, end: 0 }] : []),

@@ -219,7 +219,8 @@ export function rewriteEntry(
   for (const name of FIELDS_OF[entry.kind]) {
     const typed = changes[name] ?? lost[name]
     if (typed === undefined) continue
-    const words = isBlank(typed) ? '' : asOneValue({ name, words: typed, lang })
+    const value = entry.printing === 'typed' ? inPrint(entry, { name, words: typed, lang }).words : typed
+    const words = isBlank(value) ? '' : asOneValue({ name, words: value, lang })
     const shown = wordsOfField(entry, name)
     const isSame = shown !== null && words === (isBlank(shown) ? '' : shown)
     // Entering the same words confirms them if they are in doubt, and moves an item that is under another month.

@@ -207,6 +207,13 @@ test.each<[string, Changes, string]>([
   expect(linesIn(written(text, { type: 'set', entry: entryWith(text, ''), changes })).at(-1)).toBe(line)
 })
 
+test('a plan that prints its fields as typed gets the sum of a formula', () => {
+  const text = proseOf('5月举办棋赛。')
+  const next = written(text, { type: 'set', entry: entryWith(text, '棋赛'), changes: { budget: '=400*20' } })
+  expect(linesIn(next).at(-1)).toBe('5月举办棋赛（经费：8000元（400元×20））。')
+  expect(next.plan.monthly[0]?.amount?.value).toBe(8000)
+})
+
 describe('[R11] verdicts', () => {
   test('a rejected entry stays rejected when its words change with another’s', () => {
     const text = judged(proseOf('5月举办不少于200人参加的运动会。'), 'wrong', 'monthly')

@@ -8,22 +8,15 @@ import type { Finding } from '#shared/plan/check.ts'
 import { type FieldName, fieldsIn, isBlank, withoutBracketedFields } from '#shared/plan/fields.ts'
 import { hashOf } from '#shared/plan/hash.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import type { Plan } from '#shared/plan/plan.ts'
-import { enteredKey, judgedBlocks, namesOf, verdictKey } from '#shared/plan/verdicts.ts'
-import { kindOf, overlap, type Reading, sentenceAround, wordsAt } from '../../reader/fields/spans.ts'
-import type { Placed } from '../../reader/fields/placed.ts'
-import { type EntryKind, FIELDS_OF, hasValues, valuesIn } from '../../reader/fields/values.ts'
+import { judgedBlocks, namesOf, verdictKey } from '#shared/plan/verdicts.ts'
+import { kindOf, overlap, type Reading } from '../../reader/fields/spans.ts'
+import { FIELDS_OF, hasValues, valuesIn } from '../../reader/fields/values.ts'
 import { DOUBTED } from '../../reader/fields/withValues.ts'
 import type { BlockSource, PlanReading } from '../../reader/read.ts'
-import { readEntries } from '../../reader/readBlock.ts'
 import type { Span } from '../../reader/text/clauses.ts'
-import { ANY_PREFIX, ANY_SUFFIX } from '../../reader/values/currencies.ts'
-import { whole } from '../../reader/values/numbers.ts'
 import { ANY_YEAR } from '../../reader/values/time/placeDates.ts'
 import { namesIn } from '../../reader/values/people.ts'
-import { formatMonths } from '../../render/notes.ts'
-import { cellsOf } from '../../table/cells.ts'
-import { agrees, type Setting, type Valued } from './agreement.ts'
+import { agrees, type Setting } from './agreement.ts'
 import {
   nameAt,
   nameFinder,
@@ -36,94 +29,27 @@ import {
   statedTimes,
   type Statement,
 } from './statements.ts'
+import { isEntered, isLabelled, mayBeBudget, NEIGHBOURS, type Subject, subjectsOf } from './subjects.ts'
 
 export type Contradiction = Finding & { kind: 'contradiction'; entry: Reading }
 
-/** An entry of the plan with its place in its block. `scope` has the words that are about it. */
-type Subject = Valued & { placed: Placed; sentence: Span; scope: Span }
-
-/** A statement is compared with this many entries on either side, which keeps a long block linear. */
-const NEIGHBOURS = 8
-/** An entry is compared with this many statements of a field, for the same reason. */
+/** An entry is compared with this many statements of a field, which keeps a long block linear. */
 const MAX_STATEMENTS = 40
 
 /** The reader keeps the sources that an edit left alone, so only a changed block is searched again. */
 const statementsOf = memoizeWeak(({ block, context }: BlockSource) => {
   const text = withoutBracketedFields(block.text)
   const times = statedTimes(text, context)
-  const values = [...times, ...statedSums(text, times), ...statedNothing(text), ...statedOwners(text)]
-  return { text, stated: values }
+  return {
+    text,
+    stated: [...times, ...statedSums(text, times), ...statedNothing(text), ...statedOwners(text)],
+  }
 })
 /** Until a value is entered, targets and frequencies are those of the sentence. */
 const figuresOf = memoizeWeak((source: BlockSource): Statement[] => {
   const { text } = statementsOf(source)
   return [...statedFigures(text), ...statedFrequencies(text)]
 })
-const placedIn = memoizeWeak(
-  ({ block, context }: BlockSource): Placed[] => readEntries(block, context).entries,
-)
-
-/** Pairs a block's entries of one kind with their places. The plan leaves out those that were rejected or are past. */
-function withPlaces(source: BlockSource, kind: EntryKind, entries: readonly Reading[]): [Reading, Placed][] {
-  const read: readonly Reading[] = kind === 'goal' ? source.reading.goals : source.reading.monthly
-  const places = placedIn(source).filter(({ reading }) => kindOf(reading) === kind)
-  const byStart = Map.groupBy(places, (_, index) => read[index]?.start)
-  return entries.flatMap((entry): [Reading, Placed][] => {
-    const placed = kindOf(entry) === kind ? byStart.get(entry.start)?.shift() : undefined
-    return placed ? [[entry, placed]] : []
-  })
-}
-
-const IS_CURRENCY = whole(ANY_PREFIX, ANY_SUFFIX)
-
-/** "We have put aside £350": a sum that the rules took for a goal may be the budget of the work before it. */
-const mayBeBudget = (entry: Reading | undefined): boolean =>
-  entry !== undefined && 'metric' in entry && IS_CURRENCY.test(entry.unit ?? '')
-
-/** An item block is all about its item. Elsewhere an entry has its sentence, and what follows up to the next entry's. */
-function subjectsOf(
-  source: BlockSource,
-  entries: readonly Reading[],
-  lang: Plan['lang'],
-  front: Front,
-): Subject[] {
-  const { text, kind } = source.block
-  const pairs = [...withPlaces(source, 'monthlyItem', entries), ...withPlaces(source, 'goal', entries)]
-  const sorted = pairs.toSorted(([, a], [, b]) => a.start - b.start)
-  const sentences = sorted.map(([, placed]) => (kind === 'cell' ? placed : sentenceAround(text, placed)))
-  return sorted.map(([entry, placed], at) => {
-    const own = sentences[at] ?? placed
-    const next = sentences
-      .slice(at + 1, at + 1 + NEIGHBOURS)
-      .find(({ start }, step) => start > own.start && !mayBeBudget(sorted[at + 1 + step]?.[0]))
-    const isWhole = kind === 'monthlyItem' && entry.source === 'block'
-    const start = isWhole || (at === 0 && (kind === 'cell' || kind === 'goal')) ? 0 : own.start
-    const end = isWhole ? text.length : Math.max(own.end, next?.start ?? text.length)
-    const { time, ...cells } = cellsOf(entry, lang)
-    const isTimeEntered = isEntered({ entry, placed }, 'due', front)
-    // An item's `time` may be a day from its sentence, although its heading gives it another month.
-    const inherited = 'task' in entry ? formatMonths(entry.months, entry.part, lang) : time
-    const words = wordsAt(text + source.context.below, placed.spans.due ?? []) || source.context.cell?.words
-    const due = (isTimeEntered && words) || inherited
-    return {
-      entry,
-      placed,
-      sentence: own,
-      scope: { start, end },
-      shown: { ...cells, due, status: '' },
-      isTimeEntered,
-    }
-  })
-}
-
-const isLabelled = ({ spans }: Placed, field: FieldName): boolean => spans[field]?.[0]?.label !== undefined
-
-/** Whether the author gave the entry this value, under a label or in place of its old words. */
-const isEntered = (
-  { entry, placed }: Pick<Subject, 'entry' | 'placed'>,
-  field: FieldName,
-  { verdicts }: Front,
-): boolean => isLabelled(placed, field) || verdicts?.[enteredKey(entry, field)] === 'right'
 
 /** Whether the entry has a value that the reader did not find in its sentence. */
 function isFromElsewhere(
