@@ -36,6 +36,18 @@ test('saving a doubted sum as it is counts it, and 全年 keeps a frequency', as
   await expect.poll(() => plan.editor.lines()).toContain('每季度召开一次例会（时间：全年）。')
 })
 
+test('a row that was wrongly read from prose is dropped, and its words stay', async () => {
+  const plan = await mountTable('2027年工作计划\n一、主要措施\n3月8日举办插花课，花费控制在三千元以内。')
+  const { table, editor } = plan
+  const before = await editor.lines()
+  await table.row('花费控制').cell('more').click()
+  await plan.page.getByRole('menuitem', { name: '这不是目标' }).click()
+  await expect.poll(() => table.groupNames()).toEqual(['3月'])
+  expect(await editor.lines()).toEqual(before)
+  await table.button('撤销').click()
+  await expect.poll(() => table.groupNames()).toEqual(['目标', '3月'])
+})
+
 test('five items get one owner in at most eight clicks, and one undo takes that back', async () => {
   const plan = await mount(TABLE_PLAN)
   const { table, editor } = plan

@@ -1,5 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { useMemo } from 'react'
+import { isMarked } from '#shared/plan/readAs.ts'
+import { judge } from '../../editor/commands/judge.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import { requestFix } from '../../editor/readings/fixRequest.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -15,14 +17,16 @@ type RowMenuProps = {
   editor: Editor | null
   /** Undefined if the user may not comment. */
   commenting: Commenting | undefined
+  /** False in a private copy, whose verdicts would reach nobody. */
+  canJudge: boolean
   onClose: () => void
 }
 
 /** All rows share one menu. */
-export function RowMenu({ row, anchor, editor, commenting, onClose }: RowMenuProps) {
+export function RowMenu({ row, anchor, editor, commenting, canJudge, onClose }: RowMenuProps) {
   const words = useMessages(tableWords)
   const anchorRef = useMemo(() => ({ current: anchor }), [anchor])
-  const { block, kind, index, span } = row
+  const { block, kind, index, span, entry } = row
   const comment = (): void => {
     const place = commenting && anchorOnRow(commenting.doc, row)
     if (place) commenting.begin(place)
@@ -42,6 +46,9 @@ export function RowMenu({ row, anchor, editor, commenting, onClose }: RowMenuPro
         <MenuItem onClick={() => requestFix(anchor, { block, kind, index, ...(span && { span }) }, null)}>
           {words.allFields}
         </MenuItem>
+      )}
+      {editor && canJudge && entry?.source === 'prose' && !isMarked(entry) && (
+        <MenuItem onClick={() => judge(editor, [entry], 'wrong')}>{words.reject[kind]}</MenuItem>
       )}
     </Menu>
   )

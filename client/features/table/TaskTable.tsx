@@ -225,6 +225,7 @@ function Tasks({ live, ...props }: TasksProps) {
       {menu && (
         <RowMenu
           {...menu}
+          canJudge={comments !== undefined}
           editor={editor}
           commenting={comments?.isOpen ? comments.commenting : undefined}
           onClose={() => setMenu(null)}
