@@ -5,6 +5,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
 import { parseField } from '#shared/reading/reader/fields/values.ts'
 import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
+import { isAllYear } from '#shared/reading/reader/values/time.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { type Entry, newEntry, placedOf, readingOf, withText } from './fields/entry.ts'
 import { type Changes, type Rewrite, rewriteEntry, type RewriteOptions } from './fields/rewrite.ts'
@@ -54,7 +55,8 @@ export function setFields(
 
 /** The months of an item's heading. A lunar festival has its month only in the plan's year. */
 function monthsOfItem(copy: WorkingCopy, { entry }: Rewrite, due: string): readonly number[] {
-  if (entry.months.length > 0 || !parseField(entry.kind, 'due', due, entry.context)) return entry.months
+  if (entry.months.length > 0 || isAllYear(due) || !parseField(entry.kind, 'due', due, entry.context))
+    return entry.months
   return copy.read().plan.monthly.find(({ block }) => block === entry.block.id)?.months ?? []
 }
 

@@ -5,7 +5,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { type Entry, readingOf, withText } from '#shared/writing/fields/entry.ts'
 import { emptyField, type FieldValues, parseField } from '#shared/reading/reader/fields/values.ts'
 import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
-import { type Rewrite, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
+import { isMovedBy, type Rewrite, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { type BlockReading, readBlock } from '#shared/reading/reader/readBlock.ts'
 import { withTotal } from '#shared/reading/reader/values/money.ts'
@@ -94,12 +94,8 @@ function readInPlan({ typed: { front, plan } }: OpenedEntry, entry: Entry): Read
 }
 
 /** Whether entering a field's present words says something: they are in doubt, or the item is under another month. */
-function isUnsettled(opened: OpenedEntry, name: FieldName, words: string): boolean {
-  const { reading, entry } = opened
-  const months = name === 'due' && entry.block.kind === 'monthlyItem' && valuesOf(opened, name, words)?.months
-  const isElsewhere = Array.isArray(months) && months.join() !== entry.months.join()
-  return isElsewhere || DOUBTED[reading?.doubt?.reason ?? ''] === name
-}
+const isUnsettled = ({ reading, entry }: OpenedEntry, name: FieldName, words: string): boolean =>
+  (words !== '' && isMovedBy(entry, name, words)) || DOUBTED[reading?.doubt?.reason ?? ''] === name
 
 export function draftOf(opened: OpenedEntry, changes: Changes, keepsSentence = false): Draft {
   const { entry, fields, sentence, typed } = opened

@@ -3,6 +3,7 @@ import { isBlank, withoutLabelled } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { budgetWords, type Entry } from '../budget/total.ts'
 import { trimTrailing } from '../reader/text/clauses.ts'
+import { isMarked } from '#shared/plan/readAs.ts'
 import { parseTime } from '../reader/values/time.ts'
 import { formatMonths, showAmount } from '../render/notes.ts'
 
@@ -30,17 +31,22 @@ function targetOf(
 
 function timeOf(entry: Entry, lang: Lang): string {
   const { month = null, part = null } = 'task' in entry ? { part: entry.part } : (entry.deadline ?? {})
-  const months = formatMonths('task' in entry ? entry.months : month === null ? [] : [month], part, lang)
-  if (['months', 'part', 'deadline'].some((field) => entry.fixed.includes(field))) return months
-  const frequency = 'task' in entry ? (entry.recurrence?.text ?? '') : ''
+  const numbers = 'task' in entry ? entry.months : month === null ? [] : [month]
   const [due, time] = [unlessBlank(entry.words?.due), entry.time ?? '']
+  const said = parseTime(due, { isEnglish: lang === 'en' })
+  // The month that was picked for marked words is no correction of a date in that month.
+  const isPicked = isMarked(entry) && said?.months?.join() === numbers.join()
+  if (!isPicked && ['months', 'part', 'deadline'].some((field) => entry.fixed.includes(field)))
+    return formatMonths(numbers, part, lang)
+  const frequency = 'task' in entry ? (entry.recurrence?.text ?? '') : ''
   // 3月8日 may be only the reader's form of 2027-03-08.
-  const isInDue = due.includes(time) || parseTime(due, { isEnglish: lang === 'en' })?.time === time
+  const isInDue = due.includes(time) || said?.time === time
   const own = (isInDue ? [due] : time.includes(due) ? [time] : [due, time]).filter(
     (words) => !frequency.includes(words),
   )
   // 8日 and 下午3点 take their month from the heading.
   const hasMonth = own.some((words) => parseTime(words)?.months)
+  const months = formatMonths(numbers, own.includes(due) && said?.part ? null : part, lang)
   return (hasMonth ? own : [months, ...own]).filter(Boolean).join(' ')
 }
 

@@ -7,6 +7,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { overlap } from '#shared/reading/reader/fields/spans.ts'
 import { FIELDS_OF, parseField } from '#shared/reading/reader/fields/values.ts'
+import { isAllYear } from '#shared/reading/reader/values/time.ts'
 import { printedBudget } from '#shared/reading/render/budgetWords.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
@@ -42,10 +43,15 @@ export type RewriteOptions = {
 }
 
 /** The months of the heading under which an item block belongs with its new time. */
-function monthsFor(entry: Entry, { name, words }: Wanted): readonly number[] {
+function monthsFor(entry: Entry, { name, words }: Pick<Wanted, 'name' | 'words'>): readonly number[] {
   if (name !== 'due' || entry.kind !== 'monthlyItem') return entry.months
-  return isBlank(words) ? [] : (parseField(entry.kind, name, words, entry.context)?.months ?? entry.months)
+  if (isBlank(words) || isAllYear(words)) return []
+  return parseField(entry.kind, name, words, entry.context)?.months ?? entry.months
 }
+
+/** Whether these words of a field take an item block from under its heading. */
+export const isMovedBy = (entry: Entry, name: FieldName, words: string): boolean =>
+  entry.block.kind === 'monthlyItem' && monthsFor(entry, { name, words }).join() !== entry.months.join()
 
 const stepOf = (entry: Entry, wanted: Wanted, edits: Way): Step => ({
   entry: withText({ ...entry, months: monthsFor(entry, wanted) }, edits.reduce(applyEdit, entry.text)),
@@ -224,9 +230,7 @@ export function rewriteEntry(
     const shown = wordsOfField(entry, name)
     const isSame = shown !== null && words === (isBlank(shown) ? '' : shown)
     // Entering the same words confirms them if they are in doubt, and moves an item that is under another month.
-    const isMoved =
-      entry.block.kind === 'monthlyItem' &&
-      monthsFor(entry, { name, words, lang }).join() !== entry.months.join()
+    const isMoved = isMovedBy(entry, name, words)
     if ((isSame && !isMoved && !isInDoubt(entry, name)) || (entry.span && words === '')) continue
     // A figure that was just typed in the sentence was not shown in the field, so it stays.
     const isUnseen = shown !== null && wordsOfField(original, name) === null

@@ -20,7 +20,7 @@ export type CellEdit = { block: BlockId; before: string; text: string }
 /** The words that the entry's row has for a field; null if it has none. */
 export function wordsInRow({ context: { cell } }: Entry, name: FieldName): string | null {
   const words: Partial<Record<FieldName, string | null>> = cell
-    ? { due: cell.words, owners: cell.owner, budget: cell.amount }
+    ? { due: cell.words, frequency: cell.recurrence && cell.words, owners: cell.owner, budget: cell.amount }
     : {}
   return words[name] || null
 }

@@ -214,6 +214,28 @@ test('a plan that prints its fields as typed gets the sum of a formula', () => {
   expect(next.plan.monthly[0]?.amount?.value).toBe(8000)
 })
 
+test('words that were set as an item of a month show the day that is entered later', () => {
+  const text = proseOf('We will hold a quiz in May. The survey goes out after that.')
+  const of = { block: entryWith(text, 'quiz').block, start: 28, end: 58 }
+  const marked = written(text, { type: 'kind', of, kind: 'monthlyItem', months: [6] })
+  const dated = written(marked, {
+    type: 'set',
+    entry: entryWith(marked, 'survey'),
+    changes: { due: 'June 19' },
+  })
+  expect(rowsIn(dated).map(({ cells }) => cells.time)).toEqual(['May', 'June 19'])
+})
+
+test('全年 takes an item out of its month, although its sentence has that word', () => {
+  const text = proseOf('二、月度安排\n十一月份：\n1、上旬登山\n2、会刊每两个月出一期，印刷费全年九千元')
+  const next = written(text, { type: 'set', entry: entryWith(text, '会刊'), changes: { due: '全年' } })
+  expect(next.plan.monthly.map(({ months, expected }) => [months, expected])).toEqual([
+    [[11], null],
+    [[], 6],
+  ])
+  expect(rowsIn(next).map(({ cells }) => cells.time)).toContain('11月 上旬')
+})
+
 describe('[R11] verdicts', () => {
   test('a rejected entry stays rejected when its words change with another’s', () => {
     const text = judged(proseOf('5月举办不少于200人参加的运动会。'), 'wrong', 'monthly')

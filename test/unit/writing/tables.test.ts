@@ -196,6 +196,11 @@ test.each([
   expect(rowsOf(set(tableOf('工作内容|时间', row, '体检|9月1日'), '春游', { due }))[0]).toBe(expected)
 })
 
+test('a frequency that the task and its time cell both state changes in both', () => {
+  const text = tableOf('工作内容|时间', '急救讲座，每季度一次|每季度', '体检|9月1日')
+  expect(rowsOf(set(text, '急救', { frequency: '每半年一次' }))[0]).toBe('急救讲座，每半年一次|每半年一次')
+})
+
 describe('a value is written like the others of its column', () => {
   test.each([
     ['4月', '四月'],

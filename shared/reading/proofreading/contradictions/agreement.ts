@@ -8,6 +8,7 @@ import { sum } from '#shared/plan/sum.ts'
 import { timesPaid } from '../../budget/repeats.ts'
 import { currencyKey } from '../../budget/total.ts'
 import type { Reading } from '../../reader/fields/spans.ts'
+import { HAS_CURRENCY } from '../../reader/values/currencies.ts'
 import type { Quantity } from '../../reader/values/quantity.ts'
 import { parseTime, type Time, type TimeConventions } from '../../reader/values/time.ts'
 import { isYear } from '../../reader/values/time/dateList.ts'
@@ -43,9 +44,11 @@ function isRateOf(
 ): boolean {
   const per = rate.per ?? ''
   const paid = 'task' in entry ? timesPaid(entry, per, range) : null
-  const stated = all.flatMap((one) =>
-    one.field === 'target' && one.quantity.unit?.startsWith(per) ? (one.quantity.value ?? []) : [],
-  )
+  const figures = all.flatMap((one) => (one.field === 'target' && !one.isGoal ? one.quantity : []))
+  const ofUnit = figures.filter(({ unit }) => unit?.startsWith(per))
+  // "Six members at $150 a head" counts in another word than its rate.
+  const others = figures.filter(({ unit }) => unit !== null && !HAS_CURRENCY.test(unit))
+  const stated = (ofUnit.length > 0 ? ofUnit : others).flatMap(({ value }) => value ?? [])
   const counts = paid === null ? stated : [paid]
   return (counts.length > 0 ? counts : [Math.max(1, Math.round(total.value / rate.value))]).some((count) =>
     isSameSum(
@@ -123,6 +126,8 @@ function agreesWithTime(stated: Time, { entry, shown, isTimeEntered }: Valued, s
   if (span && span === stated.deadline?.part) return true
   const [months, ownMonths] = [stated.months ?? [], own?.months ?? monthsOf(entry)]
   if (ownMonths.length === 0) return false
+  // Nobody can tell whether a day is 五一前夕.
+  if (own?.time && stated.dates.some(({ isFestival, qualifier }) => isFestival && qualifier)) return false
   const [days, ownDays] = [daysOf(stated, entry, setting), own && daysOf(own, entry, setting)]
   if (days && ownDays && (includesDays(days, ownDays) || includesDays(ownDays, days))) return true
   // Adjacent months of a list are separate spans, so lists are compared by their months.

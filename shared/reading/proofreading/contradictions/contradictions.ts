@@ -17,6 +17,7 @@ import type { Span } from '../../reader/text/clauses.ts'
 import { ANY_YEAR } from '../../reader/values/time/placeDates.ts'
 import { namesIn } from '../../reader/values/people.ts'
 import { agrees, type Setting } from './agreement.ts'
+import { mentionFinder } from './mentions.ts'
 import {
   nameAt,
   nameFinder,
@@ -25,6 +26,7 @@ import {
   statedFrequencies,
   statedNothing,
   statedOwners,
+  statedSeasons,
   statedSums,
   statedTimes,
   type Statement,
@@ -45,10 +47,10 @@ const statementsOf = memoizeWeak(({ block, context }: BlockSource) => {
     stated: [...times, ...statedSums(text, times), ...statedNothing(text), ...statedOwners(text)],
   }
 })
-/** Until a value is entered, targets and frequencies are those of the sentence. */
+/** Until a value is entered, targets and frequencies are those of the sentence, and a season is not compared. */
 const figuresOf = memoizeWeak((source: BlockSource): Statement[] => {
   const { text } = statementsOf(source)
-  return [...statedFigures(text), ...statedFrequencies(text)]
+  return [...statedFigures(text), ...statedFrequencies(text), ...statedSeasons(text)]
 })
 
 /** Whether the entry has a value that the reader did not find in its sentence. */
@@ -123,6 +125,7 @@ function statementsInRow({ context }: BlockSource, near: readonly Subject[]): St
   const { amount, owner, unit, words } = cell
   return [
     ...statedTimes(words, context),
+    ...statedFrequencies(words),
     ...(amount === null || isShared('budget')
       ? []
       : statedSums(/\d$/u.test(amount) ? amount + unit : amount)),
@@ -174,6 +177,14 @@ export function contradictionsOf(
     const read = [...stated, ...knownNamesIn(prose)]
     return hasEntered ? [...read, ...statedAgents(prose, read), ...figuresOf(source)] : read
   }
+  const mentionsOf = mentionFinder(sources(), entries)
+  /** What other sentences say about an entry that they name. Each is quoted whole, so that the author finds it. */
+  const statementsElsewhere = ({ entry }: Subject): Statement[] =>
+    mentionsOf(entry).flatMap(({ source, sentence }) =>
+      statementsIn(source, false)
+        .filter((one) => contains(sentence, one))
+        .map((one) => ({ ...one, quote: source.block.text.slice(sentence.start, sentence.end) })),
+    )
   const inBlock = (source: BlockSource): Contradiction[] => {
     const { block, context } = source
     const own = entries.get(block.id) ?? []
@@ -182,7 +193,7 @@ export function contradictionsOf(
       judged.has(block.id) || Boolean(block.fix) || fieldsIn(block.text + context.below).length > 0
     if (!(hasEntered || block.months?.length || context.cell)) return []
     const statements = statementsIn(source, hasEntered).toSorted((a, b) => a.start - b.start)
-    if (statements.length === 0 && !(hasEntered && context.cell)) return []
+    if (statements.length === 0 && !hasEntered) return []
     const subjects = subjectsOf(source, own, plan.lang, front)
     const remarks = hasEntered && context.cell ? remarksIn(rows.get(rowOf(source)) ?? [], source) : []
     const inRemarks = remarks.flatMap((one) => statementsIn(one, true))
@@ -190,17 +201,19 @@ export function contradictionsOf(
       const subject = subjects[at]
       if (subject === undefined) return []
       const near = subjects.slice(Math.max(0, at - NEIGHBOURS), at + 1 + NEIGHBOURS)
-      const inRow = (
-        hasEntered && kindOf(subject.entry) !== 'goal' ? [...statementsInRow(source, near), ...inRemarks] : []
+      const outside = (
+        hasEntered && kindOf(subject.entry) !== 'goal'
+          ? [...statementsInRow(source, near), ...inRemarks, ...statementsElsewhere(subject)]
+          : []
       ).filter(({ field }) => isEntered(subject, field, front))
-      const byField = Map.groupBy([...about, ...inRow], ({ field }) => field)
+      const byField = Map.groupBy([...about, ...outside], ({ field }) => field)
       const all = [...byField.values()].flatMap((list) => list.slice(0, MAX_STATEMENTS))
       const others = all.filter(
         (one) =>
           isFromElsewhere(subject, one.field, source, front) &&
           !isOccasion(one, subject) &&
-          !agrees(one, subject, inRow.includes(one) ? [one] : all, setting) &&
-          (inRow.includes(one) || !isAccountedFor(one, subject, near, setting)),
+          !agrees(one, subject, outside.includes(one) ? [one] : all, setting) &&
+          (outside.includes(one) || !isAccountedFor(one, subject, near, setting)),
       )
       return Array.from(
         Map.groupBy(others, ({ field }) => field),
@@ -219,7 +232,7 @@ function contradiction(
   list: readonly Statement[],
 ): Contradiction {
   const { block, quote } = entry
-  const stated = [...new Set(list.map(({ words }) => words))]
+  const stated = [...new Set(list.map(({ words, quote: sentence }) => sentence ?? words))]
   const value = isBlank(shown[field]) ? '' : shown[field]
   // A verdict's key ignores years, so unhashed it would not tell 2000元 from 2050元.
   const judged = { block, metric: field, quote: hashOf([...stated, value].join('\n')).toString(36) }

@@ -9,6 +9,7 @@ import { frequencyPhrase } from '../../reader/phrases/recurrence.ts'
 import { timesIn } from '../../reader/phrases/times.ts'
 import { clausesOf, type Span } from '../../reader/text/clauses.ts'
 import { pattern, withFlags } from '../../reader/text/patterns.ts'
+import { BUDGET_WORD } from '../../reader/values/budgetWords.ts'
 import { ANY_PREFIX, ANY_SUFFIX } from '../../reader/values/currencies.ts'
 import { parseMoney, type Sum, sumsIn } from '../../reader/values/money.ts'
 import { NUMERAL, plainForm } from '../../reader/values/numbers.ts'
@@ -16,7 +17,8 @@ import { costsNothing } from '../../reader/values/open.ts'
 import { parseQuantity, type Quantity } from '../../reader/values/quantity.ts'
 import { parseTime, type Time, type TimeConventions } from '../../reader/values/time.ts'
 
-export type Statement = Span & { words: string } & (
+/** `quote` is its sentence, if that is not the entry's own. */
+export type Statement = Span & { words: string; quote?: string } & (
     | { field: 'target'; quantity: Quantity; isGoal: boolean }
     | { field: 'due'; readings: Time[] }
     | { field: 'frequency'; recurrence: MonthlyItem['recurrence']; count?: number | null }
@@ -91,15 +93,38 @@ export function statedSums(text: string, times: readonly Span[] = []): Statement
   )
 }
 
-/** A clause such as "no cost" or 免费 states a sum too. */
+const NAMES_MONEY = withFlags('i', BUDGET_WORD, /收费|花钱|\b(?:charge|fees?)\b/u)
+const DENIES = /[不无免没]|\b(?:no|free|without)\b/iu
+
+/** A clause without a figure that denies any cost states a sum too: 免费, 不另支经费, "free of charge". */
 export const statedNothing = (text: string): Statement[] =>
   Array.from(text.matchAll(/[^，,；;。.（()）\s][^，,；;。.（()）\n]*/gu)).flatMap(
     ({ 0: clause, index: start }) => {
       const words = clause.trimEnd()
-      if (!/\p{L}{2}/u.test(words) || !costsNothing(words)) return []
+      const plain = plainForm(words)
+      const isDenied = NAMES_MONEY.test(plain) && DENIES.test(plain) && plain.search(FIGURE) < 0
+      if (!/\p{L}{2}/u.test(words) || !(costsNothing(words) || isDenied)) return []
       const amount = { comparator: '=' as const, value: 0, valueMax: null, unit: '' }
       return { field: 'budget', role: 'total', amount, words, start, end: start + words.length }
     },
+  )
+
+/** The seasons and the school holidays of the north, each with the months that it can mean. */
+const SEASONS: readonly [RegExp, string][] = [
+  [/春[季天]|\bspring\b/giu, '2-5月'],
+  [/夏[季天]|暑[期假]|\bsummer\b/giu, '6-9月'],
+  [/秋[季天]|\bautumn\b|(?<=\bthe )fall\b/giu, '9-11月'],
+  [/冬[季天]|寒假|\bwinter\b/giu, '11月、12月、1月、2月'],
+]
+
+/** A season gives no entry its months, but stands against a time that the author entered. */
+export const statedSeasons = (text: string): Statement[] =>
+  SEASONS.flatMap(([name, months]) =>
+    matchesOf(text, name).map((span) => ({
+      field: 'due' as const,
+      readings: readingsOf(months, {}),
+      ...located(text, span),
+    })),
   )
 
 /** A number that is a word of its own, and no year. */
