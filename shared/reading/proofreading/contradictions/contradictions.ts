@@ -7,7 +7,6 @@ import { planRange } from '#shared/plan/calendar/spans.ts'
 import type { Finding } from '#shared/plan/check.ts'
 import { type FieldName, fieldsIn, isBlank, withoutBracketedFields } from '#shared/plan/fields.ts'
 import { hashOf } from '#shared/plan/hash.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { judgedBlocks, namesOf, verdictKey } from '#shared/plan/verdicts.ts'
 import { kindOf, overlap, type Reading } from '../../reader/fields/spans.ts'
 import { FIELDS_OF, hasValues, valuesIn } from '../../reader/fields/values.ts'
@@ -31,26 +30,37 @@ import {
   statedTimes,
   type Statement,
 } from './statements.ts'
-import { isEntered, isLabelled, mayBeBudget, NEIGHBOURS, type Subject, subjectsOf } from './subjects.ts'
+import {
+  isEntered,
+  isLabelled,
+  mayBeBudget,
+  memoizeBySource,
+  NEIGHBOURS,
+  type Subject,
+  subjectsOf,
+} from './subjects.ts'
 
 export type Contradiction = Finding & { kind: 'contradiction'; entry: Reading }
 
 /** An entry is compared with this many statements of a field, which keeps a long block linear. */
 const MAX_STATEMENTS = 40
 
-/** The reader keeps the sources that an edit left alone, so only a changed block is searched again. */
-const statementsOf = memoizeWeak(({ block, context }: BlockSource) => {
+const labelsOf = memoizeBySource(({ block, context }) =>
+  fieldsIn(block.text + context.below).map(({ name, start, to }) => ({ name, start, end: to })),
+)
+const statementsOf = memoizeBySource(({ block, context }) => {
   const text = withoutBracketedFields(block.text)
   const times = statedTimes(text, context)
   return {
     text,
     stated: [...times, ...statedSums(text, times), ...statedNothing(text), ...statedOwners(text)],
+    seasons: statedSeasons(text),
   }
 })
-/** Until a value is entered, targets and frequencies are those of the sentence, and a season is not compared. */
-const figuresOf = memoizeWeak((source: BlockSource): Statement[] => {
+/** These are slow to find. They matter only beside an entered target or frequency, and as the count of a rate. */
+const figuresOf = memoizeBySource((source): Statement[] => {
   const { text } = statementsOf(source)
-  return [...statedFigures(text), ...statedFrequencies(text), ...statedSeasons(text)]
+  return [...statedFigures(text), ...statedFrequencies(text)]
 })
 
 /** Whether the entry has a value that the reader did not find in its sentence. */
@@ -75,6 +85,12 @@ function isFromElsewhere(
 }
 
 const contains = (outer: Span, inner: Span): boolean => outer.start <= inner.start && inner.start < outer.end
+
+/** Whether a statement is the value of its block's only label for that field, which it cannot contradict. */
+function isOnlyLabel(statement: Statement, source: BlockSource): boolean {
+  const [label, other] = labelsOf(source).filter(({ name }) => name === statement.field)
+  return label !== undefined && other === undefined && contains(label, statement)
+}
 
 /** Whether a statement is another entry's words, or the figure of a goal. */
 function isAccountedFor(
@@ -173,9 +189,17 @@ export function contradictionsOf(
   const judged = judgedBlocks(front.verdicts)
   const rows = Map.groupBy(sources(), rowOf)
   const statementsIn = (source: BlockSource, hasEntered: boolean): Statement[] => {
-    const { text: prose, stated } = statementsOf(source)
+    const { text: prose, stated, seasons } = statementsOf(source)
     const read = [...stated, ...knownNamesIn(prose)]
-    return hasEntered ? [...read, ...statedAgents(prose, read), ...figuresOf(source)] : read
+    if (!hasEntered) return read
+    const { block, reading } = source
+    const needsFigures =
+      block.kind === 'cell' ||
+      judged.has(block.id) ||
+      Boolean(block.fix) ||
+      labelsOf(source).some(({ name }) => name === 'target' || name === 'frequency') ||
+      [...stated, ...reading.monthly].some((one) => 'amount' in one && one.amount?.per !== undefined)
+    return [...read, ...seasons, ...statedAgents(prose, read), ...(needsFigures ? figuresOf(source) : [])]
   }
   const mentionsOf = mentionFinder(sources(), entries)
   /** What other sentences say about an entry that they name. Each is quoted whole, so that the author finds it. */
@@ -189,11 +213,11 @@ export function contradictionsOf(
     const { block, context } = source
     const own = entries.get(block.id) ?? []
     if (own.length === 0) return []
-    const hasEntered =
-      judged.has(block.id) || Boolean(block.fix) || fieldsIn(block.text + context.below).length > 0
+    const hasEntered = judged.has(block.id) || Boolean(block.fix) || labelsOf(source).length > 0
     if (!(hasEntered || block.months?.length || context.cell)) return []
     const statements = statementsIn(source, hasEntered).toSorted((a, b) => a.start - b.start)
-    if (statements.length === 0 && !hasEntered) return []
+    const isQuiet = !context.cell && statements.every((one) => isOnlyLabel(one, source))
+    if (isQuiet && own.every((entry) => !hasEntered || mentionsOf(entry).length === 0)) return []
     const subjects = subjectsOf(source, own, plan.lang, front)
     const remarks = hasEntered && context.cell ? remarksIn(rows.get(rowOf(source)) ?? [], source) : []
     const inRemarks = remarks.flatMap((one) => statementsIn(one, true))

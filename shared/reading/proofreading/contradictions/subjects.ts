@@ -22,9 +22,13 @@ export type Subject = Valued & { placed: Placed; sentence: Span; scope: Span }
 /** A statement is compared with this many entries on either side, which keeps a long block linear. */
 export const NEIGHBOURS = 8
 
-const placedIn = memoizeWeak(
-  ({ block, context }: BlockSource): Placed[] => readEntries(block, context).entries,
-)
+/** The reader keeps a block's reading until the block or its context changes, so that is the key. */
+export function memoizeBySource<T>(work: (source: BlockSource) => T): (source: BlockSource) => T {
+  const cacheOf = memoizeWeak<BlockSource['reading'], { value?: T }>(() => ({}))
+  return (source) => (cacheOf(source.reading).value ??= work(source))
+}
+
+const placedIn = memoizeBySource(({ block, context }): Placed[] => readEntries(block, context).entries)
 
 /** Pairs a block's entries of one kind with their places. The plan leaves out those that were rejected or are past. */
 function withPlaces(source: BlockSource, kind: EntryKind, entries: readonly Reading[]): [Reading, Placed][] {
