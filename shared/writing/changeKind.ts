@@ -1,16 +1,16 @@
 /** Makes a goal or an item of some words by marking them, so the text stays as it is (RULES R13). */
-import { endOfWords } from '#shared/plan/fields.ts'
+import { endOfWords, tailsIn } from '#shared/plan/fields.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { clausesOf, type Span } from '#shared/reading/reader/text/clauses.ts'
-import { hasField, kindOf, overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
+import { hasField, kindOf, overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
 import { writtenSpan } from './editEntry.ts'
 import { placedOf } from './fields/entry.ts'
 import { differingFields } from './fieldWords.ts'
 import { wordsOfEntry } from './lists.ts'
 import type { ChangeKind, Passage, Refusal } from './operations.ts'
 import type { Found, WorkingCopy } from './workingCopy.ts'
-import { keepValues, restoreFields } from './writeFields.ts'
+import { keepValues, restoreFields, writeFields } from './writeFields.ts'
 
 function passageOf(copy: WorkingCopy, { of }: ChangeKind): Passage | null {
   if (!('kind' in of)) {
@@ -102,6 +102,19 @@ function keepStart(copy: WorkingCopy, words: Passage, { kind, all, anchor }: Tou
     mark(copy, { block: words.block, start: all.start, end: endOfWords(text.slice(0, last.end)) }, kind)
 }
 
+/** A new entry does not take the owner or the budget that was entered for another sentence of its paragraph. */
+function dropInherited(copy: WorkingCopy, made: Found): void {
+  const entry = copy.entryOf(made)
+  const own = entry && placedOf(entry)
+  if (!entry || !own) return
+  const sentence = sentenceAround(entry.text, own)
+  const brackets = tailsIn(entry.text).filter((tail) => tail.isBracketed && !overlap(tail, sentence))
+  const inherited = (['owners', 'budget'] as const).filter((name) =>
+    own.spans[name]?.some((span) => brackets.some((tail) => overlap(tail, span))),
+  )
+  writeFields(copy, entry, Object.fromEntries(inherited.map((name) => [name, ''])), { keepsSentence: true })
+}
+
 export function changeKind(copy: WorkingCopy, operation: ChangeKind): Refusal | null {
   const { kind, months } = operation
   const words = passageOf(copy, operation)
@@ -123,7 +136,7 @@ export function changeKind(copy: WorkingCopy, operation: ChangeKind): Refusal | 
       (name) => hasField(replaced, name) && (name !== 'due' || !hasField(now.reading, name)),
     )
     restoreFields(copy, now, replaced, lost)
-  }
+  } else if (now && touched.length === 0) dropInherited(copy, now)
   keepValues(
     copy,
     before.filter((one) => !isInWords(one)),

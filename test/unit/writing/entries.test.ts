@@ -141,6 +141,14 @@ describe('[R13] selected words', () => {
     expect(titlesAfter(lines, words, 'goal')).toEqual([title])
   })
 
+  test('take no owner that was entered for another sentence', () => {
+    const lines = 'We want a fair deal. We will hold a rally in May (Owner: Jo).'
+    expect(titlesAfter(lines, 'a fair deal', 'goal')).toEqual([
+      'goal a fair deal',
+      'monthlyItem We will hold a rally Jo',
+    ])
+  })
+
   test('in a later clause leave the entry that they were part of', () => {
     expect(
       titlesAfter(

@@ -44,7 +44,7 @@ function isRateOf(
 ): boolean {
   const per = rate.per ?? ''
   const paid = 'task' in entry ? timesPaid(entry, per, range) : null
-  const figures = all.flatMap((one) => (one.field === 'target' && !one.isGoal ? one.quantity : []))
+  const figures = all.flatMap((one) => (one.field === 'target' && !one.isGoal ? (one.quantity ?? []) : []))
   const ofUnit = figures.filter(({ unit }) => unit?.startsWith(per))
   // "Six members at $150 a head" counts in another word than its rate.
   const others = figures.filter(({ unit }) => unit !== null && !HAS_CURRENCY.test(unit))
@@ -80,18 +80,22 @@ function agreesWithTarget(
   goal: Goal,
   all: readonly Statement[],
 ): boolean {
+  if (stated.quantity === null) return false
   const isEqual = ({ value, valueMax }: Quantity): boolean =>
     value === goal.value && valueMax === goal.valueMax
   const figures = all.filter((one) => one.field === 'target')
   // In 从80%提高到90% the other figure is the starting point.
   if (
     figures.some(
-      ({ quantity }) => isEqual(quantity) && (goal.value !== null || quantity.comparator === goal.comparator),
+      ({ quantity }) =>
+        quantity !== null &&
+        isEqual(quantity) &&
+        (goal.value !== null || quantity.comparator === goal.comparator),
     )
   )
     return true
   const isInUnit = ({ quantity, isGoal }: typeof stated): boolean =>
-    !isGoal && (goal.unit === null || quantity.unit === goal.unit)
+    !isGoal && (goal.unit === null || quantity?.unit === goal.unit)
   return stated.isGoal ? figures.some(isInUnit) : !isInUnit(stated)
 }
 
@@ -149,7 +153,8 @@ export function agrees(
   all: readonly Statement[],
   setting: Setting,
 ): boolean {
-  const { entry } = valued
+  const { entry, shown } = valued
+  if (statement.words === shown[statement.field]) return true
   switch (statement.field) {
     case 'target':
       return 'metric' in entry && agreesWithTarget(statement, entry, all)
@@ -159,7 +164,7 @@ export function agrees(
       const [stated, own] = [statement.recurrence, 'task' in entry ? entry.recurrence : null]
       if (statement.count !== undefined) return 'task' in entry && entry.expected === statement.count
       // 每三周一次 has no typed value, so only its words can agree.
-      if (stated === null) return valued.shown.frequency.includes(statement.words)
+      if (stated === null) return shown.frequency.includes(statement.words)
       return stated.every === own?.every && (stated.times ?? own.times ?? 1) === (own.times ?? 1)
     }
     case 'owners':

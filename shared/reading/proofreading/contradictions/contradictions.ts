@@ -21,6 +21,7 @@ import {
   nameAt,
   nameFinder,
   statedAgents,
+  statedAlike,
   statedFigures,
   statedFrequencies,
   statedNothing,
@@ -54,7 +55,6 @@ const statementsOf = memoizeBySource(({ block, context }) => {
   return {
     text,
     stated: [...times, ...statedSums(text, times), ...statedNothing(text), ...statedOwners(text)],
-    seasons: statedSeasons(text),
   }
 })
 /** These are slow to find. They matter only beside an entered target or frequency, and as the count of a rate. */
@@ -189,7 +189,7 @@ export function contradictionsOf(
   const judged = judgedBlocks(front.verdicts)
   const rows = Map.groupBy(sources(), rowOf)
   const statementsIn = (source: BlockSource, hasEntered: boolean): Statement[] => {
-    const { text: prose, stated, seasons } = statementsOf(source)
+    const { text: prose, stated } = statementsOf(source)
     const read = [...stated, ...knownNamesIn(prose)]
     if (!hasEntered) return read
     const { block, reading } = source
@@ -199,7 +199,12 @@ export function contradictionsOf(
       Boolean(block.fix) ||
       labelsOf(source).some(({ name }) => name === 'target' || name === 'frequency') ||
       [...stated, ...reading.monthly].some((one) => 'amount' in one && one.amount?.per !== undefined)
-    return [...read, ...seasons, ...statedAgents(prose, read), ...(needsFigures ? figuresOf(source) : [])]
+    return [
+      ...read,
+      ...statedSeasons(prose, read),
+      ...statedAgents(prose, read),
+      ...(needsFigures ? figuresOf(source) : []),
+    ]
   }
   const mentionsOf = mentionFinder(sources(), entries)
   /** What other sentences say about an entry that they name. Each is quoted whole, so that the author finds it. */
@@ -216,7 +221,10 @@ export function contradictionsOf(
     const hasEntered = judged.has(block.id) || Boolean(block.fix) || labelsOf(source).length > 0
     if (!(hasEntered || block.months?.length || context.cell)) return []
     const statements = statementsIn(source, hasEntered).toSorted((a, b) => a.start - b.start)
-    const isQuiet = !context.cell && statements.every((one) => isOnlyLabel(one, source))
+    const isQuiet =
+      !context.cell &&
+      !labelsOf(source).some(({ name }) => name === 'target') &&
+      statements.every((one) => isOnlyLabel(one, source))
     if (isQuiet && own.every((entry) => !hasEntered || mentionsOf(entry).length === 0)) return []
     const subjects = subjectsOf(source, own, plan.lang, front)
     const remarks = hasEntered && context.cell ? remarksIn(rows.get(rowOf(source)) ?? [], source) : []
@@ -230,7 +238,13 @@ export function contradictionsOf(
           ? [...statementsInRow(source, near), ...inRemarks, ...statementsElsewhere(subject)]
           : []
       ).filter(({ field }) => isEntered(subject, field, front))
-      const byField = Map.groupBy([...about, ...outside], ({ field }) => field)
+      const isInWords = 'metric' in subject.entry && subject.entry.value === null
+      const alike = isInWords
+        ? statedAlike(statementsOf(source).text, subject.shown.target).filter((one) =>
+            contains(subject.scope, one),
+          )
+        : []
+      const byField = Map.groupBy([...about, ...alike, ...outside], ({ field }) => field)
       const all = [...byField.values()].flatMap((list) => list.slice(0, MAX_STATEMENTS))
       const others = all.filter(
         (one) =>

@@ -6,7 +6,7 @@ import { sentencesIn, type Span } from '../../reader/text/clauses.ts'
 type Mention = { source: BlockSource; sentence: Span }
 
 /** The end of a title's first clause, without the verb that starts it. A shorter name is too common to tell. */
-const NAME = /^[^，,（(]*?(\p{Script=Han}{4,6}|\p{L}{3,} \p{L}{3,})\s?(?:[，,（(]|$)/u
+const NAME = /^[^，,（(]*?(\p{Script=Han}{4}|\p{L}{3,} \p{L}{3,})\s?(?:[，,（(]|$)/u
 /** A name that more paragraphs have is the plan's topic, and not one task. */
 const MAX_PARAGRAPHS = 3
 

@@ -4,7 +4,7 @@ import { givenName } from '#shared/plan/verdicts.ts'
 import { matchesOf, overlap } from '../../reader/fields/spans.ts'
 import { goalsIn } from '../../reader/goals/goals.ts'
 import { quantitiesIn } from '../../reader/goals/quantities.ts'
-import { peopleIn } from '../../reader/phrases/people.ts'
+import { peopleIn, PRONOUNS } from '../../reader/phrases/people.ts'
 import { frequencyPhrase } from '../../reader/phrases/recurrence.ts'
 import { timesIn } from '../../reader/phrases/times.ts'
 import { clausesOf, type Span } from '../../reader/text/clauses.ts'
@@ -19,7 +19,7 @@ import { parseTime, type Time, type TimeConventions } from '../../reader/values/
 
 /** `quote` is its sentence, if that is not the entry's own. */
 export type Statement = Span & { words: string; quote?: string } & (
-    | { field: 'target'; quantity: Quantity; isGoal: boolean }
+    | { field: 'target'; quantity: Quantity | null; isGoal: boolean }
     | { field: 'due'; readings: Time[] }
     | { field: 'frequency'; recurrence: MonthlyItem['recurrence']; count?: number | null }
     | { field: 'owners' }
@@ -111,20 +111,18 @@ export const statedNothing = (text: string): Statement[] =>
 
 /** The seasons and the school holidays of the north, each with the months that it can mean. */
 const SEASONS: readonly [RegExp, string][] = [
-  [/春[季天]|\bspring\b/giu, '2-5月'],
-  [/夏[季天]|暑[期假]|\bsummer\b/giu, '6-9月'],
-  [/秋[季天]|\bautumn\b|(?<=\bthe )fall\b/giu, '9-11月'],
-  [/冬[季天]|寒假|\bwinter\b/giu, '11月、12月、1月、2月'],
+  [/(?<!青)春[季天]?|\bspring\b/giu, '2-5月'],
+  [/夏[季天]?|暑[期假]|\bsummer\b/giu, '6-9月'],
+  [/秋[季天]?|\bautumn\b|(?<=\bthe )fall\b/giu, '9-11月'],
+  [/冬[季天]?|寒假|\bwinter\b/giu, '11月、12月、1月、2月'],
 ]
 
-/** A season gives no entry its months, but stands against a time that the author entered. */
-export const statedSeasons = (text: string): Statement[] =>
+/** A season gives no entry its months, but stands against an entered time. `read` has 中秋 and names such as 王秋. */
+export const statedSeasons = (text: string, read: readonly Span[]): Statement[] =>
   SEASONS.flatMap(([name, months]) =>
-    matchesOf(text, name).map((span) => ({
-      field: 'due' as const,
-      readings: readingsOf(months, {}),
-      ...located(text, span),
-    })),
+    matchesOf(text, name)
+      .filter((span) => read.every((one) => !overlap(one, span)))
+      .map((span) => ({ field: 'due' as const, readings: readingsOf(months, {}), ...located(text, span) })),
   )
 
 /** A number that is a word of its own, and no year. */
@@ -155,6 +153,20 @@ export function statedFigures(text: string): Statement[] {
     isGoal: true,
   }))
   return [...figures, ...goals].map((found) => ({ field: 'target', ...found }))
+}
+
+/** 14日内 beside the target 7日内: its words with another number, although the rules read no figure in either. */
+export function statedAlike(text: string, target: string): Statement[] {
+  const [, unit] = /\d( ?\D{1,12})$/u.exec(target) ?? []
+  if (unit === undefined) return []
+  return matchesOf(text, /\d+(?:\.\d+)?/gu)
+    .filter(({ end }) => text.startsWith(unit, end))
+    .map(({ start, end }) => ({
+      field: 'target',
+      quantity: null,
+      isGoal: false,
+      ...located(text, { start, end: end + unit.length }),
+    }))
 }
 
 /** Each clause is read whole, because its words may divide a frequency: 每月召开三次例会. */
@@ -194,9 +206,15 @@ export const statedOwners = (text: string): Statement[] =>
     return peopleIn(sentence).owners.map((name) => nameAt(name, start + Math.max(0, sentence.indexOf(name))))
   })
 
-/** Who does the work, whatever the verb: 由张建宏主责, "run by Sunita". */
-const AGENT =
-  /(?<=(?:^|[，,；;。（(\s])由)(?![于於此])\p{Script=Han}{2,16}|(?<=[a-z] by )\p{Lu}\p{Ll}+(?: \p{Lu}[\p{L}'’-]+)?/gu
+const LATIN_NAME = /\p{Lu}\p{Ll}+(?: \p{Lu}[\p{L}'’-]+)?/u
+/** Who does the work, whatever the verb: 由张建宏主责, "run by Sunita", "Tom will ask", "£40, Dev to book". */
+const AGENT = withFlags(
+  'g',
+  /(?<=(?:^|[，,；;。（(\s])由)(?![于於此])\p{Script=Han}{2,16}/u,
+  pattern`(?<=[a-z] by )${LATIN_NAME}`,
+  pattern`\b(?!${PRONOUNS}\b|The )${LATIN_NAME}(?= (?:will (?!be )|(?:is|are) [a-z]+ing\b))`,
+  pattern`(?<=[,;(–—-] ?)${LATIN_NAME}(?= to [a-z])`,
+)
 
 /** The agents that are no known name and no time, both of which are in `read`. */
 export const statedAgents = (text: string, read: readonly Span[]): Statement[] =>

@@ -16,7 +16,7 @@ const OWNER_LABELS = words`
 /** One name, or two separated by a space. */
 const LABELLED_NAME = /[^，,。；;（(）)\s]{2,30}(?: [^，,。；;:：）)\s\d]{2,12}(?=[，,。；;）)]|$))?/u
 const ENGLISH_LABEL = /led by|organi[sz]ed by|(?:[Ll]ead|[Oo]wner|[Rr]esponsible|[Ii]n charge)\s?:/u
-const PRONOUNS = words`Who Everyone Everybody It They We You Each All This That He She Nobody`
+export const PRONOUNS = words`Who Everyone Everybody It They We You Each All This That He She Nobody`
 const CAPITALISED_NAME = /[A-Z][\w’'-]*(?: [A-Z][\w’'-]*){0,3}/u
 const OWNER = withFlags(
   'dg',
