@@ -5,6 +5,7 @@ import { budgetWords, type Entry } from '../budget/total.ts'
 import { trimTrailing } from '../reader/text/clauses.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
 import { parseTime } from '../reader/values/time.ts'
+import { numericDates } from '../reader/values/time/numericDates.ts'
 import { formatMonths, showAmount } from '../render/notes.ts'
 
 type Lang = Plan['lang']
@@ -39,13 +40,15 @@ function timeOf(entry: Entry, lang: Lang): string {
   if (!isPicked && ['months', 'part', 'deadline'].some((field) => entry.fixed.includes(field)))
     return formatMonths(numbers, part, lang)
   const frequency = 'task' in entry ? (entry.recurrence?.text ?? '') : ''
+  // Only the plan knows the order of 11/5/2027.
+  const isNumeric = numericDates(due).length > 0
   // 3月8日 may be only the reader's form of 2027-03-08.
-  const isInDue = due.includes(time) || said?.time === time
+  const isInDue = due.includes(time) || said?.time === time || isNumeric
   const own = (isInDue ? [due] : time.includes(due) ? [time] : [due, time]).filter(
     (words) => !frequency.includes(words),
   )
   // 8日 and 下午3点 take their month from the heading.
-  const hasMonth = own.some((words) => parseTime(words)?.months)
+  const hasMonth = isNumeric || own.some((words) => parseTime(words)?.months)
   const months = formatMonths(numbers, own.includes(due) && said?.part ? null : part, lang)
   return (hasMonth ? own : [months, ...own]).filter(Boolean).join(' ')
 }

@@ -1,7 +1,7 @@
 /** Prose that is no entry becomes an item by its first field, and prose again without it. */
 import { FIELD_LABELS, type LabelKey, scopedLabel } from '#shared/plan/fieldLabels.ts'
 import { fieldInsertion } from '#shared/plan/fieldEdits.ts'
-import { applyEdit, deletion, endOfWords, isOwnField } from '#shared/plan/fields.ts'
+import { applyEdit, deletion, endOfWords, isOwnField, tailsIn } from '#shared/plan/fields.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { kindOf, overlap } from '#shared/reading/reader/fields/spans.ts'
 import { clausesOf, sentencesIn } from '#shared/reading/reader/text/clauses.ts'
@@ -24,12 +24,14 @@ export function firstField(entry: Entry, { name, words, lang }: Wanted): Step {
     start: span.start + start,
     end: endOfWords(text.slice(0, span.start + end)),
   }))
+  const tails = tailsIn(text)
   const usual = [plain, OWN_LABELS[plain] ?? plain].map((key) => FIELD_LABELS[lang][key])
   const scoped = scopedLabel(name, { kind, nth: null }, lang)
   for (const labels of [usual, [scoped]])
     for (const sentence of places)
       for (const label of labels) {
-        const edit = fieldInsertion([], sentence.end, { name, label, value: words })
+        const { fields = [] } = tails.find((tail) => tail.isBracketed && tail.start === sentence.end) ?? {}
+        const edit = fieldInsertion(fields, sentence.end, { name, label, value: words })
         const written = withText(prose, applyEdit(text, edit))
         const item = entriesOf(written).findLast(
           (one) => kindOf(one.reading) === kind && overlap(one, sentence),

@@ -103,6 +103,11 @@ function fits(entry: Entry, own: Placed, span: Span, { name, words }: Wanted): b
     const needsCount =
       entry.text.slice(span.start, span.end).search(TIMES) >= 0 && /^\p{Script=Han}/u.test(after)
     const isCounted = words.search(TIMES) >= 0
+    // Only one word can take the place of the adjective in "a monthly update".
+    const isAdjective =
+      /(?:^|\b(?:an?|the|our) )$/iu.test(entry.text.slice(0, span.start)) && /^ [a-z]/u.test(after)
+    if (isAdjective && words.includes(' ') && !entry.text.slice(span.start, span.end).includes(' '))
+      return false
     return !isRestated(entry, own, span) && (isCounted ? !hasSeparateCount(entry, own) : !needsCount)
   }
   if (words === '') return true
@@ -179,10 +184,13 @@ export function editsInSentence(entry: Entry, own: Placed, wanted: Wanted): Text
 /** Whether these words of the sentence are the value, and not part of something else: 工会 in 工会委员会. */
 function standsAlone(text: string, span: Span, name: FieldName): boolean {
   if (PHRASES[name](text).some(({ start, end }) => start === span.start && end === span.end)) return true
-  const isInWord = /\w/u.test(text.charAt(span.start - 1)) || /[\w'’的]/u.test(text.charAt(span.end))
-  // What else stands before a name may be that person's title: 理事长吴国华, "our treasurer Jo".
+  const isInWord = /\w/u.test(text.charAt(span.start - 1)) || /[\w'’]/u.test(text.charAt(span.end))
+  // What else stands beside a name may be that person's title: 理事长吴国华, 张建国主席, "our treasurer Jo".
   const isBare = /(?:^|[^\p{L} ] ?|[由请請给給和与與及]|\b(?:and|by|with) )$/u.test(text.slice(0, span.start))
-  return name === 'owners' && isBare && !isInWord && !BODY_SUFFIX.test(text.slice(span.start, span.end))
+  const goesOn = /\p{Script=Han}/u.test(text.charAt(span.end))
+  return (
+    name === 'owners' && isBare && !goesOn && !isInWord && !BODY_SUFFIX.test(text.slice(span.start, span.end))
+  )
 }
 
 /** Dev is organising (Owner: Dev): replaces a labelled field's `old` words where the entry's sentences repeat them. */

@@ -199,7 +199,8 @@ function reword(entry: Entry, what: string): Step {
 /** The values whose words went with the old sentence. A new title changes no other cell of its row. */
 function lostValues(original: Entry, reworded: Entry, what: string): Changes {
   const lost = FIELDS_OF[original.kind].flatMap((name) => {
-    const words = wordsOfField(original, name)
+    const isLabelled = placedOf(original)?.spans[name]?.[0]?.label !== undefined
+    const words = isLabelled ? null : wordsOfField(original, name)
     const now = wordsOfField(reworded, name)
     const isKept = now !== null && (now === words || what.includes(now))
     return words === null || isKept || name === 'status' ? [] : [[name, words] as const]

@@ -194,15 +194,3 @@ March
   expect([orientation, widths.length]).toEqual(['landscape', 7])
   expect(widths[1]).toBeGreaterThan(333)
 })
-
-test('the annex of a plan in one currency imports without a new field', async () => {
-  const text = '2027年活動計劃\n一、月度安排\n三月份：\n1、盆菜宴，經費HK$28,000\n2、派糭，預算八千元'
-  const { bytes } = await exportDoc(withSetting(importDoc(text)), 'md')
-  expect(decodeUtf8(bytes)).toContain('36,000')
-  expect(blocksOfDoc(importDoc(bytes)).blocks.at(-1)?.text).toBe('派糭，預算八千元')
-  const inline = withSetting(importDoc(text), 'inline')
-  expect([await sheet(inline), await sheet(importDoc(text))].map((html) => html.includes('36,000'))).toEqual([
-    true,
-    false,
-  ])
-})

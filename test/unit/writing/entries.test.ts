@@ -205,6 +205,21 @@ test.each<[string, Changes, string]>([
     '6月续签合同，理事长吴华去谈（负责人：陈明）。',
   ],
   [
+    '6月开会，由张建国主席筹备（负责人：张建国）。',
+    { owners: '刘敏' },
+    '6月开会，由张建国主席筹备（负责人：刘敏）。',
+  ],
+  [
+    'We will send a monthly update.',
+    { frequency: 'every two weeks' },
+    'We will send a monthly update (Repeats: every two weeks).',
+  ],
+  [
+    '6月5日前发完礼券（负责人：王芳；经费：600元）。',
+    { what: '发礼券' },
+    '发礼券（时间：6月5日前；负责人：王芳；经费：600元）。',
+  ],
+  [
     'We will hold a fair in May. Lead: Jo',
     { budget: '£90' },
     'We will hold a fair in May (Budget: £90). Lead: Jo',

@@ -219,3 +219,8 @@ describe('a value is written like the others of its column', () => {
     expect(rowsIn(after)[1]?.cost).toMatchObject({ value: 24000, unit: '元' })
   })
 })
+
+test('a numeric date in a time column is shown once, as it was written', () => {
+  const text = tableOf('Activity|When', 'Rally|4/15/2027', 'Ratification vote|11/5/2027')
+  expect(rowsIn(text).map(({ cells }) => cells.time)).toEqual(['4/15/2027', '11/5/2027'])
+})

@@ -44,7 +44,7 @@ function isRateOf(
 ): boolean {
   const per = rate.per ?? ''
   const paid = 'task' in entry ? timesPaid(entry, per, range) : null
-  const figures = all.flatMap((one) => (one.field === 'target' && !one.isGoal ? (one.quantity ?? []) : []))
+  const figures = all.flatMap((one) => (one.field === 'target' && !one.isGoal ? one.quantity : []))
   const ofUnit = figures.filter(({ unit }) => unit?.startsWith(per))
   // "Six members at $150 a head" counts in another word than its rate.
   const others = figures.filter(({ unit }) => unit !== null && !HAS_CURRENCY.test(unit))
@@ -80,22 +80,18 @@ function agreesWithTarget(
   goal: Goal,
   all: readonly Statement[],
 ): boolean {
-  if (stated.quantity === null) return false
   const isEqual = ({ value, valueMax }: Quantity): boolean =>
     value === goal.value && valueMax === goal.valueMax
   const figures = all.filter((one) => one.field === 'target')
   // In 从80%提高到90% the other figure is the starting point.
   if (
     figures.some(
-      ({ quantity }) =>
-        quantity !== null &&
-        isEqual(quantity) &&
-        (goal.value !== null || quantity.comparator === goal.comparator),
+      ({ quantity }) => isEqual(quantity) && (goal.value !== null || quantity.comparator === goal.comparator),
     )
   )
     return true
   const isInUnit = ({ quantity, isGoal }: typeof stated): boolean =>
-    !isGoal && (goal.unit === null || quantity?.unit === goal.unit)
+    !isGoal && (goal.unit === null || quantity.unit === goal.unit)
   return stated.isGoal ? figures.some(isInUnit) : !isInUnit(stated)
 }
 

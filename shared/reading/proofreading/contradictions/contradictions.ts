@@ -21,7 +21,6 @@ import {
   nameAt,
   nameFinder,
   statedAgents,
-  statedAlike,
   statedFigures,
   statedFrequencies,
   statedNothing,
@@ -30,6 +29,7 @@ import {
   statedSums,
   statedTimes,
   type Statement,
+  wordsLike,
 } from './statements.ts'
 import {
   isEntered,
@@ -85,6 +85,18 @@ function isFromElsewhere(
 }
 
 const contains = (outer: Span, inner: Span): boolean => outer.start <= inner.start && inner.start < outer.end
+
+/** The figures of an entry that have no typed value: a target such as 1:10, and the count in 1000元×20户. */
+function unreadFigures(entry: Reading): { field: FieldName; words: string }[] {
+  const { target, budget = '' } = entry.words ?? {}
+  const counts = budget.match(/(?<=[×*] ?)\d+ ?\p{L}+/gu) ?? []
+  return [
+    ...(target && 'metric' in entry && entry.value === null
+      ? [{ field: 'target' as const, words: target }]
+      : []),
+    ...counts.map((words) => ({ field: 'budget' as const, words })),
+  ]
+}
 
 /** Whether a statement is the value of its block's only label for that field, which it cannot contradict. */
 function isOnlyLabel(statement: Statement, source: BlockSource): boolean {
@@ -223,8 +235,8 @@ export function contradictionsOf(
     const statements = statementsIn(source, hasEntered).toSorted((a, b) => a.start - b.start)
     const isQuiet =
       !context.cell &&
-      !labelsOf(source).some(({ name }) => name === 'target') &&
-      statements.every((one) => isOnlyLabel(one, source))
+      statements.every((one) => isOnlyLabel(one, source)) &&
+      own.every((entry) => unreadFigures(entry).length === 0)
     if (isQuiet && own.every((entry) => !hasEntered || mentionsOf(entry).length === 0)) return []
     const subjects = subjectsOf(source, own, plan.lang, front)
     const remarks = hasEntered && context.cell ? remarksIn(rows.get(rowOf(source)) ?? [], source) : []
@@ -233,28 +245,29 @@ export function contradictionsOf(
       const subject = subjects[at]
       if (subject === undefined) return []
       const near = subjects.slice(Math.max(0, at - NEIGHBOURS), at + 1 + NEIGHBOURS)
-      const outside = (
+      const apart =
         hasEntered && kindOf(subject.entry) !== 'goal'
           ? [...statementsInRow(source, near), ...inRemarks, ...statementsElsewhere(subject)]
           : []
-      ).filter(({ field }) => isEntered(subject, field, front))
-      const isInWords = 'metric' in subject.entry && subject.entry.value === null
-      const alike = isInWords
-        ? statedAlike(statementsOf(source).text, subject.shown.target).filter((one) =>
-            contains(subject.scope, one),
-          )
-        : []
-      const byField = Map.groupBy([...about, ...alike, ...outside], ({ field }) => field)
+      const outside = apart.filter(({ field }) => isEntered(subject, field, front))
+      const counts = apart.filter(({ field }) => field === 'target')
+      const byField = Map.groupBy([...about, ...outside], ({ field }) => field)
       const all = [...byField.values()].flatMap((list) => list.slice(0, MAX_STATEMENTS))
       const others = all.filter(
         (one) =>
-          isFromElsewhere(subject, one.field, source, front) &&
+          ('isSeason' in one
+            ? isEntered(subject, 'due', front)
+            : isFromElsewhere(subject, one.field, source, front)) &&
           !isOccasion(one, subject) &&
-          !agrees(one, subject, outside.includes(one) ? [one] : all, setting) &&
+          !agrees(one, subject, outside.includes(one) ? [one, ...counts] : all, setting) &&
           (outside.includes(one) || !isAccountedFor(one, subject, near, setting)),
       )
+      const prose = statementsOf(source).text.slice(subject.scope.start, subject.scope.end)
+      const alike = unreadFigures(subject.entry).flatMap(({ field, words: value }) =>
+        isEntered(subject, field, front) ? wordsLike(prose, value).map((words) => ({ field, words })) : [],
+      )
       return Array.from(
-        Map.groupBy(others, ({ field }) => field),
+        Map.groupBy([...others, ...alike], ({ field }) => field),
         ([field, list]) => contradiction(subject, field, list),
       )
     })
@@ -267,7 +280,7 @@ export function contradictionsOf(
 function contradiction(
   { entry, shown }: Subject,
   field: FieldName,
-  list: readonly Statement[],
+  list: readonly Pick<Statement, 'words' | 'quote'>[],
 ): Contradiction {
   const { block, quote } = entry
   const stated = [...new Set(list.map(({ words, quote: sentence }) => sentence ?? words))]

@@ -12,15 +12,15 @@ import { pattern, withFlags } from '../../reader/text/patterns.ts'
 import { BUDGET_WORD } from '../../reader/values/budgetWords.ts'
 import { ANY_PREFIX, ANY_SUFFIX } from '../../reader/values/currencies.ts'
 import { parseMoney, type Sum, sumsIn } from '../../reader/values/money.ts'
-import { NUMERAL, plainForm } from '../../reader/values/numbers.ts'
+import { MAX_VALUE_LENGTH, NUMERAL, plainForm } from '../../reader/values/numbers.ts'
 import { costsNothing } from '../../reader/values/open.ts'
 import { parseQuantity, type Quantity } from '../../reader/values/quantity.ts'
 import { parseTime, type Time, type TimeConventions } from '../../reader/values/time.ts'
 
 /** `quote` is its sentence, if that is not the entry's own. */
 export type Statement = Span & { words: string; quote?: string } & (
-    | { field: 'target'; quantity: Quantity | null; isGoal: boolean }
-    | { field: 'due'; readings: Time[] }
+    | { field: 'target'; quantity: Quantity; isGoal: boolean }
+    | { field: 'due'; readings: Time[]; isSeason?: boolean }
     | { field: 'frequency'; recurrence: MonthlyItem['recurrence']; count?: number | null }
     | { field: 'owners' }
     | ({ field: 'budget' } & Sum)
@@ -122,7 +122,12 @@ export const statedSeasons = (text: string, read: readonly Span[]): Statement[] 
   SEASONS.flatMap(([name, months]) =>
     matchesOf(text, name)
       .filter((span) => read.every((one) => !overlap(one, span)))
-      .map((span) => ({ field: 'due' as const, readings: readingsOf(months, {}), ...located(text, span) })),
+      .map((span) => ({
+        field: 'due' as const,
+        readings: readingsOf(months, {}),
+        isSeason: true,
+        ...located(text, span),
+      })),
   )
 
 /** A number that is a word of its own, and no year. */
@@ -155,18 +160,15 @@ export function statedFigures(text: string): Statement[] {
   return [...figures, ...goals].map((found) => ({ field: 'target', ...found }))
 }
 
-/** 14日内 beside the target 7日内: its words with another number, although the rules read no figure in either. */
-export function statedAlike(text: string, target: string): Statement[] {
-  const [, unit] = /\d( ?\D{1,12})$/u.exec(target) ?? []
-  if (unit === undefined) return []
-  return matchesOf(text, /\d+(?:\.\d+)?/gu)
-    .filter(({ end }) => text.startsWith(unit, end))
-    .map(({ start, end }) => ({
-      field: 'target',
-      quantity: null,
-      isGoal: false,
-      ...located(text, { start, end: end + unit.length }),
-    }))
+const NUMBERS = /\d+(?:\.\d+)?/gu
+
+/** 14日内 beside 7日内: the value's words with other numbers, unless the text also has them as they are. */
+export function wordsLike(text: string, value: string): string[] {
+  const parts = value.split(NUMBERS)
+  if (parts.length < 2 || parts.join('').trim() === '' || value.length > MAX_VALUE_LENGTH) return []
+  const shape = parts.map((part) => part.replaceAll(/[$()*+.?[\\\]^{|}]/gu, '\\$&')).join(NUMBERS.source)
+  const found: string[] = text.match(new RegExp(`(?<![\\d.])${shape}`, 'gu')) ?? []
+  return found.includes(value) ? [] : found
 }
 
 /** Each clause is read whole, because its words may divide a frequency: 每月召开三次例会. */
