@@ -27,16 +27,15 @@ export type Placed = Span & { reading: Reading; spans: FieldSpans; tails: Tail[]
 export const isProse = ({ kind }: Block): boolean => kind !== 'monthlyItem' && kind !== 'cell'
 
 /** The entries of a text that has no fields. */
-export const placeAll = (text: string, { goals, monthly }: Readings, inProse: boolean): Placed[] =>
-  (inProse
-    ? [...withStatedBudgets(text, goals), ...withLaterSums(text, monthly)]
-    : [...goals, ...monthly]
-  ).map((reading) => ({
+export function placeAll(text: string, { goals, monthly }: Readings, inProse: boolean): Placed[] {
+  const items = inProse ? withLaterSums(text, monthly) : monthly
+  return [...(inProse ? withStatedBudgets(text, goals, items) : goals), ...items].map((reading) => ({
     ...quoteSpan(reading),
     reading,
     spans: statedSpans(text, reading),
     tails: [],
   }))
+}
 
 /** What the rules must not see of a tail: all of it, unless it also has prose or another figure. */
 function cutsOf(text: string, { start, end, isBracketed, fields }: Tail): { from: number; to: number }[] {

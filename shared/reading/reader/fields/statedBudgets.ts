@@ -1,12 +1,13 @@
 /** The budgets that sentences state outside an entry's quote: 建成母婴室2间，经费3万元. */
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { amountDoubt, amountIn } from '../phrases/amounts.ts'
-import { sentencesIn } from '../text/clauses.ts'
+import { sentencesIn, type Span } from '../text/clauses.ts'
 import { spendingDoubt } from '../phrases/spending.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { pattern, withFlags } from '../text/patterns.ts'
 import { BUDGET_WORD } from '../values/budgetWords.ts'
-import { quoteSpan, sentenceAround } from './spans.ts'
+import { moneyIn } from '../values/money.ts'
+import { overlap, quoteSpan, sentenceAround } from './spans.ts'
 
 /** 经费3万元, a budget of £500. */
 const BUDGET = withFlags('gi', pattern`${BUDGET_WORD}(?:[^，。；;,]|,\d){1,24}`)
@@ -14,8 +15,28 @@ const BUDGET = withFlags('gi', pattern`${BUDGET_WORD}(?:[^，。；;,]|,\d){1,24
 const LEAD = /\p{Script=Han}*$/u
 const MAX_BUDGETS = 24
 
+/** 举办讲座，参加者达200人，经费600元: whether the sentence's one sum is a task's, apart from which the goal would count it. */
+function isTaskBudget(
+  text: string,
+  sentence: Span,
+  goal: Goal,
+  value: number,
+  items: readonly MonthlyItem[],
+): boolean {
+  const holders = items.filter((item) => item.amount?.value === value && overlap(quoteSpan(item), sentence))
+  if (holders.length === 0 || holders.some((item) => overlap(quoteSpan(item), quoteSpan(goal)))) return false
+  const sums = moneyIn(text.slice(sentence.start, sentence.end)).filter(
+    ({ amount }) => amount.value === value,
+  )
+  return sums.length <= holders.length
+}
+
 /** Gives each budget to the first goal that it covers, so that budgets can be added up. A target is no budget. */
-export function withStatedBudgets(text: string, goals: readonly Goal[]): Goal[] {
+export function withStatedBudgets(
+  text: string,
+  goals: readonly Goal[],
+  items: readonly MonthlyItem[],
+): Goal[] {
   const result = [...goals]
   const mentions = goals.length === 0 ? [] : [...toSimplified(text).matchAll(BUDGET)].slice(0, MAX_BUDGETS)
   let covered = 0
@@ -30,6 +51,7 @@ export function withStatedBudgets(text: string, goals: readonly Goal[]): Goal[] 
       open.find(({ start }) => start >= sentence.start && start < end) ??
       open.find(({ source }) => source === 'block')
     if (amount === null || goal === undefined || goals.some(({ value }) => value === amount.value)) continue
+    if (isTaskBudget(text, sentence, goal, amount.value, items)) continue
     const lead = LEAD.exec(text.slice(Math.max(0, index - 4), index))?.[0] ?? ''
     const doubt = goal.doubt ?? amountDoubt(words) ?? spendingDoubt(lead + text.slice(index, sentence.end))
     result[result.indexOf(goal)] = { ...goal, amount, doubt }
