@@ -4,6 +4,7 @@ import { endOfWords } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { BlockLabel } from '#shared/plan/numbering.ts'
 import type { MonthlyItem, Plan } from '#shared/plan/plan.ts'
+import type { PlanReading } from '#shared/reading/reader/read.ts'
 import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { draftLines, type Line } from './baseline/lines.ts'
@@ -11,7 +12,10 @@ import { type Measure, measuresOf } from './baseline/measures.ts'
 import { measureName, namingSentence } from './baseline/names.ts'
 import { essence, itemTitle } from './baseline/titles.ts'
 
-type Draft = { blocks: readonly Block[]; labels: readonly BlockLabel[]; plan: Plan }
+type Draft = { blocks: readonly Block[]; labels: readonly BlockLabel[]; plan: Plan } & Pick<
+  PlanReading,
+  'sourceOf'
+>
 type Listed = { block: BlockId; start: number; end: number; title: string }
 type Candidate = { listed: Listed; essence: string }
 
@@ -32,19 +36,24 @@ function placed(
   return start < 0 ? [] : [{ block, start, end: start + endOfWords(sentence), title }]
 }
 
-function candidatesIn(plan: Plan, blocks: readonly Block[], lines: readonly Line[]): Candidate[] {
-  const items = new Set<BlockId | null>(plan.monthly.map(({ block }) => block))
+function candidatesIn(
+  { plan, sourceOf }: Draft,
+  blocks: readonly Block[],
+  lines: readonly Line[],
+): Candidate[] {
+  // Those that a member rejected count too, or they would come back as measures.
+  const itemsIn = (block: BlockId | null): readonly MonthlyItem[] =>
+    (block && sourceOf(block)?.reading.monthly) || []
   // These have their fields already.
   const isOpen = (line: Line): boolean =>
-    line.type === 'row' ? !line.cells.some(({ id }) => items.has(id)) : line.type !== 'goal'
+    line.type === 'row' ? !line.cells.some(({ id }) => itemsIn(id).length > 0) : line.type !== 'goal'
   const measures = measuresOf(plan, lines, isOpen).filter(({ proposed, owners }) => proposed && !owners[0])
   if (measures.length === 0) return []
   const lineOf = new Map(lines.map((line) => [line.block, line]))
   const texts = new Map(blocks.map(({ id, text }) => [id, text]))
-  const itemsOf = Map.groupBy(plan.monthly, ({ block }) => block)
   // A sentence that is an item has its row already, and a field there would be that item's.
   const isFree = ({ block, start, end }: Listed): boolean =>
-    (itemsOf.get(block) ?? []).every((item) => item.start >= end || item.start + item.quote.length <= start)
+    itemsIn(block).every((item) => item.start >= end || item.start + item.quote.length <= start)
   return measures.flatMap((measure) =>
     placed(measure, lineOf.get(measure.block), texts)
       .filter(isFree)
@@ -98,7 +107,7 @@ export function measureFinder(): (draft: Draft) => readonly Listed[] {
       prose = current
       const blocks = withoutStruck(draft.blocks)
       const lines = draftLines(blocks, draft.labels, draft.plan.sections)
-      candidates = candidatesIn(draft.plan, blocks, lines)
+      candidates = candidatesIn(draft, blocks, lines)
       repeatedBy = repeatFinder(candidates, lines)
     }
     const { monthly, review } = draft.plan

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest'
 import type { Block } from '#shared/plan/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
+import { verdictKey } from '#shared/plan/verdicts.ts'
 import { measureFinder } from '#shared/plugins/year/progress/draftMeasures.ts'
 import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { baselineOf, progressOf } from '../../../../harness/progress.ts'
+import { testId } from '../../../../harness/ids.ts'
 
 const PLAN = `2026年工会工作计划
 一、主要措施
@@ -94,4 +96,16 @@ test('a span leaves out struck words', () => {
     block.text.startsWith('一是') ? { ...block, marks: [{ name: 'strike', from: 3, to: 5 }] } : block,
   )
   expect(measureFinder()(draft)[2]).toMatchObject({ start: 2, end: 15, title: '认真做好困难职工建档工作' })
+})
+
+test('an item that a member rejected does not come back as a measure', () => {
+  const { front, blocks } = blocksOfText(
+    documentOf('2027年工作计划\n一、主要措施\n1、5月举办职工棋赛。\n2、开展合理化建议活动。'),
+    testId,
+  )
+  const { monthly } = makeReader()(front, blocks).plan
+  const verdicts = Object.fromEntries(monthly.map((item) => [verdictKey(item), 'wrong' as const]))
+  const draft = { blocks, ...makeReader()({ ...front, verdicts }, blocks) }
+  expect([monthly.length, draft.plan.monthly.length]).toEqual([1, 0])
+  expect(measureFinder()(draft).map(({ title }) => title)).toEqual(['开展合理化建议活动'])
 })
