@@ -5,7 +5,7 @@
 import type { Front } from '#shared/plan/block.ts'
 import { planRange } from '#shared/plan/calendar/spans.ts'
 import type { Finding } from '#shared/plan/check.ts'
-import { type FieldName, fieldsIn, isBlank, withoutBracketedFields } from '#shared/plan/fields.ts'
+import { type FieldName, fieldsIn, isBlank, tailsIn, withoutBracketedFields } from '#shared/plan/fields.ts'
 import { hashOf } from '#shared/plan/hash.ts'
 import { judgedBlocks, namesOf, verdictKey } from '#shared/plan/verdicts.ts'
 import { kindOf, overlap, type Reading } from '../../reader/fields/spans.ts'
@@ -57,6 +57,29 @@ const statementsOf = memoizeBySource(({ block, context }) => {
     stated: [...times, ...statedSums(text, times), ...statedNothing(text), ...statedOwners(text)],
   }
 })
+const bracketedOf = memoizeBySource(({ block: { text } }) =>
+  tailsIn(text).flatMap(({ isBracketed, fields }) => (isBracketed ? fields : [])),
+)
+
+/** What the bracketed fields that no entry has state. They stay in the printed sentence, as after their entry was rejected. */
+function statementsInLeftovers(source: BlockSource, entries: readonly Reading[]): Statement[] {
+  const { block, context } = source
+  return bracketedOf(source).flatMap(({ name, from, to }) => {
+    const value = block.text.slice(from, to)
+    if (isBlank(value) || entries.some(({ words, time }) => `${words?.[name]} ${time}`.includes(value)))
+      return []
+    const stated = {
+      due: () => statedTimes(value, context),
+      budget: () => statedSums(value),
+      owners: () => namesIn(value).map((one) => nameAt(one, 0)),
+      frequency: () => statedFrequencies(value),
+      target: () => statedFigures(value),
+      status: () => [],
+    }[name]()
+    return stated.map((one) => ({ ...one, start: from + one.start, end: from + one.end }))
+  })
+}
+
 /** These are slow to find. They matter only beside an entered target or frequency, and as the count of a rate. */
 const figuresOf = memoizeBySource((source): Statement[] => {
   const { text } = statementsOf(source)
@@ -232,7 +255,9 @@ export function contradictionsOf(
     if (own.length === 0) return []
     const hasEntered = judged.has(block.id) || Boolean(block.fix) || labelsOf(source).length > 0
     if (!(hasEntered || block.months?.length || context.cell)) return []
-    const statements = statementsIn(source, hasEntered).toSorted((a, b) => a.start - b.start)
+    const statements = [...statementsIn(source, hasEntered), ...statementsInLeftovers(source, own)].toSorted(
+      (a, b) => a.start - b.start,
+    )
     const isQuiet =
       !context.cell &&
       statements.every((one) => isOnlyLabel(one, source)) &&
