@@ -54,7 +54,7 @@ export function PlanEditor({
   const [refusal, showRefusal] = useToast()
   // TipTap compares its options on each render, and updates the view if one is new.
   const [created] = useState(() => [
-    ...extensionsOf(session, name, imageView),
+    ...extensionsOf(session, name, imageView, isWordsOnly),
     SafeUndo,
     CompositionGuard,
     ...(extensions ?? [LateExtensions]),

@@ -46,6 +46,7 @@ export const extensionsOf = (
   session: EditedText,
   name: string,
   imageView: NodeViewRenderer | null = null,
+  isWordsOnly = false,
 ): Extensions => [
   StarterKit.configure({
     undoRedo: false,
@@ -115,7 +116,7 @@ export const extensionsOf = (
     provider: { awareness: session.awareness, ...NEVER_SYNCED },
     user: { name, color: '#55524c' },
   }),
-  TypedPlan.configure({ front: () => frontOf(session.doc) }),
+  TypedPlan.configure({ front: () => frontOf(session.doc), isWordsOnly }),
   NumberedParagraphs,
   ItemTyping,
   Search,

@@ -1,17 +1,10 @@
 /** What the writer makes of a list of operations. The steps name blocks by id, so they apply to any form of the text. */
 import type { Block, Front } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import {
-  cut,
-  joinMarkedText,
-  type Mark,
-  type MarkedText,
-  type MarkType,
-  markTypesPerUnit,
-  marksOf,
-} from '#shared/plan/marks.ts'
+import { cut, joinMarkedText, type Mark, type MarkedText, type MarkType } from '#shared/plan/marks.ts'
 import { READ_AS, type ReadAs } from '#shared/plan/readAs.ts'
 import type { Verdicts } from '#shared/plan/verdicts.ts'
+import { withMark, withWords } from './fields/blockText.ts'
 
 /** `rows` is the number of rows that a merged cell covers. */
 export type Attributes = Pick<Block, 'months' | 'number' | 'monthHeading' | 'lead' | 'tail' | 'fix'> & {
@@ -40,12 +33,6 @@ export type Text = { front: Front; blocks: readonly Block[] }
 
 const wordsOf = ({ text, marks = [] }: Block): MarkedText => ({ words: text, marks })
 
-function withWords({ marks: _old, ...block }: Block, { words, marks }: MarkedText): Block {
-  // Marks that touch become one, as they are in a document.
-  const joined = marks.length === 0 ? [] : marksOf(markTypesPerUnit(words.length, marks))
-  return { ...block, text: words, ...(joined.length > 0 && { marks: joined }) }
-}
-
 const spliced = (block: Block, from: number, to: number, inserted: MarkedText): Block =>
   withWords(
     block,
@@ -60,18 +47,6 @@ function inheritedMarks({ marks = [] }: Block, from: number, to: number): MarkTy
     (mark) =>
       mark.from <= at && at < mark.to && mark.name !== 'strike' && (mark.name !== READ_AS || isInside(mark)),
   )
-}
-
-function withMark(block: Block, from: number, to: number, readAs: ReadAs): Block {
-  const others = (block.marks ?? []).flatMap((mark): Mark | Mark[] =>
-    mark.name === READ_AS
-      ? [
-          { ...mark, to: Math.min(mark.to, from) },
-          { ...mark, from: Math.max(mark.from, to) },
-        ].filter((part) => part.from < part.to)
-      : mark,
-  )
-  return withWords(block, { words: block.text, marks: [...others, { name: READ_AS, ...readAs, from, to }] })
 }
 
 function withAttributes(block: Block, { rows, ...attributes }: Attributes): Block {
@@ -130,7 +105,7 @@ export function applyStep(blocks: readonly Block[], step: Step): readonly Block[
       return blocks.with(index, spliced(block, step.at, step.at, cut(wordsOf(source), step.from, step.to)))
     }
     case 'mark':
-      return blocks.with(index, withMark(block, step.from, step.to, step.readAs))
+      return blocks.with(index, withMark(block, step))
     case 'set':
       return blocks.with(index, withAttributes(block, step.attributes))
     case 'move': {

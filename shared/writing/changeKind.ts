@@ -5,8 +5,9 @@ import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { clausesOf, type Span } from '#shared/reading/reader/text/clauses.ts'
 import { hasField, kindOf, overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
 import { writtenSpan } from './editEntry.ts'
+import { entryMark } from './fields/blockText.ts'
 import { placedOf } from './fields/entry.ts'
-import { differingFields } from './fieldWords.ts'
+import { differingFields } from './fields/fieldWords.ts'
 import { wordsOfEntry } from './lists.ts'
 import type { ChangeKind, Passage, Refusal } from './operations.ts'
 import type { Found, WorkingCopy } from './workingCopy.ts'
@@ -67,15 +68,17 @@ function touchedBy(copy: WorkingCopy, words: Passage): Touched[] {
 /** Words that have this share of an entry's name mean that entry, although they leave out an "and" or its later clauses. */
 const MIN_SHARE = 0.6
 
-const means = (words: Span, { name }: Touched): boolean =>
+const hasShare = (words: Span, name: Span): boolean =>
   Math.min(words.end, name.end) - Math.max(words.start, name.start) >= MIN_SHARE * (name.end - name.start)
 
-function mark(copy: WorkingCopy, words: Passage, kind: EntryKind, months: readonly number[] = []): void {
-  const { block, start: from, end: to } = words
-  const readAs =
-    kind === 'goal' ? { as: 'goal' as const, months: '' } : { as: 'item' as const, months: months.join() }
-  copy.apply({ type: 'mark', block, from, to, readAs: { ...readAs, key: from } })
+/** The words after a lead-in mean the entry too: the 加强会务 of 目标：加强会务. */
+function means(text: string, words: Span, { name }: Touched): boolean {
+  const lead = /^[^：:]+[：:] ?(?=\D)/u.exec(text.slice(name.start, name.end))?.[0].length ?? 0
+  return hasShare(words, name) || hasShare(words, { ...name, start: name.start + lead })
 }
+
+const mark = (copy: WorkingCopy, words: Passage, kind: EntryKind, months?: readonly number[]): void =>
+  copy.apply({ type: 'mark', block: words.block, ...entryMark(words, kind, months) })
 
 /** Marks all of the entry that the words mean, if that gives one entry with its name and takes in no other. */
 function markWhole(copy: WorkingCopy, words: Passage, old: Touched, { kind, months }: ChangeKind): boolean {
@@ -121,7 +124,8 @@ export function changeKind(copy: WorkingCopy, operation: ChangeKind): Refusal | 
   if (words === null || words.start >= words.end || copy.block(words.block) === undefined) return 'gone'
   const isInWords = ({ reading }: Found): boolean => overlap(quoteSpan(reading), words)
   const [before, touched] = [copy.entriesIn(words.block), touchedBy(copy, words)]
-  const meant = touched.find((one) => one.kind !== kind && means(words, one))
+  const { text = '' } = copy.block(words.block) ?? {}
+  const meant = touched.find((one) => one.kind !== kind && means(text, words, one))
   if (!meant || !markWhole(copy, words, meant, operation)) mark(copy, words, kind, months)
   const divided = touched.find((one) => one.kind === kind && one.name.end <= words.start)
   if (divided) keepStart(copy, words, divided)

@@ -6,24 +6,15 @@ import { kindOf, quoteSpan, type Reading } from '#shared/reading/reader/fields/s
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import type { Span } from '#shared/reading/reader/text/clauses.ts'
-import type { TextEdit } from '#shared/text/punctuation.ts'
 import { applyStep, type Step, type Text } from './change.ts'
+import { spanAfter } from './fields/blockText.ts'
 import { type Entry, entryIn } from './fields/entry.ts'
 import type { EntryRef, Passage } from './operations.ts'
 
-export type ReadText = Text & PlanReading
+export type ReadText = Text & PlanReading & Pick<Entry, 'isWordsOnly'>
 
 /** A goal or an item as it was read after `since` steps. `index` counts rejected entries too, as an `Entry`'s does. */
 export type Found = { reading: Reading; index: number; since: number }
-
-/** Where words are after an edit. They take in their replacement, and are empty if they were deleted. */
-export function spanAfter({ start, end }: Span, { from, to, text }: TextEdit): Span {
-  const growth = text.length - (to - from)
-  return {
-    start: start >= to ? start + growth : Math.min(start, from),
-    end: end <= from ? end : Math.max(end + growth, from + text.length),
-  }
-}
 
 function passageAfter(passage: Passage, step: Step): Passage {
   const { block, start, end } = passage
@@ -99,7 +90,7 @@ export class WorkingCopy {
   read(): ReadText {
     const { blocks, first } = this
     if (this.lastRead.blocks !== blocks)
-      this.lastRead = { front: first.front, blocks, ...first.reread(first.front, blocks) }
+      this.lastRead = { ...first, blocks, ...first.reread(first.front, blocks) }
     return this.lastRead
   }
 

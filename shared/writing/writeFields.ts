@@ -1,11 +1,14 @@
 /** Writes fields where an entry stands. */
 import { FIELD_NAMES, type FieldName } from '#shared/plan/fields.ts'
 import { parseFix, printFix, withoutFields } from '#shared/plan/fix.ts'
+import { withoutRejected } from '#shared/plan/verdicts.ts'
 import { kindOf, quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import { editEntry, linesOf, rewriteCell, writtenSpan } from './editEntry.ts'
+import { entryMark } from './fields/blockText.ts'
 import { entriesOf, type Entry, readingOf, sentenceOf } from './fields/entry.ts'
-import { type Changes, type Rewrite, rewriteEntry, type RewriteOptions } from './fields/rewrite.ts'
-import { differingFields, FIX_KEYS, langFor, wordsOfValue } from './fieldWords.ts'
+import { type Changes, type Rewrite, rewriteEntry } from './fields/rewrite.ts'
+import type { RewriteOptions } from './fields/writeField.ts'
+import { differingFields, FIX_KEYS, langFor, wordsOfValue } from './fields/fieldWords.ts'
 import type { Found, WorkingCopy } from './workingCopy.ts'
 
 export function langOfEntry({ first }: WorkingCopy, entry: Entry, what?: string): ReturnType<typeof langFor> {
@@ -18,6 +21,13 @@ function remainingFix(entry: Entry, changes: Changes): string | null {
   const keys = FIELD_NAMES.flatMap((name) => (changes[name] === undefined ? [] : FIX_KEYS[name]))
   const said = entriesOf(entry).flatMap(({ reading }) => (kindOf(reading) === entry.kind ? reading : []))
   return printFix(withoutFields(parseFix(entry.block.fix), keys, said, entry.index))
+}
+
+/** The entries down to the next heading. They may take their time from a paragraph or a heading above. */
+function entriesBelow(copy: WorkingCopy, { block, readAround }: Entry): Found[] {
+  const later = readAround ? copy.blocks.slice(copy.indexOf(block.id) + 1) : []
+  const end = later.findIndex(({ kind }) => kind === 'heading')
+  return later.slice(0, end < 0 ? undefined : end).flatMap(({ id }) => copy.entriesIn(id))
 }
 
 export function writeFields(
@@ -33,11 +43,19 @@ export function writeFields(
   // A corrected deadline or owner held for all goals of the block.
   const others =
     replacesFix && kind === 'goal' ? copy.entriesIn(id).filter((one) => one.index !== entry.index) : []
+  const below = changes.what === undefined ? [] : entriesBelow(copy, entry)
   if (replacesFix) copy.apply({ type: 'set', block: id, attributes: { fix: remaining ?? null } })
-  editEntry(copy, id, result.edits)
+  const { edits, marks } = result
+  editEntry(copy, id, marks.length > 0 ? edits.slice(0, 1) : edits)
+  if (marks.length > 0) {
+    const [line = entry.block] = linesOf(copy, id)
+    for (const words of marks)
+      copy.apply({ type: 'mark', block: id, ...entryMark(writtenSpan(line, words), words.kind) })
+    editEntry(copy, id, edits.slice(1))
+  }
   for (const { block, text } of result.cells) rewriteCell(copy, block, text)
   noteEntered(copy, result)
-  keepValues(copy, others)
+  keepValues(copy, [...others, ...below])
   return result
 }
 
@@ -66,7 +84,10 @@ export function restoreFields(
 
 /** Gives these entries back the values that later steps took from them, as when the words that they shared are gone. */
 export function keepValues(copy: WorkingCopy, entries: readonly Found[]): void {
-  for (const before of entries.toSorted((a, b) => b.reading.start - a.reading.start)) {
+  const listed = entries.filter(
+    ({ reading }) => withoutRejected([reading], copy.first.front.verdicts).length > 0,
+  )
+  for (const before of listed.toSorted((a, b) => b.reading.start - a.reading.start)) {
     const now = copy.follow(before)
     if (now !== undefined) restoreFields(copy, now, before.reading)
   }

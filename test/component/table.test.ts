@@ -47,6 +47,20 @@ test('a row that was wrongly read from prose is dropped, and its words stay', as
   await expect.poll(() => table.groupNames()).toEqual(['目标', '3月'])
 })
 
+test('a new title says which row goes with the old words, and keeps its own cells', async () => {
+  const plan = await mountTable(
+    '2027年工作计划\n一、主要措施\n张婷预计在8月15日前回收问卷400份，印刷费5000元。',
+  )
+  const { table } = plan
+  await table.row('印刷费').cell('title').click()
+  await plan.press('ControlOrMeta+a')
+  await plan.type('做问卷调查')
+  await table.root.getByText('也出自原句，改写后不再列入任务表').waitFor()
+  await plan.press('Enter')
+  await expect.poll(() => table.groupNames()).toEqual(['8月'])
+  await expect.poll(() => table.row('做问卷调查').cell('budget').textContent()).toBe('5,000元')
+})
+
 test('five items get one owner in at most eight clicks, and one undo takes that back', async () => {
   const plan = await mount(TABLE_PLAN)
   const { table, editor } = plan

@@ -47,7 +47,7 @@ export const Reader = Extension.create({
   addProseMirrorPlugins() {
     const read = makeReader()
     const reader: PlanReader = {
-      read: memoizeWeak(({ front, blocks }) => ({ front, blocks, ...read(front, blocks) })),
+      read: memoizeWeak((text) => ({ ...text, ...read(text.front, text.blocks) })),
       monthLine: monthLineOf,
       decorator: (text) => {
         const { plan } = reader.read(text)

@@ -15,7 +15,13 @@ import { Pacer } from './pacer.ts'
 import type { monthLineOf } from './monthLine.ts'
 
 /** The text's blocks with their numbers and month headings, which need no reader. */
-type LabelledText = { blocks: readonly Block[]; front: Front; labels: readonly BlockLabel[] }
+type LabelledText = {
+  blocks: readonly Block[]
+  front: Front
+  labels: readonly BlockLabel[]
+  /** A private copy, whose changes become suggestions. */
+  isWordsOnly?: boolean
+}
 export type TypedPlanState = LabelledText & PlanReading
 
 export type PlanReader = {
@@ -113,7 +119,7 @@ function refresher(view: EditorView): PluginView {
 }
 
 /** Keeps the typed plan and its decorations. A key only moves the decorations; the reader runs in the pause. */
-export const TypedPlan = Extension.create<{ front: () => Front }>({
+export const TypedPlan = Extension.create<{ front: () => Front; isWordsOnly: boolean }>({
   name: 'typedPlan',
   addProseMirrorPlugins() {
     const labelsOf = memoizedBlockLabels()
@@ -122,7 +128,7 @@ export const TypedPlan = Extension.create<{ front: () => Front }>({
       const stored = this.options.front()
       // Keeps its identity while unchanged, for selectors.
       const front = previous && JSON.stringify(previous) === JSON.stringify(stored) ? previous : stored
-      return { blocks, front, labels: labelsOf(front, blocks) }
+      return { blocks, front, labels: labelsOf(front, blocks), isWordsOnly: this.options.isWordsOnly }
     }
     const apply = (transaction: Transaction, state: State, editorState: EditorState): State => {
       const { doc, docChanged, before } = transaction

@@ -1,3 +1,5 @@
+import { kindOf } from '#shared/reading/reader/fields/spans.ts'
+import { cellsOf } from '#shared/reading/table/cells.ts'
 import { previewRowMove } from '#shared/writing/write.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Checkbox } from '../../ui/Field.tsx'
@@ -32,6 +34,11 @@ export function DraftOutcome({ draft, onKeepSentence }: DraftOutcomeProps) {
       {changed.length > 0 && <p className="hint">{words.result}</p>}
       {changed.map(({ block, before, text }) => (
         <MarkedText key={block} text={text || words.none} marked={changedSpans(before, text)} />
+      ))}
+      {result.dropped.map((reading, at) => (
+        <p key={at} className="hint text-bad">
+          {words.dropped[kindOf(reading)](cellsOf(reading, draft.lang).title)}
+        </p>
       ))}
       {(keepsSentence || replacesWords) && (
         <Checkbox label={words.keepSentence} checked={keepsSentence} onChange={onKeepSentence} />

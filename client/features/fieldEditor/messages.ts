@@ -72,6 +72,10 @@ export const fieldFormWords = messages({
     conflict: '别人刚改了同一处，见下。可以把对方的补进上面；再按“保存”，这一处就用你写的。',
     draftLabels: { goal: '目标', monthlyItem: '月度工作' },
     keepSentence: '保留原句',
+    dropped: {
+      goal: (title: string) => `目标“${title}”也出自原句，改写后不再列入任务表。`,
+      monthlyItem: (title: string) => `工作“${title}”也出自原句，改写后不再列入任务表。`,
+    },
     fixed: '已更正',
     automatic: (words: string) => `自动识别：${words}`,
     restore: '恢复自动识别',
@@ -128,6 +132,11 @@ export const fieldFormWords = messages({
       'Somebody has just changed the same words, as shown below. Add theirs above, or save again to use yours.',
     draftLabels: { goal: 'Goal', monthlyItem: 'Monthly item' },
     keepSentence: 'Keep my sentence',
+    dropped: {
+      goal: (title: string) => `The goal “${title}” comes from the old words too, and will leave the table.`,
+      monthlyItem: (title: string) =>
+        `The task “${title}” comes from the old words too, and will leave the table.`,
+    },
     fixed: 'corrected',
     automatic: (words) => `Read from the text: ${words}`,
     restore: 'Use what the text says',

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { Plan } from '#shared/plan/plan.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
-import { langFor } from '#shared/writing/fieldWords.ts'
+import { langFor } from '#shared/writing/fields/fieldWords.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { joinWords } from '../../lib/joinWords.ts'

@@ -60,7 +60,7 @@ function isDoubtful(entry: Entry): boolean {
 }
 
 /** One sentence can be read as a goal and an item, or as several items, which all carry its budget. */
-function isSameBudget(one: Entry, other: Entry): boolean {
+export function isSameBudget(one: Entry, other: Entry): boolean {
   if (!one.amount) return one.words?.budget === other.words?.budget && Boolean(other.amount)
   const overlaps = one.start < other.start + other.quote.length && other.start < one.start + one.quote.length
   return overlaps && one.amount.value === other.amount?.value && one.amount.per === other.amount.per

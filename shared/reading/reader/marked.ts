@@ -33,7 +33,7 @@ const MAX_CONTEXT = 120
 const sentenceBefore = (text: string, start: number): string =>
   text
     .slice(Math.max(0, start - MAX_CONTEXT), start)
-    .split(/[。；;！!？?\n]/u)
+    .split(/[。；;！!？?\n]|(?<=[\p{Ll}\d)])\. (?=\p{Lu}|$)/u)
     .at(-1) ?? ''
 
 /** One goal with the last figure of the words, which the rules rejected, or with none. */

@@ -1,8 +1,9 @@
 /** A goal or an item as words, with all that is needed to read them again after an edit. */
 import type { Block, Front } from '#shared/plan/block.ts'
-import { endOfWords, type FieldName, tailsIn } from '#shared/plan/fields.ts'
+import { applyEdit, endOfWords, type FieldName, tailsIn } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { type Verdicts, withoutRejected } from '#shared/plan/verdicts.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import type { PlanText } from '#shared/reading/reader/blockRun.ts'
 import type { Span } from '#shared/reading/reader/text/clauses.ts'
@@ -28,6 +29,9 @@ export type Entry = {
   readAround?: PlanReading['readAround']
   /** How the paper prints bracketed fields. A plan without the setting prints them as they were typed. */
   printing?: NonNullable<Front['fields']> | 'typed'
+  verdicts?: Verdicts | undefined
+  /** The change is to become a suggestion, which carries words and no marks. */
+  isWordsOnly?: boolean | undefined
   /** The words of prose that is no entry yet. Its `index` is then -1. */
   span?: Span
 }
@@ -43,7 +47,14 @@ export const newEntry = (kind: EntryKind, months: readonly number[] = []): Entry
 
 /** A block's goal or item, by its index among those that the plan lists for the block. */
 export function entryIn(
-  { front, plan, text, sourceOf, readAround }: PlanReading & { front?: Front },
+  {
+    front,
+    isWordsOnly,
+    plan,
+    text,
+    sourceOf,
+    readAround,
+  }: PlanReading & Pick<Entry, 'isWordsOnly'> & { front?: Front },
   { block: id, kind, index, span }: { block: BlockId; kind: EntryKind; index: number; span?: Span },
 ): Entry | null {
   const source = sourceOf(id)
@@ -57,7 +68,7 @@ export function entryIn(
     block,
     context,
     ...(context.cell && { table: text }),
-    ...(front && { printing: front.fields ?? 'typed' }),
+    ...(front && { printing: front.fields ?? 'typed', verdicts: front.verdicts, isWordsOnly }),
     ...((block.kind === 'paragraph' || block.kind === 'heading') && { readAround }),
   }
   if (span !== undefined)
@@ -105,6 +116,10 @@ export function withText(entry: Entry, text: string): Entry {
   }
 }
 
+/** The entry after these edits, one after another, so that the marks between two of them stay. */
+export const withEdits = (entry: Entry, edits: readonly TextEdit[]): Entry =>
+  edits.reduce((one, edit) => withText(one, applyEdit(one.text, edit)), withText(entry, entry.text))
+
 /** All goals and items of the entry's text, without corrections. */
 export const entriesOf = memoizeWeak((entry: Entry): Placed[] => {
   const { block, context } = withText(entry, entry.text)
@@ -123,6 +138,10 @@ export function entryOf(entry: Entry, placed: Placed): Entry {
   return { ...entry, kind, index }
 }
 
+/** Whether a member has said that this entry of the text is none. It has no row, so it needs no fields. */
+export const isRejected = ({ verdicts }: Entry, { reading }: Placed): boolean =>
+  withoutRejected([reading], verdicts).length === 0
+
 export const readingOf = (entry: Entry): Reading | undefined => placedOf(entry)?.reading
 
 /** Whether the entry is all of its block. */
@@ -130,13 +149,22 @@ export const isWholeBlock = (entry: Entry): boolean =>
   entry.block.kind === entry.kind &&
   entriesOf(entry).filter(({ reading }) => kindOf(reading) === entry.kind).length <= 1
 
+/** In a row of plain text, the words of the task's cell. */
+export function taskInLine(entry: Entry): Span | undefined {
+  const { title = '' } = readingOf(entry) ?? {}
+  const start = entry.context.columns.length > 0 && title !== '' ? entry.block.text.indexOf(title) : -1
+  return start < 0 ? undefined : { start, end: start + title.length }
+}
+
 /** What is to be done: the entry's words up to its tail. */
 export function sentenceOf(entry: Entry): Span {
   const { text } = entry
-  const own = entry.span ?? (isWholeBlock(entry) ? undefined : placedOf(entry))
+  const own = entry.span ?? (isWholeBlock(entry) ? taskInLine(entry) : placedOf(entry))
   const { start, end } = own ?? { start: 0, end: text.length }
   const tail = tailsIn(text).find((one) => one.start > start && one.start < end)
-  return { start, end: tail?.start ?? (own ? endOfWords(text.slice(0, end)) : end) }
+  // The punctuation before a field that has no brackets separates the two.
+  if (tail) return { start, end: tail.isBracketed ? tail.start : endOfWords(text.slice(0, tail.start)) }
+  return { start, end: own ? endOfWords(text.slice(0, end)) : end }
 }
 
 /** The words that give a field's value; null if the text has none. */

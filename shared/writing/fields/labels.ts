@@ -1,13 +1,21 @@
 /** The edits that give an entry a labelled field, or change the one that it has. */
 import { FIELD_LABELS, type LabelKey, scopedLabel } from '#shared/plan/fieldLabels.ts'
 import { fieldInsertion } from '#shared/plan/fieldEdits.ts'
-import { endOfWords, fieldsIn, type LabelledField, tailsIn } from '#shared/plan/fields.ts'
-import { sentencesIn } from '#shared/reading/reader/text/clauses.ts'
+import {
+  endOfWords,
+  fieldDeletions,
+  fieldsIn,
+  type LabelledField,
+  tailsIn,
+  withoutBracketedFields,
+} from '#shared/plan/fields.ts'
+import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
+import { sentencesIn, type Span } from '#shared/reading/reader/text/clauses.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { isClock } from '#shared/reading/reader/fields/readFields.ts'
 import { kindOf, overlap, wordsAt } from '#shared/reading/reader/fields/spans.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { entriesOf, type Entry, entryOf, isWholeBlock } from './entry.ts'
+import { entriesOf, type Entry, entryOf, isRejected, isWholeBlock, taskInLine } from './entry.ts'
 import { removal, replacements, type Wanted } from './ownWords.ts'
 
 /** Edits to apply one after another. */
@@ -47,9 +55,8 @@ function isBalanced(words: string): boolean {
 function tailPlaces(entry: Entry, own: Placed): number[] {
   const { text } = entry.block
   // In a row of plain text, the tail belongs in the task's cell.
-  const { title = '' } = own.reading
-  const task = entry.context.columns.length > 0 && title !== '' ? text.indexOf(title) : -1
-  if (isWholeBlock(entry)) return [...new Set([...(task < 0 ? [] : [task + title.length]), endOfWords(text)])]
+  const task = taskInLine(entry)
+  if (isWholeBlock(entry)) return [...new Set([...(task ? [task.end] : []), endOfWords(text)])]
   const clause =
     own.end +
     (/^[^（(，,；;。]{0,40}[）)]|^ ?[（(][^（()）]*[）)]/u.exec(text.slice(own.end))?.[0].length ?? 0)
@@ -85,10 +92,14 @@ function placesFor(entry: Entry, own: Placed): Place[] {
   ]
 }
 
+const isAllOf = (text: string, { start, end }: Span): boolean =>
+  !/\p{L}/u.test(text.slice(markerLength(text), start) + withoutBracketedFields(text).slice(end))
+
 /** Adds a field under its usual label, or else under 本项…. */
 function additions(entry: Entry, own: Placed, { name, words, lang }: Wanted): TextEdit[] {
   // 目标： would make one goal of the whole sentence.
-  if (name === 'target' && !isWholeBlock(entry)) return []
+  const isAllWords = !own.spans.target && isAllOf(entry.block.text, own)
+  if (name === 'target' && !isWholeBlock(entry) && !isAllWords) return []
   const hasDue = own.tails.at(-1)?.fields.some((field) => field.name === 'due')
   const date = hasDue && !isClock(words) ? 'day' : 'date'
   const plain: LabelKey = name === 'due' && entry.kind !== 'goal' ? date : name
@@ -108,6 +119,7 @@ function copies(entry: Entry, own: Placed, wanted: Wanted): TextEdit[] {
   const words = wordsAt(entry.text, spans)
   const edits = entriesOf(entry)
     .filter((one) => one.end <= own.start && one.spans[wanted.name]?.[0]?.start === spans[0]?.start)
+    .filter((one) => !isRejected(entry, one))
     .flatMap((one) => additions(entryOf(entry, one), one, { ...wanted, words }).slice(0, 1))
   return edits
     .filter((edit, at) => edits.findIndex(({ from }) => from === edit.from) === at)
@@ -125,6 +137,13 @@ export function changedLabels(entry: Entry, own: Placed, wanted: Wanted): Way[] 
   }
   if (span?.label === undefined) return []
   const ways = replacements(entry.text, spans, wanted).map((edit) => [edit])
+  // A field that stands twice, as after a merge, is asked about until one is left.
+  const repeats = own.tails
+    .flatMap(({ fields }) => fields)
+    .filter((field) => field.name === name && !field.scope && field.start > span.end)
+    .filter(({ from, to }) => name !== 'owners' && !isClock(entry.text.slice(from, to)))
+  if (repeats.length > 0)
+    ways.unshift(...ways.map((way) => [...fieldDeletions(entry.text, repeats).toReversed(), ...way]))
   // One name takes the place of several roles.
   if (roles.length > 0)
     ways.push([
@@ -157,6 +176,10 @@ export function addedLabels(entry: Entry, own: Placed, wanted: Wanted): Way[] {
       ...placesFor(entry, own).map((place) => scoped(place)),
       scoped(after(own.end)),
       ...(inner ? [scoped(after(inner.start))] : []),
+      // In （负责人：高洁，6月前完成） the words after the last field would run on in the new one.
+      ...tailsIn(block.text)
+        .filter((tail) => tail.isBracketed && [own, ...own.tails].some((words) => overlap(tail, words)))
+        .map(({ end }) => scoped({ fields: [], end })),
       scoped(after(own.end), nth),
     ].map((edit) => [edit]),
   ]

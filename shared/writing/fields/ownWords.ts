@@ -15,14 +15,15 @@ import {
   separatorFor,
 } from '#shared/reading/reader/fields/spans.ts'
 import { parseField } from '#shared/reading/reader/fields/values.ts'
+import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
 import { BODY_SUFFIX, namesIn } from '#shared/reading/reader/values/people.ts'
 import { parseTime } from '#shared/reading/reader/values/time.ts'
 import { ANY_YEAR, placeDates } from '#shared/reading/reader/values/time/placeDates.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { entriesOf, type Entry } from './entry.ts'
 
-/** A field's new words. '' clears it. */
-export type Wanted = { name: FieldName; words: string; lang: Plan['lang'] }
+/** A field's new words. '' clears it. With `staysInPlace`, an item gets no other heading to give its month. */
+export type Wanted = { name: FieldName; words: string; lang: Plan['lang']; staysInPlace?: boolean }
 type Spans = NonNullable<FieldSpans['due']>
 
 /** 4月、5月: what an item's heading can say for it. */
@@ -111,6 +112,9 @@ function fits(entry: Entry, own: Placed, span: Span, { name, words }: Wanted): b
     return !isRestated(entry, own, span) && (isCounted ? !hasSeparateCount(entry, own) : !needsCount)
   }
   if (words === '') return true
+  // The 下半年 of 上、下半年 is only the end of its list.
+  const before = entry.text.slice(own.start, span.start)
+  if (name === 'due' && before.slice(markerLength(before)).endsWith('、')) return false
   // 6月的最后一个周末 goes on after its span.
   if (name === 'due' && /^的(?:第|最[后後])/u.test(after)) return ONLY_MONTHS.test(words)
   // A day and a month follow different words: "on 5 March", "the week beginning 8 March", "in April".

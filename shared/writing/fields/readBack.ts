@@ -1,5 +1,6 @@
 /** Reads an edit back: it must give the new value, and leave the rest alone. */
 import { type FieldName, isBlank } from '#shared/plan/fields.ts'
+import { isSameBudget } from '#shared/reading/budget/total.ts'
 import { isPending } from '#shared/reading/reader/items/items.ts'
 import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
 import { readBlock } from '#shared/reading/reader/readBlock.ts'
@@ -19,6 +20,12 @@ const othersIn = (entry: Entry): Placed[] =>
     .toSorted((a, b) => kindOf(a.reading).localeCompare(kindOf(b.reading)))
 
 const kindsOf = (entries: readonly Placed[]): string => entries.map(({ reading }) => kindOf(reading)).join()
+
+/** How many of a text's budgets the total counts. One that overlapping entries share counts once. */
+export function budgetCount(entry: Entry): number {
+  const priced = entriesOf(entry).flatMap(({ reading }) => (reading.amount ? reading : []))
+  return priced.filter((one, at) => !priced.slice(0, at).some((other) => isSameBudget(one, other))).length
+}
 
 /** 1、筹备（时间：3月） would date the list below it, and be no item itself. */
 function changesBlocksBelow(before: Entry, after: Entry, name: FieldName | undefined): boolean {
@@ -42,6 +49,7 @@ function changesBlocksBelow(before: Entry, after: Entry, name: FieldName | undef
  */
 export function changedOthers(before: Entry, after: Entry, only?: FieldName): Entry[] | null {
   if (changesBlocksBelow(before, after, only)) return null
+  if (only && only !== 'budget' && budgetCount(before) !== budgetCount(after)) return null
   const others: Entry[] = []
   for (const [earlier, later] of [[before, after] as const, ...rereadCells(before, after)]) {
     const [old, now] = [othersIn(earlier), othersIn(later)]

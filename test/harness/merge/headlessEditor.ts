@@ -36,9 +36,14 @@ export class HeadlessEditor {
   private readonly view: EditorView
 
   /** The cursor starts at the beginning. No pause ends an undo step, so a busy machine changes nothing. */
-  constructor(source: string | Y.Doc = '') {
+  constructor(source: string | Y.Doc = '', { isWordsOnly = false } = {}) {
     const doc = typeof source === 'string' ? docOf(source) : source
-    const extensions = [...extensionsOf({ doc } as PlanSession, ''), SafeUndo, Reader, MoveBlock]
+    const extensions = [
+      ...extensionsOf({ doc } as PlanSession, '', null, isWordsOnly),
+      SafeUndo,
+      Reader,
+      MoveBlock,
+    ]
     const editor = new Editor({
       element: null,
       content: { type: 'doc', content: [{ type: 'paragraph' }] },

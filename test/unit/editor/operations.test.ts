@@ -15,7 +15,7 @@ import { asOneUndo } from '../../../client/editor/yjs/undo.ts'
 import { testId } from '../../harness/ids.ts'
 import { applyToEditor, markSelection, runOperations } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
-import { entryWith, linesIn, textOf } from '../../harness/operations.ts'
+import { entryWith, linesIn, rowsIn, textOf } from '../../harness/operations.ts'
 import { SuggestedPlan } from '../../harness/suggesting.ts'
 import { docOf, rowsOf, typedOf } from '../../harness/taskRows.ts'
 
@@ -75,6 +75,44 @@ describe.each(
       expect(linesIn(readText(blocksOfDoc(plan.doc)))).toEqual(linesIn(wanted))
       editor.commands.undo()
       expect(blocksOfDoc(doc).blocks).toEqual(text.blocks)
+    },
+  )
+})
+
+const rowsAt = (doc: Y.Doc): string[] =>
+  rowsIn(readText(blocksOfDoc(doc))).map(({ cells }) => Object.values(cells).filter(Boolean).join('|'))
+
+function rename(doc: Y.Doc, what: string, isWordsOnly: boolean): HeadlessEditor {
+  const author = new HeadlessEditor(doc, { isWordsOnly })
+  const entry = entryWith(readText(blocksOfDoc(doc)), '革新')
+  runOperations(author.editor, [{ type: 'set', entry, changes: { what } }])
+  return author
+}
+
+describe('a new title in prose', () => {
+  const GOALS = '提高素质。每人提建议3条，每班完成革新5项（本项经费：900元）。'
+
+  test('marks its words if the rules find no entry in them, in one undo step', () => {
+    const doc = docWithCells(`${TITLE}## 一、主要措施\n${GOALS}`)
+    const { blocks } = blocksOfDoc(doc)
+    const { editor } = rename(doc, '搞好革新', false)
+    expect(rowsAt(doc)).toEqual(['每人提建议3条|3条', '搞好革新|5项|900元'])
+    editor.commands.undo()
+    expect(blocksOfDoc(doc).blocks).toEqual(blocks)
+  })
+
+  test.each([
+    [GOALS, '搞好革新', ['每人提建议3条|3条']],
+    [GOALS, '每班完成小革新5项', ['每人提建议3条|3条', '每班完成小革新5项|5项|900元']],
+    ['提高素质。6月5日前完成革新（经费：900元）。', '搞好革新', ['搞好革新|6月5日前|900元']],
+  ])(
+    'needs no mark in 建议模式, so %s with %s has the same rows once it is accepted',
+    (lines, what, rows) => {
+      const plan = new SuggestedPlan(docWithCells(`${TITLE}## 一、主要措施\n${lines}`))
+      rename(plan.draft.doc, what, true)
+      plan.submit()
+      expect(new Set(plan.acceptAll())).toEqual(new Set(['applied']))
+      expect([rowsAt(plan.draft.doc), rowsAt(plan.doc)]).toEqual([rows, rows])
     },
   )
 })

@@ -5,7 +5,8 @@ import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { entryIn, newEntry, sentenceOf } from '#shared/writing/fields/entry.ts'
-import { type Changes, rewriteEntry, type RewriteOptions } from '#shared/writing/fields/rewrite.ts'
+import { type Changes, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
+import type { RewriteOptions } from '#shared/writing/fields/writeField.ts'
 import { testId } from '../../harness/ids.ts'
 
 const goal = (text: string, index = 0) => ({ ...newEntry('goal'), text, index })

@@ -210,6 +210,14 @@ test.each<[string, Changes, string]>([
     '6月开会，由张建国主席筹备（负责人：刘敏）。',
   ],
   [
+    '游园（负责人：高洁，6月前完成）。',
+    { budget: '90元' },
+    '游园（负责人：高洁，6月前完成）（本事项经费：90元）。',
+  ],
+  ['5月办棋赛（经费：100元；经费：200元）。', { budget: '300元' }, '5月办棋赛（经费：300元）。'],
+  ['上、下半年各办一场讲座。', { due: '5月' }, '上、下半年各办一场讲座（完成时限：5月）。'],
+  ['We will hold a fair in May. Lead: Jo', { what: 'Spring fair in May' }, 'Spring fair in May. Lead: Jo'],
+  [
     'We will send a monthly update.',
     { frequency: 'every two weeks' },
     'We will send a monthly update (Repeats: every two weeks).',
@@ -327,4 +335,19 @@ test('[R13] a goal block that is set as an item is one item, although its figure
     of: { block: id, start: 0, end: words.length },
   })
   expect(rowsIn(after).map(({ kind }) => kind)).toEqual(['monthlyItem'])
+})
+
+test('the words after a lead-in, set as a goal, replace the item that had them', () => {
+  const text = textOf('# 2027年工作计划\n\n|项目|完成日期|\n|---|---|\n|举办讲座|6月|\n|目标：加强会务||')
+  const { id = testId() } = text.blocks.find((block) => block.text === '目标：加强会务') ?? {}
+  const after = written(text, { type: 'kind', of: { block: id, start: 3, end: 7 }, kind: 'goal' })
+  expect([text, after].map((one) => rowsIn(one).map(({ kind }) => kind))).toEqual([
+    ['monthlyItem', 'monthlyItem'],
+    ['monthlyItem', 'goal'],
+  ])
+})
+
+test('a scoped field holds after a value with brackets of its own', () => {
+  const text = proseOf('培训骨干25名（本项时限：6月；负责人：财务组（高洁、唐宁）；本目标负责人：罗斌）。')
+  expect(rowsIn(text).map(({ cells }) => cells.owners)).toEqual(['罗斌'])
 })

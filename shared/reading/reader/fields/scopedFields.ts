@@ -61,10 +61,18 @@ export function withScopedFields<T extends Readings>(
   const { rest, kept } = cutOut(block, fieldDeletions(block.text, fields))
   const { readings, entries: found } = withFields(rest, context, read)
   const sentences = sentencesIn(rest.text)
+  const text = block.text + context.below
+  const tails = tailsIn(text)
+  const inRest = (offset: number): number => kept.findLastIndex((at) => at < offset) + 1
   const taken = new Map<Placed, LabelledField[]>()
   for (const field of fields.filter(({ from, to }) => from < to)) {
-    const end = kept.findLastIndex((at) => at < field.start) + 1
-    const sentence = { start: sentences.findLast(({ start }) => start < end)?.start ?? 0, end }
+    const end = inRest(field.start)
+    // A semicolon between the fields of a bracket ends no sentence.
+    const bracket = tails.find(
+      (tail) => tail.isBracketed && tail.start < field.start && field.start < tail.end,
+    )
+    const before = inRest(bracket?.start ?? field.start)
+    const sentence = { start: sentences.findLast(({ start }) => start < before)?.start ?? 0, end }
     let holder = holderOf(found, field, sentence)
     // A task's field makes an item of words that have none.
     if (holder === undefined && field.scope?.kind === 'monthlyItem' && end > 0) {
@@ -75,8 +83,6 @@ export function withScopedFields<T extends Readings>(
     if (holder !== undefined) taken.set(holder, [...(taken.get(holder) ?? []), field])
   }
 
-  const text = block.text + context.below
-  const tails = tailsIn(text)
   const source = { text, tails, months: block.months ?? [], context }
   const offsetOf = (at: number): number => kept[at] ?? at + block.text.length - rest.text.length
   const entries = found.map((one): Placed => {

@@ -1,0 +1,103 @@
+/** The values to write after a new sentence, so that no cell but the title changes. */
+import type { FieldName } from '#shared/plan/fields.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { hasField, overlap, type Reading } from '#shared/reading/reader/fields/spans.ts'
+import { FIELDS_OF, hasValues, parseField, valuesIn } from '#shared/reading/reader/fields/values.ts'
+import type { Span } from '#shared/reading/reader/text/clauses.ts'
+import { cellsOf } from '#shared/reading/table/cells.ts'
+import { type Entry, isWholeBlock, placedOf, sentenceOf, wordsOfField } from './entry.ts'
+import { wordsOfValue } from './fieldWords.ts'
+import { isInDoubt } from './readBack.ts'
+import type { Renamed } from './rename.ts'
+
+type Lang = Plan['lang']
+export type Values = Partial<Record<FieldName, string>>
+
+/** Words for a label. The sentence's own may need the rest of it: the 3000元 of 每次3000元. */
+function wordsToKeep(entry: Entry, reading: Reading, name: FieldName, lang: Lang): string {
+  const written = wordsOfField(entry, name)
+  const shown = name === 'target' ? cellsOf(reading, lang).target : wordsOfValue(reading, name, lang)
+  const said = parseField(entry.kind, name, written ?? '', entry.context) ?? {}
+  const isWhole =
+    (name !== 'budget' && name !== 'target') ||
+    !hasField(reading, name) ||
+    (hasField(said, name) && hasValues(reading, said))
+  return (isWhole ? written : null) ?? shown
+}
+
+/** A lunar festival gives a month only in the plan's year. */
+export const festivalOf = (reading: Reading): string | null =>
+  'festival' in reading ? reading.festival : null
+
+/** What an entry lost, or got by accident. A value that the words of `title` state is meant. */
+function changedValues(before: Entry, after: Entry, lang: Lang, title?: Span): Values {
+  const [old, now] = [placedOf(before), placedOf(after)]
+  if (old === undefined || now === undefined) return {}
+  const changed = FIELDS_OF[before.kind].flatMap((name) => {
+    const [words, [span]] = [wordsOfField(before, name), now.spans[name] ?? []]
+    const isSame =
+      hasValues(now.reading, valuesIn(before.kind, name, old.reading)) &&
+      (name !== 'due' ||
+        festivalOf(old.reading) === festivalOf(now.reading) ||
+        hasField(old.reading, name)) &&
+      (words === null || words === wordsOfField(after, name))
+    const isTyped =
+      title &&
+      (span ? overlap(span, title) : words === null && hasField(now.reading, name) && isWholeBlock(after))
+    // A label would make a cost of a sum that may be an income.
+    const isUnsure =
+      name === 'budget' && old.reading.doubt?.reason === 'unclear-sum' && !hasField(now.reading, name)
+    if (isSame || isTyped || isUnsure || name === 'status') return []
+    return [[name, wordsToKeep(before, old.reading, name, lang)] as const]
+  })
+  return Object.fromEntries(changed)
+}
+
+/** An entry that goes with the old words leaves the renamed one the owners and the budget that stand outside them. */
+function inheritedValues(original: Entry, dropped: readonly Entry[], lang: Lang): Values {
+  const [own, old] = [placedOf(original), sentenceOf(original)]
+  const inherited = dropped.flatMap((entry) =>
+    (['owners', 'budget'] as const).flatMap((name) => {
+      const one = placedOf(entry)
+      const [span] = one?.spans[name] ?? []
+      if (
+        !own ||
+        !one ||
+        !span ||
+        hasField(own.reading, name) ||
+        overlap(span, old) ||
+        isInDoubt(entry, name)
+      )
+        return []
+      return [[name, wordsToKeep(entry, one.reading, name, lang)] as const]
+    }),
+  )
+  return Object.fromEntries(inherited)
+}
+
+/** `now` is the renamed entry after the others have got their values. */
+export const ownLostValues = (
+  original: Entry,
+  now: Entry,
+  { title, dropped }: Renamed,
+  lang: Lang,
+): Values => ({
+  ...changedValues(original, now, lang, title),
+  ...inheritedValues(original, dropped, lang),
+})
+
+export function othersLostValues(
+  original: Entry,
+  { others, added, title }: Renamed,
+  lang: Lang,
+): [Entry, Values][] {
+  const old = sentenceOf(original)
+  return [
+    ...others.map(({ before, now }): [Entry, Values] => [
+      now,
+      changedValues(before, now, lang, overlap(sentenceOf(before), old) ? title : undefined),
+    ]),
+    // A sum that the author did not touch must not count twice.
+    ...added.map((entry): [Entry, Values] => [entry, { budget: '' }]),
+  ]
+}

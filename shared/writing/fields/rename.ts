@@ -1,0 +1,189 @@
+/**
+ * Replaces an entry's sentence. The rules may read the new words as no entry, or as part of a neighbour, so the words
+ * of each entry that would not stay as it is are marked.
+ */
+import { endOfWords, fieldDeletions, fieldsIn } from '#shared/plan/fields.ts'
+import type { Placed } from '#shared/reading/reader/fields/placed.ts'
+import { kindOf, overlap, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
+import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
+import type { Span } from '#shared/reading/reader/text/clauses.ts'
+import type { TextEdit } from '#shared/text/punctuation.ts'
+import { entryMark, spanAfter, withMark } from './blockText.ts'
+import {
+  editBetween,
+  entriesOf,
+  type Entry,
+  entryOf,
+  isRejected,
+  isWholeBlock,
+  placedOf,
+  sentenceOf,
+  withEdits,
+} from './entry.ts'
+
+export type MarkedWords = Span & { kind: EntryKind }
+
+export type Renamed = {
+  entry: Entry
+  edits: TextEdit[]
+  /** To mark after the first edit. */
+  marks: MarkedWords[]
+  /** The new words. */
+  title: Span
+  /** The other entries that stay, as they were and as they are. */
+  others: { before: Entry; now: Entry }[]
+  /** The entries that were read from the old words too, and go with them. */
+  dropped: Entry[]
+  /** The entries that the rules now find outside the new words. */
+  added: Entry[]
+}
+
+const withMarks = (entry: Entry, marks: readonly MarkedWords[]): Entry => ({
+  ...entry,
+  block: marks.map((words) => entryMark(words, words.kind)).reduce(withMark, entry.block),
+})
+
+const ofKind = (entry: Entry, kind: EntryKind): Placed[] =>
+  entriesOf(entry).filter(({ reading }) => kindOf(reading) === kind)
+
+const wordsOf = (one: Placed, edit: TextEdit): MarkedWords => ({
+  ...spanAfter(one, edit),
+  kind: kindOf(one.reading),
+})
+
+const hasEntry = (entry: Entry, { kind, start, end }: MarkedWords): boolean =>
+  ofKind(entry, kind).some((one) => one.start === start && one.end === end)
+
+const alikeIn = (entry: Entry, words: Span): Placed[] =>
+  ofKind(entry, entry.kind).filter((one) => overlap(one, words))
+
+/** The entries outside the new words that the rules did not find before. */
+const newcomers = (entry: Entry, next: Entry, title: Span, edit: TextEdit): Placed[] =>
+  entriesOf(next).filter(
+    (one) =>
+      !overlap(one, title) &&
+      ofKind(entry, kindOf(one.reading)).every(
+        (old) => old === placedOf(entry) || !overlap(spanAfter(old, edit), one),
+      ),
+  )
+
+/** Where the labels of these entries' values start. */
+const labelsOf = (entries: readonly Placed[]): number[] =>
+  entries.flatMap(({ spans }) =>
+    Object.values(spans).flatMap((all) => all.flatMap(({ label }) => label ?? [])),
+  )
+
+function marksFor(entry: Entry, next: Entry, title: Span, edit: TextEdit): MarkedWords[] {
+  const old = sentenceOf(entry)
+  const neighbours = entriesOf(entry)
+    .filter((one) => !overlap(one, old) && !isRejected(entry, one))
+    .map((one) => wordsOf(one, edit))
+  const found = alikeIn(next, title).map((one) => sentenceOf(entryOf(next, one)))
+  // Several items can have the same words, as in 上半年和下半年各办一场.
+  const isReadAlike =
+    found.length === alikeIn(entry, old).length &&
+    found.every(({ start, end }) => start >= title.start && end <= title.end) &&
+    labelsOf(alikeIn(next, title)).length >= labelsOf(alikeIn(entry, old)).length &&
+    neighbours.every((one) => hasEntry(next, one)) &&
+    newcomers(entry, next, title, edit).length === 0
+  const typedEnd = edit.from + endOfWords(edit.text)
+  const showsTyped = edit.text === '' || found.some(({ start, end }) => start <= edit.from && typedEnd <= end)
+  if (isReadAlike && showsTyped) return []
+
+  const words = { kind: entry.kind, start: title.start, end: endOfWords(next.text.slice(0, title.end)) }
+  // A later clause would become an entry itself, and take the fields that follow it.
+  const limit = Math.min(
+    sentenceAround(next.text, words).end,
+    ...neighbours.flatMap(({ start }) => (start >= title.end ? start : [])),
+  )
+  const later = newcomers(entry, withMarks(next, [words]), title, edit).filter(
+    ({ end, tails }) => end <= limit && tails.length > 0,
+  )
+  const own = { ...words, end: Math.max(words.end, ...later.map(({ end }) => end)) }
+  const marked = withMarks(next, [own])
+  // A mark would replace an entry that the rules still find in the same words.
+  if (isReadAlike && entriesOf(marked).length < entriesOf(next).length) return []
+  return [own, ...neighbours.filter((one) => !hasEntry(marked, one))]
+}
+
+/** Pairs each entry with the one that has most of its words after the edit. The entries outside the old words choose first. */
+function successors(
+  entry: Entry,
+  own: Placed,
+  next: Entry,
+  title: Span,
+  edit: TextEdit,
+): Map<Placed, Placed> {
+  const pairs = new Map<Placed, Placed>()
+  const left = new Set(entriesOf(next))
+  const rankOf = (one: Placed): number => (one === own ? 1 : overlap(one, own) ? 2 : 0)
+  for (const one of entriesOf(entry).toSorted((a, b) => rankOf(a) - rankOf(b))) {
+    const words = one === own ? title : spanAfter(one, edit)
+    const shareOf = ({ start, end }: Span): number =>
+      (Math.min(end, words.end) - Math.max(start, words.start)) /
+      (Math.max(end, words.end) - Math.min(start, words.start))
+    const { index } = entryOf(entry, one)
+    const distanceOf = (other: Placed): number => Math.abs(entryOf(next, other).index - index)
+    const [best] = ofKind(next, kindOf(one.reading))
+      .filter((other) => left.has(other) && overlap(other, words))
+      .toSorted((a, b) => shareOf(b) - shareOf(a) || distanceOf(a) - distanceOf(b))
+    if (best === undefined) continue
+    pairs.set(one, best)
+    left.delete(best)
+  }
+  return pairs
+}
+
+/** Deletes the labelled fields that only dropped entries had, because another entry would take them. */
+function withoutFieldsOf(entry: Entry, dropped: readonly Placed[], next: Entry, edit: TextEdit): TextEdit[] {
+  const kept = labelsOf(entriesOf(entry).filter((one) => !dropped.includes(one)))
+  const starts = labelsOf(dropped)
+    .filter((start) => !kept.includes(start))
+    .map((start) => spanAfter({ start, end: start + 1 }, edit).start)
+  const fields = fieldsIn(next.text).filter(({ start }) => starts.includes(start))
+  return fieldDeletions(next.text, fields).toReversed()
+}
+
+/** Without `mayMark`, the entry itself is dropped if the rules find none in its new words. */
+export function rename(entry: Entry, what: string, mayMark: boolean): Renamed {
+  const { start, end } = sentenceOf(entry)
+  const typed = editBetween(entry.text.slice(start, end), what)
+  const edit = { ...typed, from: start + typed.from, to: start + typed.to }
+  const title = { start, end: start + what.length }
+  const edited = withEdits(entry, [edit])
+  const own = placedOf(entry)
+  if (own === undefined) {
+    // Prose becomes an entry by its first field.
+    const next = entry.span ? { ...edited, span: title } : edited
+    return { entry: next, edits: [edit], marks: [], title, others: [], dropped: [], added: [] }
+  }
+
+  const marks = mayMark && !isWholeBlock(entry) ? marksFor(entry, edited, title, edit) : []
+  const marked = withMarks(edited, marks)
+  const pairs = successors(entry, own, marked, title, edit)
+  const rest = entriesOf(entry).filter((one) => one !== own && !isRejected(entry, one))
+  const dropped = [own, ...rest].filter((one) => !pairs.has(one))
+  const deletions = withoutFieldsOf(entry, dropped, marked, edit)
+  const next = withEdits(marked, deletions)
+  const inNext = (one: Placed): Entry => ({
+    ...next,
+    kind: kindOf(one.reading),
+    index: entryOf(marked, one).index,
+  })
+  const successorOf = (one: Placed): Entry | undefined => {
+    const now = pairs.get(one)
+    return now && inNext(now)
+  }
+  return {
+    entry: successorOf(own) ?? { ...next, index: -1, span: title },
+    edits: [edit, ...deletions],
+    marks,
+    title,
+    others: rest.flatMap((one) => {
+      const now = successorOf(one)
+      return now ? { before: entryOf(entry, one), now } : []
+    }),
+    dropped: dropped.map((one) => entryOf(entry, one)),
+    added: newcomers(entry, marked, title, edit).map(inNext),
+  }
+}

@@ -1,0 +1,233 @@
+/**
+ * Sets a field by writing words: where its value stands in the sentence or the row, or else in a labelled field. Each
+ * edit is read back, and the first that gives the value and leaves every other entry alone is taken.
+ */
+import { applyEdit, BLANK, type FieldName, isBlank, withoutLabelled } from '#shared/plan/fields.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { isSameBudget } from '#shared/reading/budget/total.ts'
+import type { Placed } from '#shared/reading/reader/fields/placed.ts'
+import { FIELDS_OF, parseField } from '#shared/reading/reader/fields/values.ts'
+import { isAllYear } from '#shared/reading/reader/values/time.ts'
+import { printedBudget } from '#shared/reading/render/budgetWords.ts'
+import { formatMonths } from '#shared/reading/render/notes.ts'
+import type { TextEdit } from '#shared/text/punctuation.ts'
+import {
+  entriesOf,
+  type Entry,
+  entryOf,
+  isRejected,
+  placedOf,
+  withEdits,
+  withText,
+  wordsOfField,
+} from './entry.ts'
+import { firstField, type Step, withoutLastField } from './firstField.ts'
+import { addedLabels, changedLabels, type Way } from './labels.ts'
+import type { Values } from './lostValues.ts'
+import { editsInSentence, editsOfRepeat, ONLY_MONTHS, type Wanted } from './ownWords.ts'
+import { changedOthers, hasWords, isInDoubt, isWritten, isWrittenInRow } from './readBack.ts'
+import { editsInLine, waysInRow, wordsInRow } from './row.ts'
+
+export type RewriteOptions = {
+  /** 保留原句: every value becomes a labelled field, because the reader misread the sentence. */
+  keepsSentence?: boolean
+  /** Whether another entry is about to get the same value, so that words which both share may be replaced. */
+  isAlsoSet?: (other: Entry) => boolean
+}
+
+/** The months of the heading under which an item block belongs with its new time. */
+function monthsFor(entry: Entry, { name, words }: Pick<Wanted, 'name' | 'words'>): readonly number[] {
+  if (name !== 'due' || entry.kind !== 'monthlyItem') return entry.months
+  if (isBlank(words) || isAllYear(words)) return []
+  return parseField(entry.kind, name, words, entry.context)?.months ?? entry.months
+}
+
+/** Whether these words of a field take an item block from under its heading. */
+export const isMovedBy = (entry: Entry, name: FieldName, words: string): boolean =>
+  entry.block.kind === 'monthlyItem' && monthsFor(entry, { name, words }).join() !== entry.months.join()
+
+const stepOf = (entry: Entry, wanted: Wanted, edits: Way): Step => ({
+  entry: withEdits({ ...entry, months: monthsFor(entry, wanted) }, edits),
+  edits,
+})
+
+/** The first way that reads back right. They are read one by one, because the first is usually taken. */
+function firstRight(
+  entry: Entry,
+  wanted: Wanted,
+  ways: readonly Way[],
+  mayChange: (other: Entry) => boolean = () => false,
+): Step | undefined {
+  // What an item's words take from its heading moves with them.
+  const moved = monthsFor(entry, wanted) === entry.months ? entry : stepOf(entry, wanted, []).entry
+  for (const way of ways) {
+    const step = stepOf(entry, wanted, way)
+    if (!isWritten(entry, step.entry, wanted.name, wanted.words)) continue
+    if (changedOthers(moved, step.entry, wanted.name)?.every(mayChange)) return step
+  }
+  return undefined
+}
+
+/** Writes the value in another cell of the entry's row, or leaves the row as it is if that has it already. */
+function inRow(
+  entry: Entry,
+  { name, words }: Wanted,
+  mayChange: (other: Entry) => boolean,
+): Step | undefined {
+  const isRight = ({ entry: next }: Step): boolean =>
+    isWrittenInRow(entry, next, name, words) && (changedOthers(entry, next, name)?.every(mayChange) ?? false)
+  for (const next of waysInRow(entry, name, words))
+    if (isRight({ entry: next, edits: [] })) return { entry: next, edits: [] }
+  return editsInLine(entry, name, words)
+    .map((edit) => ({ entry: withText(entry, applyEdit(entry.text, edit)), edits: [edit] }))
+    .find(isRight)
+}
+
+const hasDay = ({ kind, context }: Entry, words: string | null): boolean =>
+  /\d/u.test(parseField(kind, 'due', words ?? '', context)?.time ?? '')
+
+/** A value that the row repeats in another cell, such as the month of the sentence's day, changes there too. */
+function withRepeatInRow(entry: Entry, { name, words, lang }: Wanted, edits: Way): Step | undefined {
+  const step = stepOf(entry, { name, words, lang }, edits)
+  const repeated = wordsInRow(entry, name)
+  const months = name === 'due' ? parseField(entry.kind, name, words, entry.context)?.months : undefined
+  if (repeated === null || (name === 'due' && !months)) return undefined
+  const onlyMonths = months && !hasDay(entry, repeated) ? months : undefined
+  if (onlyMonths?.every((month) => entry.context.cell?.months.includes(month))) return undefined
+  for (const next of waysInRow(step.entry, name, onlyMonths ? formatMonths(onlyMonths, null, lang) : words))
+    if (isWritten(entry, next, name, words) && changedOthers(entry, next, name)?.length === 0)
+      return { entry: next, edits }
+  return undefined
+}
+
+/** Replaces the value's own words, in the sentence or in its row. */
+function inOwnWords(
+  entry: Entry,
+  own: Placed,
+  wanted: Wanted,
+  follows: (other: Entry) => boolean,
+): Step | undefined {
+  const { name, words } = wanted
+  const mayChange = (other: Entry): boolean => hasWords(other, name, words) && follows(other)
+  const ways = editsInSentence(entry, own, wanted).map((edit) => [edit])
+  // In 年终聚餐 | 12月18日 the row gives the time, and 年终 is part of a name.
+  const isRows =
+    !own.spans[name] ||
+    (name === 'due' && hasDay(entry, wordsInRow(entry, name)) && !hasDay(entry, wordsOfField(entry, name)))
+  const step =
+    (isRows ? inRow(entry, wanted, mayChange) : withRepeatInRow(entry, wanted, ways[0] ?? [])) ??
+    firstRight(entry, wanted, ways, mayChange)
+  // A labelled field settles what the sentence leaves open, such as which of two sums counts.
+  return step && name === 'budget' && isInDoubt(step.entry, name) ? undefined : step
+}
+
+/** Writes a labelled field, unless the item's new heading says it all. A blank field clears what stands elsewhere. */
+function inLabel(entry: Entry, own: Placed, wanted: Wanted, mayChange?: (other: Entry) => boolean): Step {
+  const { name, words } = wanted
+  const isMoved = name === 'due' && entry.block.kind === 'monthlyItem' && own.reading.source === 'block'
+  const needsNoWords =
+    words === '' ||
+    (isMoved && !wanted.staysInPlace && (ONLY_MONTHS.test(words) || entry.text.includes(words)))
+  const old = wordsOfField(entry, name)
+  // A dash shows that the sentence, which still has the old words, no longer holds.
+  const needsBlank = words === '' && old !== null && withoutLabelled(entry.text).includes(old)
+  const changed = needsBlank
+    ? undefined
+    : (firstRight(
+        entry,
+        wanted,
+        [...changedLabels(entry, own, wanted), ...(needsNoWords ? [[]] : [])],
+        mayChange,
+      ) ?? withoutLastField(entry, own, wanted))
+  if (changed !== undefined) return changed
+  const value = { ...wanted, words: words || BLANK }
+  const ways = [...(words === '' ? changedLabels(entry, own, value) : []), ...addedLabels(entry, own, value)]
+  return firstRight(entry, value, ways, mayChange) ?? stepOf(entry, value, ways.at(-1) ?? [])
+}
+
+/** A budget as a sentence or a cell prints it: =400*20 is 8000元（400元×20）. */
+export function inPrint({ table }: Entry, wanted: Wanted): Wanted {
+  const { name, words, lang } = wanted
+  if (name !== 'budget' || !/[=＝*＊]|\d ?(?:千|[kx]\b)/iu.test(words)) return wanted
+  const { sum, working } = printedBudget(words, lang, table?.conventions.currency)
+  return { ...wanted, words: working ? sum + (lang === 'en' ? ` (${working})` : `（${working}）`) : sum }
+}
+
+export function writeField(
+  entry: Entry,
+  wanted: Wanted,
+  options: RewriteOptions,
+  isSharer: (other: Entry) => boolean = () => false,
+): Step & { replacesWords: boolean } {
+  const { name } = wanted
+  const own = placedOf(entry)
+  if (own === undefined) return { ...firstField(entry, wanted), replacesWords: false }
+  const old = wordsOfField(entry, name) ?? wordsInRow(entry, name) ?? ''
+  const isEmptyCell = isBlank(old) && entry.context.cell !== null
+  const replaced =
+    !options.keepsSentence || isEmptyCell
+      ? inOwnWords(
+          entry,
+          own,
+          inPrint(entry, wanted),
+          (other) => isSharer(other) || options.isAlsoSet?.(other) === true,
+        )
+      : undefined
+  if (replaced !== undefined) return { ...replaced, replacesWords: replaced.entry !== entry && !isEmptyCell }
+
+  const step = inLabel(entry, own, wanted, isSharer)
+  const now = placedOf(step.entry)
+  const wasLabelled = own.spans[name]?.[0]?.label !== undefined && !isBlank(old)
+  const repeats =
+    now && wasLabelled && !options.keepsSentence ? editsOfRepeat(step.entry, now, wanted, old) : []
+  const reworded = firstRight(
+    step.entry,
+    wanted,
+    repeats.map((edit) => [edit]),
+    isSharer,
+  )
+  if (reworded === undefined) return { ...step, replacesWords: false }
+  return { entry: reworded.entry, edits: [...step.edits, ...reworded.edits], replacesWords: true }
+}
+
+/** Writes labelled fields of other entries in the entry's text. */
+export function writeOthers(entry: Entry, others: readonly [Entry, Values][], lang: Plan['lang']): Step {
+  const { kind, index } = entry
+  const edits: TextEdit[] = []
+  let now = entry
+  for (const [other, changes] of others.toReversed())
+    for (const name of FIELDS_OF[other.kind]) {
+      const words = changes[name]
+      const own = { ...now, kind: other.kind, index: other.index }
+      if (words === undefined || hasWords(own, name, words)) continue
+      const placed = placedOf(own)
+      const step = placed && inLabel(own, placed, { name, words, lang })
+      edits.push(...(step?.edits ?? []))
+      now = withEdits(now, step?.edits ?? [])
+    }
+  return { entry: { ...now, kind, index }, edits }
+}
+
+/** The entries that list this one's budget too. The total counts it once, so a new sum has to be theirs as well. */
+function sharersOfBudget(entry: Entry): Entry[] {
+  const own = placedOf(entry)
+  if (!own?.reading.amount) return []
+  return entriesOf(entry)
+    .filter((one) => one !== own && !isRejected(entry, one) && isSameBudget(own.reading, one.reading))
+    .map((one) => entryOf(entry, one))
+}
+
+export function writeBudget(
+  entry: Entry,
+  wanted: Wanted,
+  options: RewriteOptions,
+): ReturnType<typeof writeField> {
+  const sharers = wanted.words === '' ? [] : sharersOfBudget(entry)
+  if (sharers.length === 0) return writeField(entry, wanted, options)
+  const isSharer = ({ block, kind, index }: Entry): boolean =>
+    sharers.some((one) => one.block.id === block.id && one.kind === kind && one.index === index)
+  const step = writeField(entry, wanted, options, isSharer)
+  const shared = sharers.map((one): [Entry, Values] => [one, { budget: wanted.words }])
+  const { entry: next, edits } = writeOthers(step.entry, shared, wanted.lang)
+  return { ...step, entry: next, edits: [...step.edits, ...edits] }
+}
