@@ -1,22 +1,31 @@
-/** Sets and clears every field of every row, reads the whole plan again, and counts what does not hold. */
+/** Renames every row, sets and clears each of its fields, reads the whole plan again, and counts what does not hold. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type FieldName, isBlank, withoutLabelled } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { measureFinder } from '#shared/plugins/year/progress/draftMeasures.ts'
+import { isSameBudget } from '#shared/reading/budget/total.ts'
 import { hasField, kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import { FIELDS_OF, hasValues, parseField, valuesIn } from '#shared/reading/reader/fields/values.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { applyChange } from '#shared/writing/change.ts'
+import { entryIn } from '#shared/writing/fields/entry.ts'
+import { rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import type { EntryRef } from '#shared/writing/operations.ts'
+import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { testId } from '../harness/ids.ts'
 import { rowsIn } from '../harness/operations.ts'
 
-type Outcome = 'holds' | 'refused' | 'does not read back' | 'changes another entry'
-type Trial = { name: FieldName; words: string; before: string; after: string; outcome: Outcome }
+type Outcome =
+  | 'holds'
+  | 'drops an entry, as its preview says'
+  | 'refused'
+  | 'does not read back'
+  | 'changes another entry'
+type Trial = { name: FieldName | 'what'; words: string; before: string; after: string; outcome: Outcome }
 
 const VALUES: Record<'zh' | 'en', Record<FieldName, string>> = {
   zh: { target: '17', due: '11月', frequency: '每两周', status: '待定', owners: '罗斌', budget: '4200元' },
@@ -46,14 +55,25 @@ function hasValue(reading: Reading, name: FieldName, words: string): boolean {
   return Object.keys(values).length > 0 ? hasValues(reading, values) : reading.words?.[name] === words
 }
 
-/** The values of all entries but one. They are listed by block, because a moved item changes the order. */
-const valuesWithout = ({ goals, monthly }: Plan, own: Reading | undefined): string =>
-  JSON.stringify(
-    [...goals, ...monthly]
-      .filter((one) => one !== own)
-      .toSorted((a, b) => a.block.localeCompare(b.block))
-      .map((one) => [one.block, FIELDS_OF[kindOf(one)].map((name) => valuesIn(kindOf(one), name, one))]),
-  )
+const valuesOf = (one: Reading, without?: FieldName): string =>
+  JSON.stringify([
+    one.block,
+    FIELDS_OF[kindOf(one)].map((name) => name !== without && valuesIn(kindOf(one), name, one)),
+  ])
+
+/**
+ * The values of all entries but one, sorted because a moved item changes the order. With `sharesBudget`, an entry that
+ * lists the same budget may get the new one too.
+ */
+const valuesWithout = ({ goals, monthly }: Plan, own: Reading | undefined, sharesBudget = false): string =>
+  [...goals, ...monthly]
+    .filter((one) => one !== own)
+    .map((one) => {
+      const isShared = sharesBudget && own?.amount && one.block === own.block && isSameBudget(own, one)
+      return valuesOf(one, isShared ? 'budget' : undefined)
+    })
+    .toSorted()
+    .join()
 
 const alike = (plan: Plan, { block, kind }: EntryRef): Reading[] =>
   (kind === 'goal' ? plan.goals : plan.monthly).filter((one) => one.block === block)
@@ -65,8 +85,44 @@ function outcomeOf(before: Plan, after: Plan, ref: EntryRef, name: FieldName, wo
     old.length === now.length && !ref.span ? now.slice(ref.index, ref.index + 1) : after.monthly
   const holding = candidates.filter((one) => hasValue(one, name, words))
   if (holding.length === 0) return 'does not read back'
-  const others = valuesWithout(before, ref.span ? undefined : old[ref.index])
-  return holding.some((one) => valuesWithout(after, one) === others) ? 'holds' : 'changes another entry'
+  const own = ref.span ? undefined : old[ref.index]
+  const isKept = (one: Reading): boolean =>
+    valuesWithout(after, one) === valuesWithout(before, own) ||
+    (name === 'budget' && valuesWithout(after, one, true) === valuesWithout(before, own, true))
+  return holding.some(isKept) ? 'holds' : 'changes another entry'
+}
+
+const TITLES = { zh: '举办游园活动', en: 'Hold the garden party' }
+
+/** A new title states no value, so every entry is to keep all of its own. */
+function renaming(
+  text: ReadText,
+  ref: EntryRef & { entry: Reading },
+  reread: ReturnType<typeof makeReader>,
+): Trial {
+  const words = TITLES[text.plan.lang === 'en' ? 'en' : 'zh']
+  const entry = entryIn(text, ref)
+  const dropped = entry ? rewriteEntry(entry, { what: words }, text.plan.lang).dropped : []
+  const { change, refused } = write(text, [{ type: 'set', entry: ref, changes: { what: words } }], testId)
+  const { front, blocks } = applyChange(text, change)
+  const { plan } = reread(front, blocks)
+  const isHeld = alike(plan, ref).some(
+    (one) => one.quote.includes(words) && valuesOf(one, 'status') === valuesOf(ref.entry, 'status'),
+  )
+  const [old = [], now = []] = [text.plan, plan].map(({ goals, monthly }) =>
+    [...goals, ...monthly].map((one) => valuesOf(one, 'status')),
+  )
+  const isKept = now.every((one) => old.includes(one)) && now.length + dropped.length === old.length
+  const outcome = (): Outcome => {
+    if (refused.size > 0) return 'refused'
+    if (!isHeld) return 'does not read back'
+    if (!isKept) return 'changes another entry'
+    return dropped.length > 0 ? 'drops an entry, as its preview says' : 'holds'
+  }
+  const [before = '', after = ''] = [text.blocks, blocks].map(
+    (all) => all.find(({ id }) => id === ref.block)?.text,
+  )
+  return { name: 'what', words, before, after, outcome: outcome() }
 }
 
 function trialsIn(source: string): Trial[] {
@@ -79,7 +135,8 @@ function trialsIn(source: string): Trial[] {
     span: { start, end },
   }))
   const refs: (EntryRef & { entry?: Reading })[] = [...rowsIn(text), ...measures]
-  return refs.flatMap((ref) =>
+  const titles = rowsIn(text).map((row) => renaming(text, row, reread))
+  const values = refs.flatMap((ref) =>
     FIELDS_OF[ref.kind].flatMap((name) =>
       [valueFor(ref.entry, name, text.plan), ...(ref.span ? [] : [''])].map((words): Trial => {
         const { change, refused } = write(
@@ -97,7 +154,11 @@ function trialsIn(source: string): Trial[] {
       }),
     ),
   )
+  return [...titles, ...values]
 }
+
+const countOf = (trials: readonly Trial[], outcome: Outcome): number =>
+  trials.filter((one) => one.outcome === outcome).length
 
 export function fields({ plans, out }: { plans?: string; out?: string }): void {
   const texts =
@@ -107,15 +168,21 @@ export function fields({ plans, out }: { plans?: string; out?: string }): void {
           .filter((file) => file.endsWith('.txt'))
           .map((file) => readFileSync(join(plans, file), 'utf8'))
   const trials = texts.flatMap(trialsIn)
-  const reworded = trials.filter(({ before, after }) => withoutLabelled(before) !== withoutLabelled(after))
-  console.log(
-    `${trials.length} changes in ${texts.length} plans, of which ${reworded.length} reword a sentence`,
+  const { titles = [], values = [] } = Object.groupBy(trials, ({ name }) =>
+    name === 'what' ? 'titles' : 'values',
   )
-  for (const fault of ['refused', 'does not read back', 'changes another entry'])
-    console.log(`${fault}: ${trials.filter(({ outcome }) => outcome === fault).length}`)
+  const reworded = values.filter(({ before, after }) => withoutLabelled(before) !== withoutLabelled(after))
+  console.log(
+    `${values.length} changes in ${texts.length} plans, of which ${reworded.length} reword a sentence`,
+  )
+  const faults: Outcome[] = ['refused', 'does not read back', 'changes another entry']
+  for (const fault of faults) console.log(`${fault}: ${countOf(values, fault)}`)
+  console.log(`${titles.length} new titles`)
+  for (const fault of [...faults, 'drops an entry, as its preview says' as const])
+    console.log(`${fault}: ${countOf(titles, fault)}`)
   if (out === undefined) return
   mkdirSync(out, { recursive: true })
-  const faults = trials.filter(({ outcome }) => outcome !== 'holds')
+  const failed = trials.filter(({ outcome }) => outcome !== 'holds')
   writeFileSync(join(out, 'sentences.json'), JSON.stringify(reworded, null, 1))
-  writeFileSync(join(out, 'faults.json'), JSON.stringify(faults, null, 1))
+  writeFileSync(join(out, 'faults.json'), JSON.stringify(failed, null, 1))
 }

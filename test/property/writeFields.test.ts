@@ -4,6 +4,9 @@ import { expect, test } from 'vitest'
 import type { Block } from '#shared/plan/block.ts'
 import { isBlank, withoutLabelled } from '#shared/plan/fields.ts'
 import { entryIn, placedOf } from '#shared/writing/fields/entry.ts'
+import { isSameBudget } from '#shared/reading/budget/total.ts'
+import type { TaskRow } from '#shared/reading/table/table.ts'
+import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { hasField } from '#shared/reading/reader/fields/spans.ts'
 import { FIELDS_OF, valuesIn } from '#shared/reading/reader/fields/values.ts'
 import { rewriteEntry } from '#shared/writing/fields/rewrite.ts'
@@ -11,6 +14,7 @@ import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { FIRST_SEED, sampled } from '../harness/cases.ts'
 import { testId } from '../harness/ids.ts'
+import { linesIn, rowsIn, textOf, written } from '../harness/operations.ts'
 
 const TEXTS = {
   'zh-Hans': {
@@ -26,6 +30,7 @@ const TEXTS = {
       '中秋节前走访退休职工',
       '由工会牵头、行政配合，7月组织疗养（经费：9000元）',
       '坚持从实际出发',
+      '举办灯会（负责人：高洁，2月前完成）',
     ],
     separators: ['。', '；', '，'],
     target: ['7个', '市级示范'],
@@ -44,6 +49,7 @@ const TEXTS = {
       'Run 3 workshops in June',
       'Tom will organise a barbecue in July, with up to £400',
       'We value all views',
+      'Hold a fair in August (Owner: Jo, weather permitting)',
     ],
     separators: ['. ', '; '],
     target: ['7 people', 'one per class'],
@@ -116,11 +122,77 @@ test.each(['zh-Hans', 'en'] as const)('a write holds, and changes nothing else: 
               true,
             ])
           else if (isOwn) expect(reading.words?.[name], change).toBe(words)
-          for (const kept of FIELDS_OF[kind].filter((one) => one !== name || !isOwn))
-            expect(valuesIn(kind, kept, reading), change).toEqual(valuesIn(kind, kept, before[at]?.reading))
+          // A budget that the total counts once stays one.
+          const old = before[at]?.reading ?? reading
+          const isShared =
+            name === 'budget' && words !== '' && own.reading.amount && isSameBudget(own.reading, old)
+          for (const kept of FIELDS_OF[kind].filter((one) => one !== name || !(isOwn || isShared)))
+            expect(valuesIn(kind, kept, reading), change).toEqual(valuesIn(kind, kept, old))
         }
       }
     },
   )
   fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(50, 3000) })
 })
+
+const TITLES = {
+  'zh-Hans': ['游园', '办好读书会', '慰问'],
+  en: ['Garden party', 'Start a book club', 'Visits'],
+}
+
+const valuesOf = ({ kind, months, entry, cells }: TaskRow): string =>
+  JSON.stringify([kind, months, 'value' in entry && entry.value, cells.frequency, entry.owners, entry.amount])
+const totalOf = (text: ReadText): number =>
+  rowsIn(text).reduce((sum, { cost }) => sum + (cost?.value ?? 0), 0)
+
+test.each(['zh-Hans', 'en'] as const)(
+  'a new title keeps all values, and a budget counts once: %s',
+  LIMIT,
+  (lang) => {
+    const { clauses: all, separators, owners } = TEXTS[lang]
+    const head = lang === 'en' ? 'Work plan 2027\nActions' : '2027年工作计划\n一、主要措施'
+    const property = fc.property(
+      fc.shuffledSubarray(all, { minLength: 2, maxLength: 4 }),
+      fc.constantFrom(...separators),
+      fc.array(fc.tuple(fc.nat(59), fc.constantFrom('what', 'budget', 'owners'), fc.nat(59)), {
+        minLength: 3,
+        maxLength: 6,
+      }),
+      fc.boolean(),
+      (clauses, separator, steps, isWordsOnly) => {
+        let text = textOf(`${head}\n${clauses.join(separator)}${pick(separators, 0).trim()}`)
+        for (const [step, [which, name, value]] of steps.entries()) {
+          const [before, rows] = [{ ...text, isWordsOnly }, rowsIn(text)]
+          const own = rows[which % rows.length]
+          const entry = own && entryIn(before, own)
+          // A row in doubt is in no total.
+          if (!own || !entry || rows.some((one) => one.entry.doubt?.reason === 'two-values')) return
+          const sum = 101 + step
+          const changes = {
+            [name]: {
+              what: pick(TITLES[lang], value),
+              budget: lang === 'en' ? `£${sum}` : `${sum}元`,
+              owners: pick(owners, value),
+            }[name],
+          }
+          text = written(before, { type: 'set', entry: own, changes })
+          const change = `${linesIn(before).at(-1)} → ${linesIn(text).at(-1)} (${own.key} ${JSON.stringify(changes)})`
+          if (name === 'budget') {
+            const counted = rows.find(
+              ({ entry: one, cost }) =>
+                cost && (one === own.entry || (own.entry.amount && isSameBudget(own.entry, one))),
+            )
+            expect(totalOf(text), change).toBe(totalOf(before) - (counted?.cost?.value ?? 0) + sum)
+          } else if (rewriteEntry(entry, changes, lang).dropped.length === 0) {
+            expect(totalOf(text), change).toBe(totalOf(before))
+            // A sum that may be an income is not kept, and the rules may find another entry beside the new words.
+            const kept =
+              name === 'what' ? rows.filter(({ entry: one }) => one.doubt?.reason !== 'unclear-sum') : []
+            expect(rowsIn(text).map(valuesOf), change).toEqual(expect.arrayContaining(kept.map(valuesOf)))
+          }
+        }
+      },
+    )
+    fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(50, 1500) })
+  },
+)
