@@ -160,12 +160,15 @@ function isAccountedFor(
   })
 }
 
-/** 教师节慰问 names an occasion. `check` compares an item's festival with its month. */
-const isOccasion = (statement: Statement, { entry, placed }: Subject): boolean =>
-  statement.field === 'due' &&
-  statement.readings.every(({ dates }) => dates.every(({ isFestival }) => isFestival)) &&
-  (!isLabelled(placed, 'due') ||
-    ('festival' in entry && entry.festival !== null && entry.months.length === 1 && entry.time === null))
+/** 教师节慰问 names an occasion, and `check` compares that with its month. 春节前夕 is a time. */
+function isOccasion(statement: Statement, { entry, placed }: Subject): boolean {
+  const dates = statement.field === 'due' ? statement.readings.flatMap((time) => time.dates) : null
+  if (!dates?.every(({ isFestival }) => isFestival)) return false
+  if (!isLabelled(placed, 'due')) return true
+  const isInMonth =
+    'festival' in entry && entry.festival !== null && entry.months.length === 1 && entry.time === null
+  return isInMonth && dates.every(({ qualifier }) => qualifier === undefined)
+}
 
 /** What an entry's row has in its own columns. A cell that other work takes is theirs. */
 function statementsInRow({ context }: BlockSource, near: readonly Subject[]): Statement[] {
@@ -179,7 +182,7 @@ function statementsInRow({ context }: BlockSource, near: readonly Subject[]): St
     ...statedFrequencies(words),
     ...(amount === null || isShared('budget')
       ? []
-      : statedSums(/\d$/u.test(amount) ? amount + unit : amount)),
+      : statedSums(/^[^\p{Sc}]*\d$/u.test(amount) ? amount + unit : amount)),
     ...(owner === null || isShared('owners') ? [] : namesIn(owner).map((name) => nameAt(name, 0))),
   ]
 }

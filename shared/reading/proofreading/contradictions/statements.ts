@@ -103,7 +103,8 @@ export const statedNothing = (text: string): Statement[] =>
       const words = clause.trimEnd()
       const plain = plainForm(words)
       const isDenied = NAMES_MONEY.test(plain) && DENIES.test(plain) && plain.search(FIGURE) < 0
-      if (!/\p{L}{2}/u.test(words) || !(costsNothing(words) || isDenied)) return []
+      const isFree = costsNothing(words) || costsNothing(/^\p{L}+(?= )/u.exec(words)?.[0] ?? '')
+      if (!/\p{L}{2}/u.test(words) || !(isFree || isDenied)) return []
       const amount = { comparator: '=' as const, value: 0, valueMax: null, unit: '' }
       return { field: 'budget', role: 'total', amount, words, start, end: start + words.length }
     },
@@ -111,7 +112,7 @@ export const statedNothing = (text: string): Statement[] =>
 
 /** The seasons and the school holidays of the north, each with the months that it can mean. */
 const SEASONS: readonly [RegExp, string][] = [
-  [/(?<!青)春[季天]?|\bspring\b/giu, '2-5月'],
+  [/(?<![青新])春[季天]?|\bspring\b/giu, '2-5月'],
   [/夏[季天]?|暑[期假]|\bsummer\b/giu, '6-9月'],
   [/秋[季天]?|\bautumn\b|(?<=\bthe )fall\b/giu, '9-11月'],
   [/冬[季天]?|寒假|\bwinter\b/giu, '11月、12月、1月、2月'],
