@@ -104,14 +104,24 @@ describe('a new title in prose', () => {
   test.each([
     [GOALS, '搞好革新', ['每人提建议3条|3条']],
     [GOALS, '每班完成小革新5项', ['每人提建议3条|3条', '每班完成小革新5项|5项|900元']],
+    [
+      '9月9日召开革新表彰会，拨款5000元，孙丽主持筹备（负责人：马建国）。',
+      '革新庆功会',
+      ['革新庆功会，孙丽主持筹备|9月9日|马建国|5000元'],
+    ],
+    [
+      '10月底前建成革新工作室1间，使参与率达到60%，由何伟负责。每季度开一次会。',
+      '搞好革新',
+      ['使参与率达到60%|60%|10月底前|何伟', '每季度开一次会|每季度'],
+    ],
     ['提高素质。6月5日前完成革新（经费：900元）。', '搞好革新', ['搞好革新|6月5日前|900元']],
   ])(
-    'needs no mark in 建议模式, so %s with %s has the same rows once it is accepted',
+    'in 建议模式, %s with %s is one suggestion, and has the same rows once it is accepted',
     (lines, what, rows) => {
       const plan = new SuggestedPlan(docWithCells(`${TITLE}## 一、主要措施\n${lines}`))
       rename(plan.draft.doc, what, true)
       plan.submit()
-      expect(new Set(plan.acceptAll())).toEqual(new Set(['applied']))
+      expect(plan.acceptAll()).toEqual(['applied'])
       expect([rowsAt(plan.draft.doc), rowsAt(plan.doc)]).toEqual([rows, rows])
     },
   )

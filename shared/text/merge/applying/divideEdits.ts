@@ -1,4 +1,5 @@
 /** Divides the edits of blocks that stay where they are: text by clause, and a table by row, column and cell. */
+import { fieldsIn, withoutLabelled } from '#shared/plan/fields.ts'
 import { NODES } from '../../schema.ts'
 import { pushAll, spliced } from '../arrays.ts'
 import { sameContent } from '../attributes.ts'
@@ -27,6 +28,7 @@ import { isBreak, type Token } from '../tokens.ts'
 export type Selection = { blocks: readonly string[]; moved: readonly string[] }
 
 const CLAUSE_END = /^[，。；：！？,.;:!?\n]?$/u
+const SENTENCE_END = /^[。！？.!?\n]?$/u
 /** Rows on each side that a row's change keeps, to find its place. */
 const ROWS_AROUND = 2
 
@@ -60,14 +62,25 @@ function toNodes(tokens: readonly Token[]): Node[] {
 }
 
 /** A split or join is a change of its own. A clause may also end with the first edit, or begin with the second. */
-function areApart(first: Hunk, second: Hunk, base: readonly Token[]): boolean {
+function areApart(first: Hunk, second: Hunk, base: readonly Token[], bySentence: boolean): boolean {
+  if ([first, second].some(({ removed, inserted }) => [...removed, ...inserted].some(isBreak))) return true
+  const between = base.slice(first.to, second.from)
+  if (bySentence) return between.some(({ text }) => SENTENCE_END.test(text))
   const edges = [first.removed.at(-1), first.inserted.at(-1), second.removed[0], second.inserted[0]]
-  return (
-    [first, second].some(({ removed, inserted }) => [...removed, ...inserted].some(isBreak)) ||
-    [...edges, ...base.slice(first.to, second.from)].some(
-      (token) => token !== undefined && CLAUSE_END.test(token.text),
-    )
+  return [...edges, ...between].some((token) => token !== undefined && CLAUSE_END.test(token.text))
+}
+
+const wordsOf = (nodes: Body): string => nodes.map(ownText).join('\n')
+
+/** Whether words change while fields come or go. A value may then move between them, so no clause can go alone. */
+function movesValues({ from, to }: Version): boolean {
+  const [old = '', now = ''] = [from, to].map(wordsOf)
+  const [before, after] = [old, now].map((text) =>
+    fieldsIn(text)
+      .map(({ name }) => name)
+      .join(),
   )
+  return before !== after && withoutLabelled(old) !== withoutLabelled(now)
 }
 
 const isKept = (a: Node, b: Node): boolean => a.attrs['id'] === b.attrs['id'] && isSame(a, b)
@@ -79,10 +92,13 @@ function byClause({ from, to }: Version): Version[] {
   if (script === null) return []
   const { base, kept } = script
   const clauses: Hunk[][] = []
+  const bySentence = movesValues({ from, to })
+  // The script moves words that went into a field, which would be a change of its own.
+  if (bySentence && wordsOf(toNodes(base)) !== wordsOf(from)) return []
   for (const hunk of script.hunks.ours) {
     const clause = clauses.at(-1) ?? []
     const last = clause.at(-1)
-    if (last === undefined || areApart(last, hunk, base)) clauses.push([hunk])
+    if (last === undefined || areApart(last, hunk, base, bySentence)) clauses.push([hunk])
     else clause.push(hunk)
   }
   const edited = clauses.map((hunks) =>
