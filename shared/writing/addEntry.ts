@@ -1,6 +1,5 @@
 /** Adds a goal or an item where the plan keeps the others: in its table, or else as a block of its own. */
 import { type Block, hasNoText } from '#shared/plan/block.ts'
-import type { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type EntryKind, parseField } from '#shared/reading/reader/fields/values.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
@@ -115,24 +114,26 @@ function addBlock(copy: WorkingCopy, entry: Addition, text: string, lang: Plan['
   if (kind === 'monthlyItem') labelLikeNeighbours(copy, id)
 }
 
-/** The table that holds `near`. Without that, the one with the most items, unless items are blocks. */
-function tableFor(copy: WorkingCopy, near: BlockId | undefined): number | undefined {
+/** The table that holds `near`. Without that, the one with the most items, or with this month's if other items are blocks. */
+function tableFor(copy: WorkingCopy, { near, months }: Addition): number | undefined {
   if (near !== undefined) return copy.block(near)?.cell?.table
-  if (copy.blocks.some(({ kind }) => kind === 'monthlyItem')) return undefined
   const { plan, text } = copy.read()
   const tables = new Map(Array.from(text.cells.keys(), ({ id, cell }) => [id, cell?.table]))
-  const items = Map.groupBy(plan.monthly, ({ block }) => tables.get(block))
+  const blocks = copy.blocks.filter(({ kind }) => kind === 'monthlyItem')
+  const hasMonth = (one: { months?: readonly number[] }): boolean =>
+    months.length > 0 && one.months?.join() === months.join()
+  if (blocks.some(hasMonth)) return undefined
+  const items = Map.groupBy(blocks.length > 0 ? plan.monthly.filter(hasMonth) : plan.monthly, ({ block }) =>
+    tables.get(block),
+  )
   items.delete(undefined)
   return [...items].toSorted(([, a], [, b]) => b.length - a.length)[0]?.[0]
 }
 
 /** False if the plan keeps its items in no table, or the new one would not read back right there. */
-function addToTable(
-  copy: WorkingCopy,
-  { id, months, near, changes: all }: Addition,
-  lang: Plan['lang'],
-): boolean {
-  const table = tableFor(copy, near)
+function addToTable(copy: WorkingCopy, addition: Addition, lang: Plan['lang']): boolean {
+  const { id, months, changes: all } = addition
+  const table = tableFor(copy, addition)
   if (table === undefined) return false
   const changes = months.length === 0 ? all : { due: monthsInWords(months, null, lang), ...all }
   const monthCells = monthCellsOf(copy, table)

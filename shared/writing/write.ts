@@ -81,6 +81,7 @@ function run(copy: WorkingCopy, operation: Operation, all: readonly Operation[])
   if (operation.type === 'move') return moveItem(copy, entry, operation)
   return setFields(copy, entry, operation.changes, {
     keepsSentence: operation.keepsSentence ?? false,
+    isInBulk: all.length > 1,
     isAlsoSet: (other) => isAlsoSet(copy, all, operation, other),
   })
 }

@@ -61,6 +61,14 @@ test('a new title says which row goes with the old words, and keeps its own cell
   await expect.poll(() => table.row('做问卷调查').cell('budget').textContent()).toBe('5,000元')
 })
 
+test('a new title says that it does not keep a doubted sum', async () => {
+  const plan = await mountTable('2027年工作计划\n一、月度安排\n三月份：\n1、义卖，预计可收900元')
+  await plan.table.row('义卖').cell('title').click()
+  await plan.press('ControlOrMeta+a')
+  await plan.type('爱心义卖')
+  await expect.poll(() => plan.table.root.textContent()).toContain('“900元”不再保留')
+})
+
 test('five items get one owner in at most eight clicks, and one undo takes that back', async () => {
   const plan = await mount(TABLE_PLAN)
   const { table, editor } = plan
@@ -290,8 +298,8 @@ test('retyping a cell confirms a doubted sum, and moves an item to the day that 
     ['植树', 'time', '4月17日'],
   ] as const) {
     await table.row(row).cell(column).click()
-    await plan.press('Backspace')
-    await plan.type(words)
+    await plan.press('ControlOrMeta+a')
+    await plan.page.keyboard.insertText(words)
     await plan.press('Enter')
   }
   await expect.poll(() => table.group('4月').titles()).toHaveLength(1)

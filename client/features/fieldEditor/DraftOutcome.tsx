@@ -28,6 +28,10 @@ export function DraftOutcome({ draft, onKeepSentence }: DraftOutcomeProps) {
       ({ before, text }) => before !== text,
     )
   const replacesWords = result.replacesWords && !(rows && result.edits.length === 0)
+  // A new title does not turn a sum that may be an income into a budget.
+  const sum = opened.reading?.amount ? cellsOf(opened.reading, draft.lang).budget : ''
+  const losesSum =
+    sum !== '' && draft.words.budget === undefined && draft.reading !== undefined && !draft.reading.amount
   if (changed.length === 0 && !keepsSentence) return null
   return (
     <div className="stack gap-1 fix-outcome">
@@ -40,6 +44,7 @@ export function DraftOutcome({ draft, onKeepSentence }: DraftOutcomeProps) {
           {words.dropped[kindOf(reading)](cellsOf(reading, draft.lang).title)}
         </p>
       ))}
+      {losesSum && <p className="hint text-bad">{words.unkeptSum(sum)}</p>}
       {(keepsSentence || replacesWords) && (
         <Checkbox label={words.keepSentence} checked={keepsSentence} onChange={onKeepSentence} />
       )}

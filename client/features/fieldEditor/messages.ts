@@ -72,6 +72,7 @@ export const fieldFormWords = messages({
     conflict: '别人刚改了同一处，见下。可以把对方的补进上面；再按“保存”，这一处就用你写的。',
     draftLabels: { goal: '目标', monthlyItem: '月度工作' },
     keepSentence: '保留原句',
+    unkeptSum: (sum: string) => `“${sum}”不再保留。如果是经费，请再填一次。`,
     dropped: {
       goal: (title: string) => `目标“${title}”也出自原句，改写后不再列入任务表。`,
       monthlyItem: (title: string) => `工作“${title}”也出自原句，改写后不再列入任务表。`,
@@ -132,6 +133,7 @@ export const fieldFormWords = messages({
       'Somebody has just changed the same words, as shown below. Add theirs above, or save again to use yours.',
     draftLabels: { goal: 'Goal', monthlyItem: 'Monthly item' },
     keepSentence: 'Keep my sentence',
+    unkeptSum: (sum: string) => `“${sum}” is not kept. If it is a cost, enter it as the budget.`,
     dropped: {
       goal: (title: string) => `The goal “${title}” comes from the old words too, and will leave the table.`,
       monthlyItem: (title: string) =>

@@ -196,6 +196,8 @@ export function CellEditor(props: CellEditorProps) {
           onOpen()
         }}
         onChange={({ target }) => change(target.value)}
+        // React reports no change if a paste or an input method replaces the words by the same.
+        onInput={({ currentTarget }) => currentTarget.value === value && change(value)}
       />
       {proposed !== null && (
         <>

@@ -2,27 +2,44 @@
 import type { FieldName } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { hasField, overlap, type Reading } from '#shared/reading/reader/fields/spans.ts'
-import { FIELDS_OF, hasValues, parseField, valuesIn } from '#shared/reading/reader/fields/values.ts'
+import {
+  emptyField,
+  FIELDS_OF,
+  hasValues,
+  parseField,
+  valuesIn,
+} from '#shared/reading/reader/fields/values.ts'
 import type { Span } from '#shared/reading/reader/text/clauses.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
 import { type Entry, isWholeBlock, placedOf, sentenceOf, wordsOfField } from './entry.ts'
-import { wordsOfValue } from './fieldWords.ts'
+import { monthsInWords, wordsOfValue } from './fieldWords.ts'
 import { isInDoubt } from './readBack.ts'
 import type { Renamed } from './rename.ts'
+import { wordsInRow } from './row.ts'
 
 type Lang = Plan['lang']
 export type Values = Partial<Record<FieldName, string>>
 
-/** Words for a label. The sentence's own may need the rest of it: the 3000元 of 每次3000元. */
+/** Words for a label. The sentence's own may need the rest of it: the 3000元 of 每次3000元, the March of "13 March". */
 function wordsToKeep(entry: Entry, reading: Reading, name: FieldName, lang: Lang): string {
+  const { target, time } = cellsOf(reading, lang)
   const written = wordsOfField(entry, name)
-  const shown = name === 'target' ? cellsOf(reading, lang).target : wordsOfValue(reading, name, lang)
-  const said = parseField(entry.kind, name, written ?? '', entry.context) ?? {}
-  const isWhole =
-    (name !== 'budget' && name !== 'target') ||
-    !hasField(reading, name) ||
-    (hasField(said, name) && hasValues(reading, said))
-  return (isWhole ? written : null) ?? shown
+  const value = name === 'target' ? target : wordsOfValue(reading, name, lang)
+  const givesValue = (words: string | null): boolean => {
+    const said = parseField(entry.kind, name, words ?? '', entry.context)
+    return said !== null && hasValues(reading, said)
+  }
+  const isSameTime = (words: string | null): boolean =>
+    hasValues(
+      { ...emptyField(entry.kind, name), ...parseField(entry.kind, name, words ?? '', entry.context) },
+      valuesIn(entry.kind, name, reading),
+    )
+  const months = 'task' in reading ? monthsInWords(reading.months, reading.part, lang) : value
+  // 年终评优，12月20日前完成 has its month in other words than its day.
+  if (name === 'due')
+    return [written, time, reading.time ?? null, months].find(isSameTime) ?? written ?? (time || value)
+  const isWhole = (name !== 'budget' && name !== 'target') || !hasField(reading, name) || givesValue(written)
+  return (isWhole ? written : null) ?? value
 }
 
 /** A lunar festival gives a month only in the plan's year. */
@@ -40,7 +57,7 @@ function changedValues(before: Entry, after: Entry, lang: Lang, title?: Span): V
       (name !== 'due' ||
         festivalOf(old.reading) === festivalOf(now.reading) ||
         hasField(old.reading, name)) &&
-      (words === null || words === wordsOfField(after, name))
+      (words === null || words === wordsOfField(after, name) || (!span && wordsInRow(after, name) !== null))
     const isTyped =
       title &&
       (span ? overlap(span, title) : words === null && hasField(now.reading, name) && isWholeBlock(after))

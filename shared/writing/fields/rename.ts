@@ -5,7 +5,7 @@
 import { endOfWords, fieldDeletions, fieldsIn } from '#shared/plan/fields.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { kindOf, overlap, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
-import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
+import type { EntryKind, FieldValues } from '#shared/reading/reader/fields/values.ts'
 import type { Span } from '#shared/reading/reader/text/clauses.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { entryMark, spanAfter, withMark } from './blockText.ts'
@@ -17,6 +17,7 @@ import {
   isRejected,
   isWholeBlock,
   placedOf,
+  readingOf,
   sentenceOf,
   withEdits,
 } from './entry.ts'
@@ -73,6 +74,9 @@ const labelsOf = (entries: readonly Placed[]): number[] =>
     Object.values(spans).flatMap((all) => all.flatMap(({ label }) => label ?? [])),
   )
 
+const isSameRoutine = (one: FieldValues, other: FieldValues = {}): boolean =>
+  Boolean(one.recurrence) && one.recurrence?.every === other.recurrence?.every
+
 function marksFor(entry: Entry, next: Entry, title: Span, edit: TextEdit): MarkedWords[] {
   const old = sentenceOf(entry)
   const neighbours = entriesOf(entry)
@@ -91,13 +95,14 @@ function marksFor(entry: Entry, next: Entry, title: Span, edit: TextEdit): Marke
   if (isReadAlike && showsTyped) return []
 
   const words = { kind: entry.kind, start: title.start, end: endOfWords(next.text.slice(0, title.end)) }
-  // A later clause would become an entry itself, and take the fields that follow it.
+  // A later clause would become an entry itself, and repeat this one or take the fields that follow it.
   const limit = Math.min(
     sentenceAround(next.text, words).end,
     ...neighbours.flatMap(({ start }) => (start >= title.end ? start : [])),
   )
   const later = newcomers(entry, withMarks(next, [words]), title, edit).filter(
-    ({ end, tails }) => end <= limit && tails.length > 0,
+    ({ end, tails, reading }) =>
+      end <= limit && (tails.length > 0 || isSameRoutine(reading, readingOf(entry))),
   )
   const own = { ...words, end: Math.max(words.end, ...later.map(({ end }) => end)) }
   const marked = withMarks(next, [own])
@@ -144,9 +149,16 @@ function withoutFieldsOf(entry: Entry, dropped: readonly Placed[], next: Entry, 
   return fieldDeletions(next.text, fields).toReversed()
 }
 
+/** A list's items keep their full stops, unless the full stop is all that the author took away. */
+function withFullStop(old: string, words: string): string {
+  const end = endOfWords(old)
+  return endOfWords(words) < words.length || words === old.slice(0, end) ? words : words + old.slice(end)
+}
+
 /** Without `mayMark`, the entry itself is dropped if the rules find none in its new words. */
-export function rename(entry: Entry, what: string, mayMark: boolean): Renamed {
+export function rename(entry: Entry, words: string, mayMark: boolean): Renamed {
   const { start, end } = sentenceOf(entry)
+  const what = withFullStop(entry.text.slice(start, end), words)
   const typed = editBetween(entry.text.slice(start, end), what)
   const edit = { ...typed, from: start + typed.from, to: start + typed.to }
   const title = { start, end: start + what.length }

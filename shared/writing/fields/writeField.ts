@@ -33,6 +33,8 @@ export type RewriteOptions = {
   keepsSentence?: boolean
   /** Whether another entry is about to get the same value, so that words which both share may be replaced. */
   isAlsoSet?: (other: Entry) => boolean
+  /** Nobody previews a change in bulk, so words that only repeat a labelled value stay, and are listed. */
+  isInBulk?: boolean
 }
 
 /** The months of the heading under which an item block belongs with its new time. */
@@ -153,6 +155,22 @@ export function inPrint({ table }: Entry, wanted: Wanted): Wanted {
   return { ...wanted, words: working ? sum + (lang === 'en' ? ` (${working})` : `（${working}）`) : sum }
 }
 
+/** The owner's or budget's cell of a row with one task follows that task's label, or the paper would print both. */
+function withOwnCell(entry: Entry, step: Step, wanted: Wanted): Step {
+  const { name, words } = wanted
+  const isOnlyTask = entriesOf(entry).filter(({ reading }) => 'task' in reading).length === 1
+  const hasCell = (name === 'owners' || name === 'budget') && wordsInRow(entry, name) !== null
+  if (!hasCell || !isOnlyTask || entry.kind === 'goal') return step
+  for (const next of waysInRow(step.entry, name, inPrint(entry, wanted).words))
+    if (
+      next !== step.entry &&
+      hasWords(next, name, words) &&
+      changedOthers(step.entry, next, name)?.length === 0
+    )
+      return { ...step, entry: next }
+  return step
+}
+
 export function writeField(
   entry: Entry,
   wanted: Wanted,
@@ -175,18 +193,20 @@ export function writeField(
       : undefined
   if (replaced !== undefined) return { ...replaced, replacesWords: replaced.entry !== entry && !isEmptyCell }
 
-  const step = inLabel(entry, own, wanted, isSharer)
+  const labelled = inLabel(entry, own, wanted, isSharer)
+  if (options.keepsSentence) return { ...labelled, replacesWords: false }
+  const step = withOwnCell(entry, labelled, wanted)
   const now = placedOf(step.entry)
   const wasLabelled = own.spans[name]?.[0]?.label !== undefined && !isBlank(old)
   const repeats =
-    now && wasLabelled && !options.keepsSentence ? editsOfRepeat(step.entry, now, wanted, old) : []
+    now && wasLabelled && !options.isInBulk ? editsOfRepeat(step.entry, now, inPrint(entry, wanted), old) : []
   const reworded = firstRight(
     step.entry,
     wanted,
     repeats.map((edit) => [edit]),
     isSharer,
   )
-  if (reworded === undefined) return { ...step, replacesWords: false }
+  if (reworded === undefined) return { ...step, replacesWords: step !== labelled }
   return { entry: reworded.entry, edits: [...step.edits, ...reworded.edits], replacesWords: true }
 }
 

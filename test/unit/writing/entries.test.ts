@@ -351,3 +351,31 @@ test('a scoped field holds after a value with brackets of its own', () => {
   const text = proseOf('培训骨干25名（本项时限：6月；负责人：财务组（高洁、唐宁）；本目标负责人：罗斌）。')
   expect(rowsIn(text).map(({ cells }) => cells.owners)).toEqual(['罗斌'])
 })
+
+test('a change in bulk, which has no preview, leaves a name that only repeats the old owner', () => {
+  const text = proseOf(
+    'We will repair the gate in May (Owner: Colin); Colin has the quotes.\nWe will hold a quiz in June.',
+  )
+  const operations = ['gate', 'quiz'].map((words) => ({
+    type: 'set' as const,
+    entry: entryWith(text, words),
+    changes: { owners: 'Priya' },
+  }))
+  expect(linesIn(written(text, ...operations)).at(-2)).toBe(
+    'We will repair the gate in May (Owner: Priya); Colin has the quotes.',
+  )
+})
+
+test('a new item joins its month’s row, although other months’ items are blocks', () => {
+  const text = textOf(
+    '# 2027年工作计划\n\n|月份|主要工作|\n|---|---|\n|三月|植树|\n|四月|健步走|\n\n## 二、月程安排\n一月份：\n1、慰问职工',
+  )
+  const after = written(text, {
+    type: 'add',
+    id: testId(),
+    kind: 'monthlyItem',
+    months: [4],
+    changes: { what: '参观党史馆' },
+  })
+  expect(linesIn(after)).toContain('四月|健步走\n参观党史馆')
+})

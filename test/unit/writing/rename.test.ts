@@ -35,7 +35,9 @@ test.each([
   ['提高素质。全年培训干部40人，加强学习。', '培训干部', '办培训班', ['办培训班|40人']],
   ['每人提建议3条，每班完成革新5项。', '革新', '搞革新', ['每人提建议3条|3条', '搞革新|5项']],
   ['每季召开一次理事会，每次餐费300元。', '理事会', '开理事会', ['开理事会|每季|300元/次']],
+  ['年终尾牙预定12月下旬办理。', '尾牙', '办尾牙', ['办尾牙|12月下旬']],
   ['严格管理，实现安全生产零事故。', '零事故', '抓好安全', ['抓好安全|0']],
+  ['Colin will order a skip for the weekend of 13 March.', 'skip', 'Order a skip', ['Order a skip|13 March']],
   [
     'We meet on August 24. Reps will inspect the canteen every month.',
     'canteen',
@@ -115,3 +117,24 @@ test.each(['6月举办讲座，参加者达200人，经费600元。', '新建球
     expect(totalOf(proseOf(lines))).toEqual([600])
   },
 )
+
+test('an item of a list keeps its full stop', () => {
+  const text = textOf('2027年工作计划\n一、月程安排\n三月份：\n1、组织春游。\n2、职工体检。')
+  expect(linesIn(set(text, '春游', { what: '踏青' })).slice(-2)).toEqual(['1、踏青。', '2、职工体检。'])
+})
+
+test('a formula that replaces a sum which the sentence repeats is written as its result', () => {
+  const text = proseOf('4月组织春游，共12000元（经费：12000元）。')
+  expect(linesIn(set(text, '春游', { budget: '=160*80' })).at(-1)).toContain('共12800元（160元×80）')
+})
+
+test.each<[string, Changes[], string]>([
+  ['运动会，花费9500元', [{ what: '运动会' }, { budget: '9000元' }], '3月|运动会|9000元'],
+  ['运动会（经费：9500元）', [{ budget: '9000元' }], '3月|运动会（经费：9000元）|9000元'],
+  ['运动会（预算9500元）', [{ budget: '' }], '3月|运动会（预算9500元）（经费：—）|'],
+])('the budget’s cell beside %s follows %j', (task, steps, line) => {
+  const text = textOf(
+    `# 2027年工作计划\n\n|月份|工作内容|经费|\n|---|---|---|\n|3月|${task}|9500元|\n|5月|体检|800元|`,
+  )
+  expect(linesIn(steps.reduce((now, changes) => set(now, '运动会', changes), text)).at(-2)).toBe(line)
+})
