@@ -3,7 +3,7 @@ export const PAUSE_MS = 300
 /** Typing has stopped after this long, which is more than people leave between two words. */
 const QUIET_MS = 1_000
 /** While typing goes on, the plan is read at most this often. */
-const READ_INTERVAL_MS = 5_000
+const READ_INTERVAL_MS = 10_000
 
 /** Times work that follows typing: in a pause, but not in every one, and always once typing has stopped. */
 export class Pacer {
