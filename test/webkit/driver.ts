@@ -19,6 +19,21 @@ export type WebKit = {
   start: () => WebKitWindow
   /** Waits until these addresses are in the cache on disk, which WebKit writes with a delay. */
   cached: (addresses: readonly string[]) => Promise<void>
+  /** Waits until the app in this window has primed these pages, and a restarted browser can navigate to them. */
+  primed: (window: WebKitWindow, pages: readonly string[]) => Promise<void>
+}
+
+/** The addresses that frames have loaded. Runs in the page. */
+const framedPages = (): string[] =>
+  (performance.getEntriesByType('resource') as PerformanceResourceTiming[])
+    .filter(({ initiatorType }) => initiatorType === 'iframe')
+    .map(({ name }) => name)
+
+/** Puts a new entry in the cache, and returns its address. Runs in the page. */
+async function cacheMarker(): Promise<string> {
+  const response = await fetch(`/?marker=${Date.now()}`)
+  await response.text()
+  return response.url
 }
 
 /** Starts a virtual screen, and returns its display. */
@@ -39,8 +54,16 @@ export async function startWebKit(): Promise<WebKit> {
     const keys = globSync(join(home, 'cache/**/Resource/*')).map((file) => readIfThere(file).slice(0, 400))
     return addresses.filter((address) => !keys.some((key) => key.includes(`${address}\u00FF`)))
   }
+  const cached = (addresses: readonly string[]): Promise<void> =>
+    expect.poll(() => uncached(addresses), { interval: 500 }).toEqual([])
   return {
     start: () => new WebKitWindow(new BrowserProcess(home, display)),
-    cached: (addresses) => expect.poll(() => uncached(addresses), { interval: 500 }).toEqual([]),
+    cached,
+    async primed(window, pages) {
+      await expect.poll(() => window.evaluate(framedPages)).toEqual(expect.arrayContaining([...pages]))
+      // A page's entry on disk may still be the one from `fetch`, which a navigation cannot use. WebKit writes
+      // entries in order, so the frames' entries are on disk once a later one is.
+      await cached([...pages, await window.evaluate(cacheMarker)])
+    },
   }
 }

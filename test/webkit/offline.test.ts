@@ -43,7 +43,8 @@ test.skipIf(!hasWebKit)(
     await expect.poll(() => textFor(chair, plan)).toMatch(/服务全体职工.*孙莉/u)
     await window.shows('.save-chip', '已保存')
     await expect.poll(() => window.evaluate(hasCopy, other)).toBe(true)
-    await webKit.cached([home, fromChat, table, ...assetsAt(origin)])
+    await webKit.primed(window, [home, fromChat, table])
+    await webKit.cached(assetsAt(origin))
     await window.quit()
 
     await colleagueWrites30(chair, plan)
