@@ -7,7 +7,7 @@
  * - when the browser drops files: Android's WebView has about 20 MB for all sites;
  * - when the link dropped in the middle of the page itself, on the first visit after an upgrade;
  * - when the link went silent during a renewal, and the tab was closed before the request failed;
- * - in WebKit, when the link dropped between a page's renewal and its frame;
+ * - in WebKit, when the link dropped between a page's renewal and its frame, or the browser quit a moment after it;
  * - behind WeChat's warning page, because browsers keep a separate cache for links from another site.
  */
 import { createObservable } from '../lib/observable.ts'

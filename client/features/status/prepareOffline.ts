@@ -56,22 +56,28 @@ export function prepareOffline(me: Me): () => void {
   const stop = new AbortController()
   let timer: ReturnType<typeof setTimeout> | undefined
   let isRunning = false
+  /** A run under way may have chosen its addresses already, so a request during it needs another. */
+  let isRequested = false
   const runIn = (ms: number): void => {
     clearTimeout(timer)
     if (!isRunning && !stop.signal.aborted) timer = setTimeout(() => void run(), ms)
   }
   const run = async (): Promise<void> => {
     isRunning = true
+    isRequested = false
     const wait = await prepare(me, stop.signal).then(
       () => REPEAT_MS,
       () => RETRY_MS,
     )
     isRunning = false
-    runIn(wait)
+    runIn(isRequested ? START_MS : wait)
+  }
+  const requestRun = (): void => {
+    isRequested = true
+    runIn(START_MS)
   }
   // wouter announces its navigations, which may lead to a plan that is new on this device.
-  for (const type of ['online', 'pushState'])
-    addEventListener(type, () => runIn(START_MS), { signal: stop.signal })
+  for (const type of ['online', 'pushState']) addEventListener(type, requestRun, { signal: stop.signal })
   runIn(START_MS)
   return () => {
     stop.abort()
