@@ -179,6 +179,13 @@ const CONTEXT_FIELDS = [
 const isSameContext = (a: BlockContext, b: BlockContext): boolean =>
   CONTEXT_FIELDS.every((field) => isSameValue(a[field], b[field])) && isSameCellContext(a.cell, b.cell)
 
+/** Moving a row makes new blocks of the cells around it. Their places reach a reading only through the context. */
+function readsAlike(a: Block, b: Block): boolean {
+  if (a === b) return true
+  const names = Object.keys({ ...a, ...b }) as (keyof Block)[]
+  return names.every((name) => name === 'cell' || isSameValue(a[name], b[name]))
+}
+
 /** The line before a table counts too: it may give the unit of its amounts. */
 const hasSameCells = (a: readonly Block[], b: readonly Block[]): boolean =>
   b.every((block, index) => block === a[index] || (block.kind !== 'cell' && b[index + 1]?.kind !== 'cell'))
@@ -229,16 +236,16 @@ export type PlanReading = {
 }
 
 /**
- * An incremental `readPlan`: it reads a block again only if the block object or its context changed.
+ * An incremental `readPlan`: it reads a block again only if its content or its context changed.
  * `labels` stays the same array until a number or month heading changes.
  */
 export function makeReader(): (front: Front, blocks: readonly Block[]) => PlanReading {
-  const readings = new WeakMap<Block, { context: BlockContext; reading: BlockReading }>()
+  let readings = new Map<BlockId, BlockSource>()
   const readCached: typeof readBlock = (block, context) => {
-    const cached = readings.get(block)
-    if (cached !== undefined && isSameContext(cached.context, context)) return cached.reading
+    const cached = readings.get(block.id)
+    if (cached && readsAlike(cached.block, block) && isSameContext(cached.context, context)) return cached.reading
     const reading = readBlock(block, context)
-    readings.set(block, { context, reading })
+    readings.set(block.id, { block, context, reading })
     return reading
   }
   const labelsOf = memoizedBlockLabels()
@@ -277,6 +284,8 @@ export function makeReader(): (front: Front, blocks: readonly Block[]) => PlanRe
     })
     last = { text, runs }
     const sources = (): BlockSource[] => concat(Array.from(runs.values(), (run) => run.sources))
+    // The readings of deleted blocks would otherwise stay for as long as the plan is open.
+    if (readings.size > 2 * blocks.length) readings = new Map(sources().map((one) => [one.block.id, one]))
     const sourceOf = (id: BlockId): BlockSource | null =>
       sources().find(({ block }) => block.id === id) ?? null
     const readAround: PlanReading['readAround'] = (edited) => {
