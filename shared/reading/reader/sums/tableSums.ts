@@ -12,6 +12,7 @@ import type { LiveBlock } from '../text/struck.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { MONEY_WORD, SPENDING_WORD } from '../values/budgetWords.ts'
 import { HAS_CURRENCY } from '../values/currencies.ts'
+import { isOpenAnswer } from '../values/open.ts'
 import { type Found, INCOME, type Shape, shapeOf, styleOf, sumAt } from './found.ts'
 import { lineSums } from './lineSums.ts'
 import { isOtherTime } from './stated.ts'
@@ -148,11 +149,14 @@ function rowSums(
       offsets?.[cell.start] ?? cell.start,
       offsets?.[cell.end] ?? (offsets ? Infinity : cell.end),
     ]
+    // A month's row may list several tasks, so its date names only a sum that has no words of its own.
+    const hasOwnTitle = ({ sum: own }: Found): boolean =>
+      cell === name || title === '' || (own.title !== '' && (isDateCell(title) || isOpenAnswer(title)))
     return lineSums(cell.block)
       .filter(({ sum: { start } }) => from <= start && start < to)
       .map((one) => ({
         ...one,
-        sum: { ...one.sum, title: cell === name || title === '' ? one.sum.title : title },
+        sum: { ...one.sum, title: hasOwnTitle(one) ? one.sum.title : title },
         shape: one.shape === 'plain' && columns.length > 0 ? 'unclear' : one.shape,
       }))
   })
