@@ -1,10 +1,9 @@
 /** Hands one operation to the code that writes it. */
 import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
 import { addEntry } from './addEntry.ts'
-import { changeKind } from './changeKind.ts'
 import { addCost } from './costs/addCost.ts'
 import { deleteSum, reorderCosts, setCost } from './costs/editCost.ts'
-import { countAgain, leaveSumsOut, makeCost, makeEntry } from './costs/entrySums.ts'
+import { changeKindWithSum, countAgain, leaveSumsOut, makeCost, makeEntry } from './costs/entrySums.ts'
 import { setBudget } from './costs/setBudget.ts'
 import { costAt, type PlacedSum, sumsOfBlock } from './costs/sums.ts'
 import { deleteEntry, deleteProse, dropEntry } from './deleteEntry.ts'
@@ -125,7 +124,7 @@ function toKind(copy: WorkingCopy, operation: ChangeKind): Refusal | null {
   }
   if (kind === 'cost') return makeCost(copy, of)
   const { length } = copy.answers
-  const refusal = changeKind(copy, { ...operation, of, kind })
+  const refusal = changeKindWithSum(copy, { ...operation, of, kind })
   // `changeKind` answers only for words that may have been dropped.
   const revived = copy.answers[length]?.about
   const source = revived && copy.first.sourceOf(revived.reading.block)

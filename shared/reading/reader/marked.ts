@@ -11,6 +11,7 @@ import { type Span, trimSpan, trimTrailing } from './text/clauses.ts'
 import { monthPhrases } from './phrases/dates.ts'
 import { deadlineOf } from './phrases/deadlines.ts'
 import { bareFigures, figuresIn } from './values/figures.ts'
+import { moneyIn } from './values/money.ts'
 import { peopleIn } from './phrases/people.ts'
 import { toSimplified } from './text/toSimplified.ts'
 import { daysOf } from './phrases/when.ts'
@@ -36,13 +37,16 @@ const sentenceBefore = (text: string, start: number): string =>
     .split(/[。；;！!？?\n]|(?<=[\p{Ll}\d)])\. (?=\p{Lu}|$)/u)
     .at(-1) ?? ''
 
-/** One goal with the last figure of the words, which the rules rejected, or with none. */
-function forcedGoal(words: string): GoalReading {
+/** One goal with the last figure of the words, which the rules rejected, or with none. A budget is no target. */
+function forcedGoal(words: string, budgets: readonly number[]): GoalReading {
   const simplified = toSimplified(words)
   const dates = monthPhrases(words)
+  const sums = moneyIn(words).filter(({ amount }) => budgets.includes(amount.value))
   const known = figuresIn(simplified)
-  const figure = [...bareFigures(simplified, known), ...known].findLast(({ start, end }) =>
-    dates.every((date) => end <= date.start || start >= date.end),
+  const figure = [...bareFigures(simplified, known), ...known].findLast(
+    ({ start, end }) =>
+      dates.every((date) => end <= date.start || start >= date.end) &&
+      sums.every((sum) => end <= sum.start || start >= sum.end),
   )
   const { comparator = '=', value = null, valueMax = null, unit = null } = figure ?? {}
   return {
@@ -59,12 +63,14 @@ function forcedGoal(words: string): GoalReading {
   }
 }
 
-export function markedGoals({ id, kind, text }: Block, spans: readonly Span[]): Goal[] {
+/** `replaced` are the items that the rules read in those words. */
+export function markedGoals({ id, kind, text }: Block, spans: readonly Span[], replaced: readonly MonthlyItem[]): Goal[] {
+  const budgets = replaced.flatMap(({ amount }) => amount?.value ?? [])
   return spans.flatMap((span) => {
     const words = text.slice(span.start, span.end)
     const found = goalsIn(words, true)
     const deadline = deadlineOf(toSimplified(sentenceBefore(text, span.start)))
-    return (found.length > 0 ? found : [forcedGoal(trimTrailing(words, '。；;，,') || words)]).map(
+    return (found.length > 0 ? found : [forcedGoal(trimTrailing(words, '。；;，,') || words, budgets)]).map(
       ({ start, end, ...fields }): Goal => ({
         block: id,
         start: span.start + start,

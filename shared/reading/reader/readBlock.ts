@@ -143,7 +143,7 @@ function applyMarks(block: Block, context: BlockContext, reading: BlockReading):
   const goals = withMarked(
     reading.goals.filter((goal) => !asItems.includes(goal)),
     goalSpans,
-    withValuesOf(asGoals, markedGoals(block, goalSpans)),
+    withValuesOf(asGoals, markedGoals(block, goalSpans, asGoals)),
   )
   const read = (words: string): ItemReading =>
     context.cell === null

@@ -6,7 +6,7 @@ import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { formatAmount } from '#shared/reading/render/notes.ts'
 import { addEntry } from '../addEntry.ts'
 import { changeKind } from '../changeKind.ts'
-import { dropEntry } from '../deleteEntry.ts'
+import { deleteEntry, dropEntry } from '../deleteEntry.ts'
 import { linesOf, writtenSpan } from '../editEntry.ts'
 import { type Entry, entryIn, placedOf, readingOf } from '../fields/entry.ts'
 import { wordsOfEntry } from '../lists.ts'
@@ -67,6 +67,28 @@ export function makeCost(copy: WorkingCopy, of: EntryRef | Passage): Refusal | n
   if (now) dropEntry(copy, now)
   copy.decideSum(sum.words, 'cost')
   return null
+}
+
+/**
+ * Changes the kind of an entry or of words by `changeKind`, so that an entry's budget still counts once. A goal would
+ * take the sum of a budget line (奖品：3000元) for its target, so that line moves to the goals, as a cost's does.
+ */
+export function changeKindWithSum(
+  copy: WorkingCopy,
+  operation: ChangeKind & { of: EntryRef | Passage; kind: EntryKind },
+): Refusal | null {
+  const { of, kind } = operation
+  const entry = 'kind' in of && of.kind !== kind ? entryIn(copy.first, of) : null
+  const own = entry && ownSum(copy, entry)
+  if (own?.role !== 'entry' || own.isLabelled || own.line.isRow) return changeKind(copy, operation)
+  const now = 'kind' in of && kind === 'goal' && own.line.topic === 'budget' && copy.entryAt(of)
+  if (now && own.sum.title !== '') {
+    const changes = { what: own.sum.title, budget: formatAmount(own.sum.amount, copy.first.plan.lang) }
+    return deleteEntry(copy, now) ?? addEntry(copy, { type: 'add', id: copy.newId(), kind, changes })
+  }
+  // The new entry may get its budget as a labelled field.
+  copy.expectSum({ words: own.words, since: 0, role: 'unclaimed' })
+  return changeKind(copy, operation)
 }
 
 /** A line whose words cannot be read as an entry with that budget, such as a row of a budget table, moves to the others. */

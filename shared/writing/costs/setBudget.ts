@@ -7,6 +7,7 @@ import { addToBudgetSection, removeEmptySection } from './budgetSection.ts'
 import { amountWords, replacing, wordsOfCost } from './costWords.ts'
 import { deleteSum } from './editCost.ts'
 import { isTotalOfLines, type PlacedSum, sumsIn } from './sums.ts'
+import { isListed } from './totals.ts'
 
 const SENTENCES: Record<Plan['lang'], readonly [before: string, after: string]> = {
   'zh-Hans': ['本计划总预算为', '。'],
@@ -20,9 +21,7 @@ const PLAIN_SUM = /\p{Sc}? ?\d[\d,]*(?:\.\d+)?(?: ?[万萬千]?元|[万萬]|[km]
 /** Whether the stated budget is the 合计 of the plan's costs, which follows them. */
 const isCostsTotal = ({ first }: WorkingCopy, stated: PlacedSum): boolean =>
   isTotalOfLines(stated) &&
-  sumsIn(first).some(
-    ({ role, line }) => (role === 'cost' || role === 'entry') && line.scope === stated.line.scope,
-  )
+  sumsIn(first).some((one) => isListed(one) && one.line.scope === stated.line.scope)
 
 function clearBudget(copy: WorkingCopy, stated: PlacedSum): void {
   const { words, line } = stated

@@ -50,6 +50,17 @@ function unchanged(copy: WorkingCopy): ExpectedSum[] {
   })
 }
 
+/** A decision about one sum may put the costs beside it in doubt, as when two counted lines look like a group's. */
+function keptCosts({ first, blocks }: WorkingCopy, before: PlanReading, verdicts: Verdicts): Verdicts {
+  const { costs = [] } = before.plan
+  const { budget } = first.reread({ ...first.front, verdicts }, blocks).plan
+  const doubted = (budget?.leftOut ?? []).filter(
+    ({ block, start, isDecided }) =>
+      !isDecided && costs.some((cost) => cost.block === block && cost.start === start),
+  )
+  return Object.fromEntries(doubted.flatMap((sum) => Object.entries(sumVerdicts(sum, 'counted'))))
+}
+
 /** `entries` are the change's other verdicts. `refused` are the expectations that cannot be met. */
 export function settleSums(
   copy: WorkingCopy,
@@ -89,5 +100,7 @@ export function settleSums(
     Object.assign(verdicts, sumVerdicts(now.sum, role && VERDICT_ROLES[role]))
     for (const entry of rivals) verdicts[droppedKey(entry)] = 'wrong'
   }
+  if (expectedSums.some(({ isDecision }) => isDecision))
+    Object.assign(verdicts, keptCosts(copy, text, { ...stored, ...verdicts }))
   return { verdicts, refused }
 }

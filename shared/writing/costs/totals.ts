@@ -60,7 +60,7 @@ function sumOver(range: Range, total: PlacedSum, sums: Sums, isPart: (one: Place
 
 const isCounted = ({ role }: PlacedSum): boolean => role === 'cost' || role === 'entry'
 /** A row that no longer counts is still a part of its table's arithmetic. */
-const isListed = (one: PlacedSum): boolean =>
+export const isListed = (one: PlacedSum): boolean =>
   isCounted(one) || (one.role === 'leftOut' && one.shape === 'plain')
 
 export function followTotals(copy: WorkingCopy): void {
