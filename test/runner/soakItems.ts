@@ -66,6 +66,7 @@ export const ITEMS: readonly Item[] = [
         'taskTable',
         'operations',
         'rowOperations',
+        'rowKinds',
         'proseAndFields',
         'polish',
         'schedules',
