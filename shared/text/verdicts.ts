@@ -6,6 +6,8 @@ import { FRONT } from './roots.ts'
 /** Includes the format's version. */
 const PREFIX = 'verdict.1.'
 
+export const isVerdictKey = (key: string): boolean => key.startsWith(PREFIX)
+
 export function writeVerdicts(doc: Y.Doc, verdicts: Verdicts): void {
   for (const [key, verdict] of Object.entries(verdicts)) doc.getMap(FRONT).set(PREFIX + key, verdict)
 }
@@ -13,7 +15,7 @@ export function writeVerdicts(doc: Y.Doc, verdicts: Verdicts): void {
 /** Skips unreadable ones. Undefined if there are none. */
 export function readVerdicts(doc: Y.Doc): Verdicts | undefined {
   const entries = [...doc.getMap(FRONT).entries()]
-    .filter(([key]) => key.startsWith(PREFIX))
+    .filter(([key]) => isVerdictKey(key))
     .flatMap(([key, value]) =>
       Object.entries(Verdicts.safeParse({ [key.slice(PREFIX.length)]: value }).data ?? {}),
     )

@@ -3,6 +3,7 @@ import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import type * as Y from 'yjs'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
+import { isVerdictKey } from '#shared/text/verdicts.ts'
 import { asOneUndo } from './undo.ts'
 
 /** Writes to Yjs directly, as one local, undoable edit. The binding would reuse the elements of neighbouring blocks. */
@@ -10,7 +11,10 @@ export function editDirectly(editor: Editor, doc: Y.Doc, write: () => void): voi
   asOneUndo(editor, () => doc.transact(write, ySyncPluginKey))
 }
 
-/** Restores a whole version (RULES W15). */
+/** Restores a whole version with its verdicts, which decide its rows and its total. The other settings stay (RULES W15). */
 export function restoreText(editor: Editor, doc: Y.Doc, then: Y.Doc): void {
-  editDirectly(editor, doc, () => writeTree(doc, { ...readTree(doc), body: readTree(then).body }))
+  const { front, body } = readTree(then)
+  const settings = Object.entries(readTree(doc).front).filter(([key]) => !isVerdictKey(key))
+  const verdicts = Object.entries(front).filter(([key]) => isVerdictKey(key))
+  editDirectly(editor, doc, () => writeTree(doc, { front: Object.fromEntries([...settings, ...verdicts]), body }))
 }
