@@ -6,10 +6,10 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { DatabaseSync } from 'node:sqlite'
 import * as Y from 'yjs'
-import type { Block, Front } from '#shared/plan/block.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
+import type { Text } from '#shared/writing/change.ts'
 import { InviteMade, LoginMade, Me, PlanCreated } from '#shared/wire/api.ts'
 import { freePort } from './daemon.ts'
 import { diagnostics } from './diagnostics.ts'
@@ -178,7 +178,7 @@ export class Person {
     return enter(this.server, '/login', { token: new URL(link).hash.slice(1) })
   }
 
-  async createPlan(source: string, id: PlanId = newPlanId()): Promise<PlanId> {
+  async createPlan(source: string | Text, id: PlanId = newPlanId()): Promise<PlanId> {
     const answer = await this.request('POST', '/plans', { id, first: firstUpdate(source) })
     return PlanCreated.parse(await answer.json()).plan.id
   }
@@ -205,8 +205,8 @@ export const newPlanId = (): PlanId =>
   PlanId.parse(Buffer.from(crypto.getRandomValues(new Uint8Array(16))).toString('base64url'))
 
 /** A plan's first update, base64, as a client would make it. */
-export function firstUpdate(source: string): string {
-  const { front, blocks }: { front: Front; blocks: Block[] } = readSource(source, testId)
+export function firstUpdate(source: string | Text): string {
+  const { front, blocks } = typeof source === 'string' ? readSource(source, testId) : source
   const doc = new Y.Doc()
   writeBlocks(doc, front, blocks)
   return Buffer.from(Y.encodeStateAsUpdate(doc)).toString('base64')
