@@ -23,7 +23,12 @@ const GOALS = [
 ]
 const SCHEDULES = [
   '三月份：\n1、走访职工\n2、组织春游（负责人：王芳；经费：820元）\n五月份：\n1、职工体检，经费1330元',
-  tableOf('序号|月份|工作内容|负责人|经费（元）', '1|3月|走访职工|李红|', '2|3月|组织春游|王芳|820', '3|5月|职工体检||1330'),
+  tableOf(
+    '序号|月份|工作内容|负责人|经费（元）',
+    '1|3月|走访职工|李红|',
+    '2|3月|组织春游|王芳|820',
+    '3|5月|职工体检||1330',
+  ),
   tableOf('月份|主要工作', '三月|1.走访职工¶2.组织春游（经费：820元）', '五月|职工体检（经费：1330元）'),
   '3月组织春游，经费820元。5月举办棋赛，经费1330元。',
 ]
@@ -90,7 +95,9 @@ const changeKind: Step = (text, seen, random) => {
     return { operations: [{ type: 'kind', of: first.ref, kind }], meant: seen, refused: 'needsAmount' }
   const second = random.oneOf([first, random.oneOf(others)])
   const chosen = others.filter((one) => one === first || (one === second && one.row.value !== undefined))
-  const rows = seen.rows.map((row) => (chosen.some((one) => one.row.title === row.title) ? { ...row, kind } : row))
+  const rows = seen.rows.map((row) =>
+    chosen.some((one) => one.row.title === row.title) ? { ...row, kind } : row,
+  )
   return { operations: chosen.map(({ ref }) => ({ type: 'kind', of: ref, kind })), meant: { ...seen, rows } }
 }
 
@@ -108,7 +115,8 @@ const decideSum: Step = ({ plan }, seen, random) => {
   if (open.length === 0) return null
   const { block, start, title, amount } = random.oneOf(open)
   const as = random.oneOf(['cost', 'cost', 'stated', 'subtotal', 'leftOut'] as const)
-  const rows: Row[] = as === 'cost' ? [...seen.rows, { kind: 'cost', title: bare(title), value: amount.value }] : seen.rows
+  const rows: Row[] =
+    as === 'cost' ? [...seen.rows, { kind: 'cost', title: bare(title), value: amount.value }] : seen.rows
   return {
     operations: [{ type: 'sum', sum: { block, start }, as }],
     meant: { ...seen, rows, ...(as === 'stated' && { budget: amount.value }) },
@@ -156,7 +164,8 @@ function docFor(random: Random): Y.Doc {
 }
 
 scenario({
-  title: '[R14] a new kind or a decision about a sum changes only that row and its share of the total, in one undo step',
+  title:
+    '[R14] a new kind or a decision about a sum changes only that row and its share of the total, in one undo step',
   test: 12,
   soak: 3_000,
   run: (seed) => {

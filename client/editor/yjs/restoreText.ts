@@ -16,5 +16,7 @@ export function restoreText(editor: Editor, doc: Y.Doc, then: Y.Doc): void {
   const { front, body } = readTree(then)
   const settings = Object.entries(readTree(doc).front).filter(([key]) => !isVerdictKey(key))
   const verdicts = Object.entries(front).filter(([key]) => isVerdictKey(key))
-  editDirectly(editor, doc, () => writeTree(doc, { front: Object.fromEntries([...settings, ...verdicts]), body }))
+  editDirectly(editor, doc, () =>
+    writeTree(doc, { front: Object.fromEntries([...settings, ...verdicts]), body }),
+  )
 }

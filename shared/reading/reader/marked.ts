@@ -64,7 +64,11 @@ function forcedGoal(words: string, budgets: readonly number[]): GoalReading {
 }
 
 /** `replaced` are the items that the rules read in those words. */
-export function markedGoals({ id, kind, text }: Block, spans: readonly Span[], replaced: readonly MonthlyItem[]): Goal[] {
+export function markedGoals(
+  { id, kind, text }: Block,
+  spans: readonly Span[],
+  replaced: readonly MonthlyItem[],
+): Goal[] {
   const budgets = replaced.flatMap(({ amount }) => amount?.value ?? [])
   return spans.flatMap((span) => {
     const words = text.slice(span.start, span.end)

@@ -243,7 +243,8 @@ export function makeReader(): (front: Front, blocks: readonly Block[]) => PlanRe
   let readings = new Map<BlockId, BlockSource>()
   const readCached: typeof readBlock = (block, context) => {
     const cached = readings.get(block.id)
-    if (cached && readsAlike(cached.block, block) && isSameContext(cached.context, context)) return cached.reading
+    if (cached && readsAlike(cached.block, block) && isSameContext(cached.context, context))
+      return cached.reading
     const reading = readBlock(block, context)
     readings.set(block.id, { block, context, reading })
     return reading

@@ -20,8 +20,7 @@ const PLAIN_SUM = /\p{Sc}? ?\d[\d,]*(?:\.\d+)?(?: ?[万萬千]?元|[万萬]|[km]
 
 /** Whether the stated budget is the 合计 of the plan's costs, which follows them. */
 const isCostsTotal = ({ first }: WorkingCopy, stated: PlacedSum): boolean =>
-  isTotalOfLines(stated) &&
-  sumsIn(first).some((one) => isListed(one) && one.line.scope === stated.line.scope)
+  isTotalOfLines(stated) && sumsIn(first).some((one) => isListed(one) && one.line.scope === stated.line.scope)
 
 function clearBudget(copy: WorkingCopy, stated: PlacedSum): void {
   const { words, line } = stated

@@ -87,9 +87,9 @@ export function settleSums(
   for (const other of stated ? sumsIn(text) : []) {
     const role = wanted.get(other)?.role ?? decidedRole(other.sum, stored)
     if (other === stated || role !== 'stated') continue
-    // A plan has one total budget.
+    // A plan has one total budget. The rules could count the former one, if it reads like a cost.
     wanted.delete(other)
-    Object.assign(verdicts, sumVerdicts(other.sum, null))
+    Object.assign(verdicts, sumVerdicts(other.sum, other.shape === 'plain' ? 'leftOut' : null))
   }
   for (const [now, one] of wanted) {
     const { role, isDecision, isOptional } = one

@@ -84,7 +84,9 @@ async function storedRows({ chair }: Stack, plan: PlanId): Promise<StoredRow[]> 
 /** Whether the server's text has each new value, in place of the old one. */
 async function isWritten(stack: Stack, plan: PlanId, edits: readonly Edit[]): Promise<boolean> {
   const rows = await storedRows(stack, plan)
-  return edits.every(({ title, column, words }) => rows.find((row) => row.title.includes(title))?.[column] === words)
+  return edits.every(
+    ({ title, column, words }) => rows.find((row) => row.title.includes(title))?.[column] === words,
+  )
 }
 
 type BulkCosts = { pasteMs: number; moveMs: number }

@@ -47,7 +47,13 @@ const LINES: Record<Layout, (all: readonly number[]) => string[]> = {
     tableOf(
       '序号|月份|工作内容|负责人|经费（元）',
       ...MONTHS.flatMap((_, month) => inMonth(all, month)).map((item, at) =>
-        [at + 1, `${(item % MONTHS.length) + 1}月`, titleOf('table', item), ownerOf(item), budgetOf(item)].join('|'),
+        [
+          at + 1,
+          `${(item % MONTHS.length) + 1}月`,
+          titleOf('table', item),
+          ownerOf(item),
+          budgetOf(item),
+        ].join('|'),
       ),
     ),
   ],

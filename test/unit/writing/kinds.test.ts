@@ -3,7 +3,8 @@ import { expect, test } from 'vitest'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { costsIn, costWith, entryWith, linesIn, planOf, tableOf, written } from '../../harness/operations.ts'
 
-const costsOf = (text: ReadText): string[] => costsIn(text).map(({ title, amount }) => `${title} ${amount.value}`)
+const costsOf = (text: ReadText): string[] =>
+  costsIn(text).map(({ title, amount }) => `${title} ${amount.value}`)
 
 test('[R13] work that becomes a goal keeps its words, and its budget does not become the target', () => {
   const text = planOf('## 月程安排\n三月份：\n1、组织春游，经费820元')
@@ -13,10 +14,14 @@ test('[R13] work that becomes a goal keeps its words, and its budget does not be
 })
 
 test('[R14] a budget line that became work and then a goal counts once', () => {
-  const text = planOf('## 工作目标\n1、建成书屋2个\n## 经费预算\n1、奖品：3000元\n2、场地：1500元\n合计：4500元')
+  const text = planOf(
+    '## 工作目标\n1、建成书屋2个\n## 经费预算\n1、奖品：3000元\n2、场地：1500元\n合计：4500元',
+  )
   const work = written(text, { type: 'kind', of: costWith(text, '奖品'), kind: 'monthlyItem' })
   const goal = written(work, { type: 'kind', of: entryWith(work, '奖品'), kind: 'goal' })
-  expect(linesIn(goal)).toEqual(linesIn(written(text, { type: 'kind', of: costWith(text, '奖品'), kind: 'goal' })))
+  expect(linesIn(goal)).toEqual(
+    linesIn(written(text, { type: 'kind', of: costWith(text, '奖品'), kind: 'goal' })),
+  )
   expect(costsOf(goal)).toEqual(['场地 1500'])
 })
 
@@ -24,11 +29,15 @@ test.each(['三月', '待定'])('work in the row of %s keeps its title as a cost
   const text = planOf(
     `## 月程安排\n${tableOf('月份|主要工作', '二月|走访职工', `${time}|1.整理档案¶2.组织春游（经费：820元）`)}`,
   )
-  expect(costsOf(written(text, { type: 'kind', of: entryWith(text, '春游'), kind: 'cost' }))).toEqual(['组织春游 820'])
+  expect(costsOf(written(text, { type: 'kind', of: entryWith(text, '春游'), kind: 'cost' }))).toEqual([
+    '组织春游 820',
+  ])
 })
 
 test('[R14] counting the sums below a list leaves its last cost counted', () => {
-  const text = planOf('## 经费预算\n1、奖品：3000元\n2、场地：1500元\n合计：4500元\n另有上级补助5150元。\n去年结余670元。')
+  const text = planOf(
+    '## 经费预算\n1、奖品：3000元\n2、场地：1500元\n合计：4500元\n另有上级补助5150元。\n去年结余670元。',
+  )
   const open = text.plan.budget?.leftOut ?? []
   const after = written(text, ...open.map((sum) => ({ type: 'sum', sum, as: 'cost' }) as const))
   expect(costsIn(after).map(({ amount }) => amount.value)).toEqual([3000, 1500, 5150, 670])
@@ -39,4 +48,11 @@ test('a new total budget does not overwrite the 合计 of lines that are left ou
   const dropped = written(text, { type: 'drop', entry: costWith(text, '饮用水') })
   const after = written(dropped, { type: 'budget', words: '8000' })
   expect(linesIn(after).slice(1)).toEqual(['本计划总预算为8000元。', '1、饮用水：240元', '合计：240元'])
+})
+
+test('a sum that was the total budget does not become a cost when another replaces it', () => {
+  const text = planOf('## 经费预算\n1、场地：1500元\n2、文体活动：9000元\n另有上级补助5150元。')
+  const sums = [...costsIn(text).slice(1), ...(text.plan.budget?.leftOut ?? [])]
+  const after = sums.reduce((now, sum) => written(now, { type: 'sum', sum, as: 'stated' }), text)
+  expect([after.plan.budget?.stated?.amount.value, costsOf(after)]).toEqual([5150, ['场地 1500']])
 })
