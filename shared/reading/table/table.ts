@@ -90,6 +90,10 @@ export const undecidedSums = (plan: Plan): Sum[] => [
   ...wrongTotals(plan),
 ]
 
+/** The number of things about money that the author has yet to decide. */
+export const countUndecided = (plan: Plan, combination: Combination): number =>
+  undecidedSums(plan).length + Number(combination === 'undecided')
+
 export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): TaskTable {
   const { lang, period } = plan
   const term = termOf(period, plan.monthly)
@@ -148,7 +152,7 @@ export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): Ta
     stated: plan.keptTotal === undefined ? statedOf(plan, lines) : plan.keptTotal,
     costs: plan.costs ?? [],
     combination,
-    undecided: undecidedSums(plan).length + Number(combination === 'undecided'),
+    undecided: countUndecided(plan, combination),
   }
 }
 

@@ -133,6 +133,12 @@ export const Baseline = Plan.pick({ lang: true, title: true, organisation: true,
   budget: z.number().nullable(),
   /** What the budgets of goals and items come to, from reading 8. */
   total: BudgetTotal.optional(),
+  undecided: z
+    .enum(['text', 'items'])
+    .optional()
+    .describe(
+      'The budget that undecided sums could still change: the total in the `text`, or the sum of the `items` and costs. Absent if there are none, or if 0.6 or earlier froze the plan.',
+    ),
   reread: Reread.optional().describe(
     'Another reading of the budgets of a year that 0.6 or earlier adopted, if it differs. These figures apply once a `budget-set` has `reread: true`.',
   ),

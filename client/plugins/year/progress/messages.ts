@@ -84,6 +84,8 @@ export const progressWords = messages({
     totalBudget: '总预算',
     budgetHint: '留空则按计划正文计算。',
     noTotal: '计划里的经费还不能合计，可由主席设置总预算。',
+    undecided: (isOpen: boolean) =>
+      `计划通过时还有金额没有确定，所以不计算剩余。${isOpen ? '可由主席设置总预算，或发起修订来确定。' : ''}`,
     noBudget: '没有从计划中读到预算，可由主席设置。',
     basis: { chair: '预算由主席设置。', text: '预算是计划写明的总额。', items: '预算是下列各项的经费之和。' },
     reread: {
@@ -211,6 +213,8 @@ export const progressWords = messages({
     totalBudget: 'Total budget',
     budgetHint: 'Leave empty to use the amounts in the plan.',
     noTotal: 'The plan’s sums give no total. The chair can set a budget.',
+    undecided: (isOpen) =>
+      `The plan was adopted with undecided sums, so no remainder is given.${isOpen ? ' The chair can set the budget, or an amendment can decide them.' : ''}`,
     noBudget: 'No budget was found in the plan. The chair can set one.',
     basis: {
       chair: 'The chair set this budget.',

@@ -1,4 +1,4 @@
-/** The two readings of a year whose budgets, kept from 0.5 or earlier, read differently today. */
+/** A year's budget, and its two readings if one that is kept from 0.5 or earlier reads differently today. */
 import type { PlanId } from '#shared/plan/ids.ts'
 import { ceilingOf } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
@@ -27,6 +27,12 @@ export const plannedOf = (baseline: Baseline, state: ProgressState): number | nu
 /** How many budgets and other currencies the year's budget lacks, if it is a sum of the rows. */
 export const leftOutOf = ({ budget, total }: Baseline, state: ProgressState): number =>
   (state.budget ?? budget) === null && total ? countLeftOut(total) + total.sums.slice(1).length : 0
+
+export type Spending = { planned: number | null; spent: number; leftOut?: number; isUndecided?: true }
+
+/** What is left of the year's budget; negative if it is overspent. Null while that budget is unknown or undecided (RULES R14). */
+export const remainderOf = ({ planned, spent, isUndecided }: Spending): number | null =>
+  planned === null || isUndecided ? null : sum([planned, -spent])
 
 /** The baseline with the figures that the chair chose. */
 export const asChosen = (baseline: Baseline, { isReread }: ProgressState): Baseline =>

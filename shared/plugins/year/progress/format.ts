@@ -7,7 +7,7 @@ import type { DateSpan } from '#shared/record/progress/baseline.ts'
 import type { GoalProgress, Row, Work } from './rows.ts'
 import { sum } from '#shared/plan/sum.ts'
 import type { ProgressState } from '#shared/record/progress/state.ts'
-import type { BudgetReadings } from './budgetReadings.ts'
+import { type BudgetReadings, remainderOf, type Spending } from './budgetReadings.ts'
 import { PROGRESS_WORDS } from './words.ts'
 
 type Lang = Plan['lang']
@@ -108,25 +108,24 @@ export function formatGoal(goal: GoalProgress, lang: Lang): string {
   return parts.join(words.comma)
 }
 
-export type Spending = { planned: number | null; spent: number; leftOut?: number }
-
 /** 预算5000元，已支出1800元，剩余3200元. */
 export function formatSpending(
-  { planned, spent, leftOut = 0 }: Spending,
+  budget: Spending,
   currency: string,
   lang: Lang,
   format = (value: number, unit: string): string => formatFigure(value, unit, lang),
 ): string {
   const words = PROGRESS_WORDS[lang]
   const money = (value: number): string => format(value, currency)
-  if (planned === null) return words.spent(money(spent))
-  const rest = sum([planned, -spent])
-  const balance = rest < 0 ? words.over(money(-rest)) : words.left(money(rest))
+  const { planned, spent, leftOut = 0 } = budget
+  const rest = remainderOf(budget)
   return [
-    words.budget(money(planned)) + formatLeftOut(leftOut, lang),
+    planned !== null && words.budget(money(planned)) + formatLeftOut(leftOut, lang),
     words.spent(money(spent)),
-    balance,
-  ].join(words.comma)
+    rest !== null && (rest < 0 ? words.over(money(-rest)) : words.left(money(rest))),
+  ]
+    .filter(Boolean)
+    .join(words.comma)
 }
 
 /** The note beside a budget that the year keeps; '' if today's reader has no better figure. */

@@ -17,6 +17,8 @@ export type Budget = {
   basis: 'chair' | 'text' | 'items'
   /** The budgets and other currencies that a sum of the rows lacks. Absent when there are none. */
   leftOut?: number
+  /** Set if the plan was adopted with undecided sums that could change `planned`. */
+  isUndecided?: true
   spent: number
   sources: EventId[]
 }
@@ -84,6 +86,7 @@ function budgetOf(baseline: Baseline, state: ProgressState, ledger: readonly Led
     planned: plannedOf(baseline, state),
     basis,
     ...(leftOut > 0 && { leftOut }),
+    ...(baseline.undecided === basis && { isUndecided: true }),
     spent: sum(ledger.map(({ amount }) => amount)),
     sources: ledger.map(({ report }) => report.id),
   }

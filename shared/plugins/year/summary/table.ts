@@ -1,5 +1,6 @@
 /** The appended table: counts, goals, money and scores, and the rows that the committee hid or re-timed. */
 import { formatLeftOut } from '#shared/reading/budget/words.ts'
+import { remainderOf } from '../progress/budgetReadings.ts'
 import { formatAmount, targetInWords } from '#shared/reading/render/notes.ts'
 import { ScoreColumn } from '#shared/record/progress/events.ts'
 import { formatChange, formatFigure } from '../progress/format.ts'
@@ -82,8 +83,8 @@ function moneyLines({ words, lang, progress }: Context): Line[] {
     isBudget ? money(planned) + formatLeftOut(leftOut, lang) : NONE,
     money(spent),
   ]
-  if (!isBudget) return [total]
-  const rest = sum([planned, -spent])
+  const rest = remainderOf(progress.budget)
+  if (!isBudget || rest === null) return [total]
   return [total, rest < 0 ? [words.table.over, NONE, money(-rest)] : [words.table.left, NONE, money(rest)]]
 }
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { Baseline } from '#shared/record/progress/baseline.ts'
+import { COSTED_PLAN } from '../../../fixtures/costedPlan.ts'
 import { adopt, post } from '../../../harness/adoption.ts'
 import { expectAccessible } from '../../../harness/axe.ts'
 import { imageFile } from '../../../harness/images.ts'
@@ -36,6 +37,25 @@ test('rows are ticked together with what was typed, in their planned months, and
   await expect
     .poll(() => progress.form.item('已完成').root.allInnerTexts())
     .toEqual([expect.stringMatching(/^5月 · 已完成\s+组织职工体检，新增肺部检查。/u)])
+})
+
+test('[R14] a year with an undecided sum has no remainder until the chair sets its budget', async () => {
+  const plan = await backend().createPlan(
+    `${COSTED_PLAN.replace('；经费：3000元', '')}\n另有上级补助5000元。`,
+  )
+  await adopt(await backend().user('chair'), plan)
+  const { progress } = await mountPath(`/plan/${plan}/progress`)
+  await progress.card('经费').click()
+  const balance = progress.root.locator('.ledger-balance')
+  await expect
+    .poll(() => balance.innerText())
+    .toMatch(/另有1项未计入，已支出0元\s+计划通过时还有金额没有确定.*可由主席设置总预算/u)
+  expect(await progress.card('经费').innerText()).not.toContain('/')
+
+  await progress.click('设置总预算')
+  await progress.form.submit()
+  await expect.poll(() => balance.innerText()).toMatch(/剩余15,?000元\s+预算由主席设置/u)
+  await progress.card('/ 15,000').waitFor()
 })
 
 test('the sentence follows the fields until it is edited, is saved on leaving, and comes back with its report', async () => {

@@ -26,7 +26,7 @@ export function Cards({ progress: { counts, goals, budget, scores, baseline }, c
       part: 'budget',
       label: words.budget,
       value: budget.spent,
-      total: budget.planned,
+      total: budget.isUndecided ? null : budget.planned,
       unit: baseline.currency,
     },
     scores !== null && {

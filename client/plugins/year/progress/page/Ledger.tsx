@@ -86,6 +86,9 @@ export function Ledger({ view, onOpen }: ListProps) {
   const { shown, moreButton } = usePaged(ledger)
   const canReport = !view.isVoid && mayReport(role, view.stage)
   const unknown = baseline.total?.otherCosts || budget.leftOut ? words.noTotal : words.noBudget
+  const known = budget.isUndecided
+    ? words.undecided(mayReport('chair', view.stage))
+    : words.basis[budget.basis]
   const correct = (target: Target): void => {
     setOpened(null)
     onOpen(target)
@@ -95,7 +98,7 @@ export function Ledger({ view, onOpen }: ListProps) {
       <div className="row progress-toolbar">
         <p className="grow ledger-balance">
           {formatSpending(budget, baseline.currency, lang, exactFigure)}{' '}
-          <span className="soft">{budget.planned === null ? unknown : words.basis[budget.basis]}</span>
+          <span className="soft">{budget.planned === null ? unknown : known}</span>
         </p>
         {canReport && role === 'chair' && (
           <Button variant="quiet" onClick={() => setEditing(true)}>

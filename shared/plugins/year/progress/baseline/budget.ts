@@ -1,5 +1,9 @@
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
+import type { BudgetTotal } from '#shared/reading/budget/schema.ts'
+import { countLeftOut } from '#shared/reading/budget/words.ts'
 import { statedTotal } from '#shared/reading/reader/sums/stated.ts'
+import { countUndecided } from '#shared/reading/table/table.ts'
+import type { Baseline } from '#shared/record/progress/baseline.ts'
 import type { Line } from './lines.ts'
 import { clausesOf, releasedTotal } from './releasedAmounts.ts'
 
@@ -44,4 +48,19 @@ export function statedBudget(
     isInBudgetSection: section?.kind === 'budget',
   }))
   return statedTotal(budgetLines, period)
+}
+
+/**
+ * Names the plan's budget if its undecided sums could change it. A stated total depends only on its own costs and on
+ * other sums that may be the total. A plan that 0.6 or earlier froze asked its author nothing.
+ */
+export function undecidedBudget(plan: Plan, total: BudgetTotal): Baseline['undecided'] {
+  if (!plan.budget) return undefined
+  const { stated, leftOut } = plan.budget
+  if (stated === null) {
+    const count = countUndecided(plan, total.otherCosts?.combination ?? 'added') + countLeftOut(total)
+    return count > 0 ? 'items' : undefined
+  }
+  const hasRival = leftOut.some(({ reason, isDecided }) => reason === 'overall' && !isDecided)
+  return stated.parts || hasRival ? 'text' : undefined
 }

@@ -20,7 +20,7 @@ import { walk } from '#shared/reading/render/walk.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { type Baseline, READING, type TrackedItem } from '#shared/record/progress/baseline.ts'
 import { amendCriteria, criteriaOf } from '../scores/criteria.ts'
-import { KEPT_BUDGETS, statedBudget, WHOLE_VALUES } from './budget.ts'
+import { KEPT_BUDGETS, statedBudget, undecidedBudget, WHOLE_VALUES } from './budget.ts'
 import { carryKeys, numberer } from './carryKeys.ts'
 import { goalsOf, isPerUnit, measureOf, repeatsItem } from './goals.ts'
 import { withKeptBudgets } from './keptBudgets.ts'
@@ -117,6 +117,7 @@ function readVersion(
   const costed = withCurrentBudgets({ ...frozen, plan })
   const { costs, sums, notes, otherCosts } = totalBudget(costed)
   const total = { sums, notes, ...(otherCosts && { otherCosts }) }
+  const undecided = undecidedBudget(plan, total)
   // Spending has been reported in this currency, so the frozen amounts come first.
   const first = stated ?? monthly.find(({ amount }) => amount)?.amount
   const currency =
@@ -143,6 +144,7 @@ function readVersion(
     currency,
     budget: stated && ceilingOf(stated),
     ...(isTotalled && { total }),
+    ...(undecided && { undecided }),
     items: monthly.map((item, at) => {
       const tracked = track('i', item.block)
       const current = occurrencesOf(dated(item), tracked.key, rangeFor(item), reading)
