@@ -1,8 +1,11 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { blockLabels } from '#shared/plan/numbering.ts'
 import { withTabTables } from '#shared/reading/inputs/formats/tabTables.ts'
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
 import { TABLE } from '#shared/reading/reader/text/lines.ts'
+import { readText } from '../../../client/editor/paste/readText.ts'
 import { importOf } from '../../harness/importing.ts'
 
 const TITLE = '云岭中学工会2027年工作计划\n'
@@ -103,6 +106,72 @@ test.each([
 ])('%j and %j stay lines', async (...lines) =>
   expect((await importOf(tabbed(...lines))).blocks.filter(({ cell }) => cell)).toEqual([]),
 )
+
+describe('a list whose items have tabs', () => {
+  const cellsIn = async (text: string, name = ''): Promise<string[]> =>
+    (await importOf(text, name)).blocks.flatMap(({ cell, text: own }) => (cell ? own : []))
+
+  test.each([
+    ['• 三月：⇥举办棋赛', '• 四月：⇥组织春游'],
+    ['•⇥3月⇥举办棋赛', '•⇥4月⇥组织春游'],
+    ['1、3月⇥举办棋赛', '', '2、4月⇥组织春游'],
+    ['1.⇥三月：⇥举办棋赛', '2.⇥四月：⇥组织春游'],
+    ['（1）三月⇥⇥举办棋赛', '（2）四月⇥⇥组织春游'],
+  ])('%j and %j stay items', async (...lines) => {
+    expect(await cellsIn(tabbed(...lines))).toEqual([])
+    expect(await itemsOf('一、时间安排', ...lines)).toEqual(['3 举办棋赛', '4 组织春游'])
+  })
+
+  test.each([
+    ['1.⇥办好食堂', '2.⇥走访职工⇥不漏一人', '3.⇥清点图书⇥做到有账'],
+    ['1.办好食堂⇥每天⇥留样', '2.走访职工', '3.清点图书⇥做到⇥有账', '4.修缮活动室'],
+    ['1.办好食堂⇥听取意见', '- 早餐⇥增加品种', '- 午餐⇥保证质量', '2.走访职工⇥不漏一人'],
+    ['时间安排⇥（暂定）', '• 三月：⇥举办棋赛', '• 四月：⇥组织春游'],
+  ])('%j, %j and %j stay lines', async (...lines) => expect(await cellsIn(tabbed(...lines))).toEqual([]))
+
+  const QUIZ = [
+    '**May:** Hold the quiz.',
+    '**June - July:**⇥Run the club.',
+    '**August:** Visit the branches.',
+    '**September:**⇥Hold the fair.',
+  ]
+  test.each([
+    ['plan.md', tabbed('# Plan 2027', '## Timeline', ...QUIZ.map((line) => `- ${line}`))],
+    ['plan.txt', tabbed('Plan 2027', 'Timeline', ...QUIZ.map((line) => `• ${line.replaceAll('*', '')}`))],
+  ])('keeps each item of %s', async (name, text) => {
+    const items = ['5 Hold the quiz', '6,7 Run the club', '8 Visit the branches', '9 Hold the fair']
+    expect((await importOf(text, name)).items).toEqual(items)
+    const { blocks, plan } = readText(text)
+    expect([blocks.filter(({ cell }) => cell), plan.monthly.length]).toEqual([[], 4])
+  })
+
+  test('stays out of the tables above and below it', async () => {
+    const table = ['月份⇥事项⇥负责人', '4月⇥棋赛⇥林芳']
+    const cells = table.flatMap((row) => row.split('⇥'))
+    expect(await cellsIn(tabbed(...table, '• 说明：⇥雨天顺延', '• 报名：⇥找组长'))).toEqual(cells)
+    expect(await cellsIn(tabbed('1、办好食堂⇥听取意见', ...table))).toEqual(cells)
+  })
+
+  test('stays out of the table below it in a .doc file', async () => {
+    const { blocks } = await importOf(
+      readFileSync(join(import.meta.dirname, '../../fixtures/inputs/tabList.doc')),
+    )
+    expect(blocks.flatMap(({ cell, text }) => (cell ? text : []))).toEqual(['用途', '金额', '奖品', '500'])
+  })
+
+  test.each([
+    ['序号⇥事项⇥月份', '1.⇥象棋⇥4月', '2.⇥跳绳⇥5月'],
+    ['1.⇥象棋⇥4月', '2.⇥跳绳⇥5月', '3.⇥拔河⇥6月'],
+    ['1.象棋⇥4月⇥林芳', '2.跳绳⇥5月⇥周平', '3.拔河⇥6月⇥林芳'],
+    ['事项⇥负责人', '1、象棋：⇥林芳', '2、跳绳：⇥周平'],
+    ['1、奖品⇥500', '2、图书⇥300', '合计⇥800'],
+    ['一、活动⇥800', '1、奖品⇥500', '2、图书⇥300'],
+    ['1、2月⇥慰问', '3、4月⇥棋赛', '5月⇥春游'],
+    ['*姓名⇥*电话', '林芳⇥8001', '周平⇥8002'],
+  ])('the rows %j, %j and %j are a table', async (...lines) =>
+    expect(await cellsIn(tabbed(...lines))).toEqual(lines.flatMap((row) => row.split('⇥'))),
+  )
+})
 
 test.each(['二、⇥工作要求', '注：可以调整。⇥⇥', '⇥以上安排由各小组落实。', '⇥⇥云岭中学工会', '云岭中学工会'])(
   '%j is not part of the table above',

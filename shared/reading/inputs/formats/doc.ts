@@ -1,3 +1,4 @@
+import { markerLength } from '../../reader/items/proseTask.ts'
 import { UnreadableFile } from '../decode.ts'
 import type { DocumentText } from '../docx/document.ts'
 import { hasStream } from '../docx/docx.ts'
@@ -11,6 +12,9 @@ const AS_WRITTEN = { filterUnicode: false, includeFooters: false }
 const ROW_END = '\t\n'
 /** A first cell of several lines that is longer is the text between two tables. */
 const MAX_WRAPPED_CELL = 8
+
+/** A line with a tab is the start of the first row, unless it is a list item. */
+const isAboveTable = (line: string): boolean => !/\p{L}\t/u.test(line) || markerLength(line.trim()) > 0
 
 /** Rebuilds tables from the library's plain text. */
 function addBody(builder: DocumentBuilder, body: string): void {
@@ -29,7 +33,7 @@ function addBody(builder: DocumentBuilder, body: string): void {
     else {
       endTable()
       const lines = chunk.split('\n')
-      const start = lines.slice(0, -1).findLastIndex((line) => !/\p{L}\t/u.test(line)) + 1
+      const start = lines.slice(0, -1).findLastIndex(isAboveTable) + 1
       builder.addText(lines.slice(0, start).join('\n'))
       rows.push(lines.slice(start).join('\n').split('\t'))
     }

@@ -1,6 +1,8 @@
 /** Splits a line of text into cells. A spreadsheet quotes a cell that has several lines. */
 import { cut, joinMarkedText, type MarkedText, trimMarkedText } from '#shared/plan/marks.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
+import { isDateCell } from '../../reader/items/columnContent.ts'
+import { isColumnName } from '../../reader/items/tables.ts'
 
 export type TextRow = MarkedText[]
 
@@ -12,6 +14,9 @@ const QUOTED = /^"(?:[^"]|"")*"$/u
 const OPEN_QUOTE = /(?:^|\t)"(?:[^"\t]|"")*$/u
 
 export const filled = (row: TextRow): string[] => row.flatMap(({ words }) => words || [])
+
+export const isHeader = (row: TextRow): boolean =>
+  filled(row).filter(isColumnName).length > 1 && !filled(row).some(isDateCell)
 
 /** One quoted cell that needs no quotes is a name, and keeps them. */
 function unquoted(cell: MarkedText, quotesAll: boolean): MarkedText {

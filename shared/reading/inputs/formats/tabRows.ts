@@ -9,7 +9,8 @@ import { TABLE } from '../../reader/text/lines.ts'
 import { endsSchedule } from '../../reader/lines/scheduleEnds.ts'
 import { monthHeadingOf } from '../../reader/phrases/monthHeadings.ts'
 import { leadingWhen } from '../../reader/phrases/when.ts'
-import { filled, isListLine, MAX_CELL_LINES, rowAt, TAB, type TextRow } from './lineCells.ts'
+import { filled, isHeader, isListLine, MAX_CELL_LINES, rowAt, TAB, type TextRow } from './lineCells.ts'
+import { isLabelledItem, isListItem } from './tabLists.ts'
 import { isAfterTable } from './tableEnd.ts'
 
 /** `end` is the index of the line after the last row. */
@@ -28,9 +29,6 @@ function isOutline(rows: readonly TextRow[]): boolean {
   const isNumbered = numbers.every((one) => /^\d\d?(?:\.\d\d?)*$/u.test(one))
   return isNumbered && texts.every(({ length }) => length <= 2) && !(hasDays && !numbers.includes('1.1'))
 }
-
-const isHeader = (row: TextRow): boolean =>
-  filled(row).filter(isColumnName).length > 1 && !filled(row).some(isDateCell)
 
 /** Item⇥Supplier, after a blank line: a few words in each cell, where the row above has a date or a figure. */
 const isEnglishHeader = (row: TextRow, above: TextRow): boolean =>
@@ -156,6 +154,7 @@ function tabRun(lines: readonly MarkedText[], from: number): Run {
     } else if (continuesRow(rows, cells)) append(row, cells)
     else if (
       startsList(cells, first, row) ||
+      (isLabelledItem(cells) && (isAfterBlank || cells.length !== first.length || !isHeader(first))) ||
       isIndented(cells, first.length, nextTabLine(lines, next) !== next)
     )
       break
@@ -199,6 +198,7 @@ export function runAt(lines: readonly MarkedText[], from: number): Run {
   const none = { rows: [], end: from + 1 }
   const { cells } = line.includes('\t') || line.startsWith('"') ? rowAt(lines, from, TAB) : { cells: [] }
   const isTabbed = filled(cells).length > 1 && !isListLine(cells)
+  if (isTabbed && isListItem(lines, from)) return none
   // Prose has bars and spaces too, so these need a known header.
   if (!isTabbed && !isMonthHeaderRow(line) && (line.search(BAR) < 0 || headerColumns(line) === null))
     return none
