@@ -42,5 +42,10 @@ export function annexShares({ rows, columns }: Table, available: number): number
   const widths = needs.map(({ least, wanted, overflow }, at) =>
     at === TITLE_COLUMN ? 0 : least + Math.min(wanted, (spare * overflow) / allOverflow),
   )
-  return toShares(widths.with(TITLE_COLUMN, Math.max(room - sum(widths), ...widths)))
+  // If another column would be wider than the titles, the two share their room. Otherwise every column would shrink.
+  const [rest, most] = [room - sum(widths), widest(widths)]
+  const rival = widths.indexOf(most)
+  const shared = Math.max(needs[rival]?.least ?? 0, Math.min(most, (rest + most) / 2))
+  const fitted = widths.with(rival, shared)
+  return toShares(fitted.with(TITLE_COLUMN, Math.max(room - sum(fitted), ...fitted)))
 }

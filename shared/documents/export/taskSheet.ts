@@ -86,7 +86,9 @@ function widthsOf(columns: readonly Column[], lines: readonly Line[], limits: ty
     // Thousands separators and cents widen a figure.
     return Math.max(limits.least, column === 'budget' ? width + 3 : width)
   })
-  return widths.map((width) => width || Math.max(limits.leastTitle, limits.page - sum(widths)))
+  const titles = lines.map(({ title }) => title)
+  const leastTitle = Math.max(limits.most, columnWidth(titles, limits.leastTitle))
+  return widths.map((width) => width || Math.max(leastTitle, limits.page - sum(widths)))
 }
 
 /** Says which of an adopted plan's budgets were worked out again. */

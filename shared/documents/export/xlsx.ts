@@ -148,11 +148,11 @@ export async function writeXlsx(
   return writeWorkbook([...sheets, ...tables.map(tableSheet)], lang)
 }
 
-/** Keeps the cents of a sum that has any, and shows no point otherwise. */
+/** Keeps the cents of a sum that has any, and shows no point otherwise. A word such as 待定 lines up with the figures. */
 const asMoney = (money: CellObject): CellObject =>
   typeof money.value === 'number'
     ? { ...money, format: Number.isInteger(money.value) ? '#,##0_)' : '#,##0.00_)' }
-    : money
+    : { ...money, ...(money.value !== undefined && { align: 'right' }) }
 
 /** The sum of a group that has no budgets yet, which shows nothing until one is typed in. */
 const EMPTY_SUM = { type: Number, value: 0, format: '#,##0_);-#,##0_);' } as const

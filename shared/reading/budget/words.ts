@@ -9,6 +9,7 @@ const SIMPLIFIED = {
   total: (sums: string[]) => `所列经费合计：${sums.join('；') || '暂无法合计'}`,
   parts: (goals: string, items: string) => `（目标${goals}，工作${items}）`,
   added: (entries: string, costs: string) => `（目标和工作${entries}，其他经费${costs}）`,
+  onlyCosts: '（均为其他经费）',
   included: (entries: string) => `（已包括目标和工作的${entries}）`,
   undecided: (entries: string, costs: string) =>
     `（目标和工作${entries}，其他经费${costs}，是否重复尚未确定）`,
@@ -31,6 +32,7 @@ const WORDS: Record<Plan['lang'], typeof SIMPLIFIED> = {
     total: (sums) => `所列經費合計：${sums.join('；') || '暫無法合計'}`,
     parts: (goals, items) => `（目標${goals}，工作${items}）`,
     added: (entries, costs) => `（目標和工作${entries}，其他經費${costs}）`,
+    onlyCosts: '（均為其他經費）',
     included: (entries) => `（已包括目標和工作的${entries}）`,
     undecided: (entries, costs) => `（目標和工作${entries}，其他經費${costs}，是否重複尚未確定）`,
     leftOut: (count) => `，另有${count}項未計入`,
@@ -47,6 +49,7 @@ const WORDS: Record<Plan['lang'], typeof SIMPLIFIED> = {
     total: (sums) => `Total of the budgets: ${sums.join('; ') || 'none yet'}`,
     parts: (goals, items) => ` (goals ${goals}, items ${items})`,
     added: (entries, costs) => ` (goals and work ${entries}, other costs ${costs})`,
+    onlyCosts: ' (all of it other costs)',
     included: (entries) => ` (including ${entries} for the goals and work)`,
     undecided: (entries, costs) => ` (goals and work ${entries} and other costs ${costs}, which may overlap)`,
     leftOut: (count) => `, with ${count} left out`,
@@ -93,7 +96,8 @@ function totalLine({ sums, otherCosts }: BudgetTotal, lang: Plan['lang']): strin
       (goals && items && !otherCosts ? say.parts(showAmount(goals, lang), showAmount(items, lang)) : ''),
   )
   const entries = sumsOf(sums.flatMap(({ goals, items }) => [goals ?? [], items ?? []].flat()))
-  if (!otherCosts || entries.length === 0) return say.total(totals)
+  if (!otherCosts) return say.total(totals)
+  if (entries.length === 0) return say.total(totals) + say.onlyCosts
   const { combination } = otherCosts
   const parts = say[combination](showSums(entries, lang), showSums(otherCosts.sums, lang))
   return say.total(combination === 'undecided' ? [] : totals) + parts

@@ -194,3 +194,11 @@ March
   expect([orientation, widths.length]).toEqual(['landscape', 7])
   expect(widths[1]).toBeGreaterThan(333)
 })
+
+test('a long note beside the total leaves the short headings on one line', () => {
+  const [, title = 0, , , owners, , notes = 0] = annexWidths(
+    '2027年工作计划\n一、工作目标\n1、发展会员（目标：不少于30人；负责人：王芳）\n二、经费预算\n1、订阅报刊：约15800元\n另有上级补助5000元。',
+  )
+  expect(owners).toBeGreaterThan(4.1)
+  expect(title).toBeGreaterThan(notes - 0.1)
+})

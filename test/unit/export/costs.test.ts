@@ -81,6 +81,21 @@ describe('[R14] the 任务分解表', () => {
     ])
   })
 
+  test('aligns 待定 with the figures of its column', async () => {
+    const bytes = await taskBytes(costedDoc('undecided'))
+    const [, style] = /<c r="E9"[^>]* s="(\d+)"/u.exec(zipEntry(bytes, 'xl/worksheets/sheet1.xml')) ?? []
+    const styles = /<cellXfs.*/su.exec(zipEntry(bytes, 'xl/styles.xml'))?.[0].split(/<xf\b/u).slice(1)
+    expect(styles?.[Number(style)]).toContain('horizontal="right"')
+  })
+
+  test('gives a long note the room that short titles leave, so that Word keeps its cell margins', async () => {
+    const doc = costedDoc('undecided', '三、工作目标', '1、发展新会员（目标：不少于30人）')
+    const { bytes } = await exportDoc(doc, 'docx', { report: 'tasks' })
+    expect(
+      /<w:tblCellMar>.*?<w:left [^>]*w:w="(\d+)"/su.exec(zipEntry(bytes, 'word/document.xml'))?.[1],
+    ).toBe('100')
+  })
+
   test('shows the overspending that either answer gives', async () => {
     const rows = await taskRows(costedDoc('undecided', '全年总预算10000元。'))
     expect(rows.at(-1)).toEqual(['超出', 5000, '至少'])
@@ -200,6 +215,12 @@ describe('[R14] the spreadsheets', () => {
       ])
     },
   )
+})
+
+test('[R14] a workbook says what its total is of, below items that have no budgets', async () => {
+  const doc = importDoc(COSTED_PLAN.replace('；经费：3000元', ''))
+  const [items] = await sheetsIn((await exportDoc(doc, 'xlsx', { total: true })).bytes)
+  expect(items?.at(-1)).toEqual(['所列经费合计：15000元（均为其他经费）'])
 })
 
 test('a JSON export brings the decisions back', async () => {
