@@ -107,10 +107,10 @@ test.each([
   expect((await importOf(tabbed(...lines))).blocks.filter(({ cell }) => cell)).toEqual([]),
 )
 
-describe('a list whose items have tabs', () => {
-  const cellsIn = async (text: string, name = ''): Promise<string[]> =>
-    (await importOf(text, name)).blocks.flatMap(({ cell, text: own }) => (cell ? own : []))
+const cellsIn = async (text: string): Promise<string[]> =>
+  (await importOf(text)).blocks.flatMap(({ cell, text: own }) => (cell ? own : []))
 
+describe('a list whose items have tabs', () => {
   test.each([
     ['• 三月：⇥举办棋赛', '• 四月：⇥组织春游'],
     ['•⇥3月⇥举办棋赛', '•⇥4月⇥组织春游'],

@@ -48,16 +48,17 @@ test('[R14] a plan that was frozen without costs keeps the sum of its rows', () 
   expect(budgetOf({ ...frozen, plan }).planned).toBe(3000)
 })
 
+const spend = (spent: number): ProgressEvent => reported({ date: '2027-03-08', spent })
+
+/** The line of 执行, the digest, the workbook and the binder, then the summary's rows about money. */
+function printed(frozen: FrozenPlan, ...events: ProgressEvent[]): string[] {
+  const progress = yearOf(frozen, ...events)
+  const rows = tableOf(createContext(progress, 'year-end'), []).map((cells) => cells.join('|'))
+  return [formatSpending(progress.budget, '元', 'zh-Hans'), ...rows.filter((row) => row.startsWith('经费'))]
+}
+
 describe('[R14] the remainder of a year', () => {
   const INCOME = '另有上级补助5000元。'
-  const spend = (spent: number): ProgressEvent => reported({ date: '2027-03-08', spent })
-
-  /** The line of 执行, the digest, the workbook and the binder, then the summary's rows about money. */
-  function printed(frozen: FrozenPlan, ...events: ProgressEvent[]): string[] {
-    const progress = yearOf(frozen, ...events)
-    const rows = tableOf(createContext(progress, 'year-end'), []).map((cells) => cells.join('|'))
-    return [formatSpending(progress.budget, '元', 'zh-Hans'), ...rows.filter((row) => row.startsWith('经费'))]
-  }
 
   test.each([1000, 30_000])('is not given while a sum is undecided, with %d spent', (spent) => {
     expect(printed(frozenPlanOf(costedDoc('added', INCOME)), spend(spent))).toEqual([
