@@ -6,7 +6,7 @@ import type { Amount, Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { pattern, withFlags } from '../text/patterns.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { NAMES_BUDGET } from '../values/budgetWords.ts'
-import { moneyIn, parseMoney, sumsIn } from '../values/money.ts'
+import { moneyIn, parseMoney, type Sum, sumsIn } from '../values/money.ts'
 import { partialDoubt } from '../values/englishNumbers.ts'
 import { gluedDoubt } from '../values/figures.ts'
 import { spendingDoubt } from './spending.ts'
@@ -63,13 +63,8 @@ export function lostDashDoubt(sum: string): MonthlyItem['doubt'] {
   return doubt !== null && doubt.readings.length > 1 ? doubt : null
 }
 
-/**
- * Why a person should look at the amount of a sentence: it lost its dash, was partly read (€1.500), is one of several,
- * or may not be the work's budget.
- */
-export function amountDoubt(text: string): MonthlyItem['doubt'] {
-  const [sum] = moneyIn(text)
-  if (sum === undefined) return null
+/** Why a sum's figure may be wrong: it lost its dash, was partly read (€1.500), or is one of several. */
+export function figureDoubt(text: string, sum: Sum): MonthlyItem['doubt'] {
   const written = text.slice(sum.start, sum.end)
   const figure = /\d[\d,.]*/u.exec(written)?.[0] ?? ''
   // The grammar can also start inside a number: 12,50 euros.
@@ -79,5 +74,11 @@ export function amountDoubt(text: string): MonthlyItem['doubt'] {
   // 100元×约40人 is a product that the grammar stopped in.
   if (/[×*＊]$/u.test(text.slice(0, sum.start).trimEnd()) || /^ ?[×*＊]/u.test(text.slice(sum.end)))
     return { reason: 'partial', readings: [figure] }
-  return lostDashDoubt(written) ?? partial ?? secondSumDoubt(text, sum.amount) ?? spendingDoubt(text, sum)
+  return lostDashDoubt(written) ?? partial ?? secondSumDoubt(text, sum.amount)
+}
+
+/** Why a person should look at the amount of a sentence: its figure may be wrong, or may not be the work's budget. */
+export function amountDoubt(text: string): MonthlyItem['doubt'] {
+  const [sum] = moneyIn(text)
+  return sum === undefined ? null : (figureDoubt(text, sum) ?? spendingDoubt(text, sum))
 }

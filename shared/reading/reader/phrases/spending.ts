@@ -5,6 +5,7 @@ import { BUDGET_NOUNS, BUDGET_WORD } from '../values/budgetWords.ts'
 import { isNeutral } from '../values/freeWords.ts'
 import { BOUND_BEFORE, plainForm } from '../values/numbers.ts'
 import { moneyIn, type Sum } from '../values/money.ts'
+import { isKnownCost } from './knownCost.ts'
 
 /** Between a word for spending and its sum: 预算约为, a budget of up to. */
 const LINK = pattern`(?:${[BUDGET_NOUNS, words`[为是约共需] 共?计 预[计估] 资金 控制在 of is at will be`, /[: ]/u, BOUND_BEFORE]}){0,8}$`
@@ -47,7 +48,7 @@ const NO_COST = withFlags(
   /[去上往前]年(?!级)|\blast year/u,
 )
 /** 两项活动各安排1500元, 分别投入5000元: the total is a multiple of it. */
-const FOR_EACH = /各(?![项类种])|分别|(?<![平人])[均都]|每[个项]|\b(?:each|every|both)\b/iu
+const FOR_EACH = /各(?![项类种])|分别|(?<![平人])[均都]|每[个项位]|\b(?:each|every|both)\b/iu
 /** 超过2000元的开支须…: a threshold. */
 const QUALIFIES = /^的(?!.{0,4}(?:经费|预算|资金))/u
 
@@ -68,7 +69,7 @@ function wordsAround(written: string, { start, end }: Sum): { lead: string; befo
   return { lead, before: lead.split(/[，,。;(\n]|\. /u).at(-1) ?? '', after }
 }
 
-/** Whether a sum is plainly money that is spent. It may be spent on each of several things. */
+/** Whether a sum's clause has a sign that it is spent, perhaps on each of several things. */
 export function isSpent(written: string, sum: Sum): boolean {
   const { lead, before, after } = wordsAround(written, sum)
   if (NO_COST.test(before) || QUALIFIES.test(after)) return false
@@ -81,6 +82,13 @@ export function isSpent(written: string, sum: Sum): boolean {
   return SPENDS.test(clause) || SPENT_AFTER.test(after) || (name !== undefined && isNeutral(name))
 }
 
+/** Whether a sum counts without asking: it is spent, and no unknown word may make it something else. */
+export function isCost(written: string, sum: Sum): boolean {
+  const { lead, after } = wordsAround(written, sum)
+  const sentence = lead.split(/[。\n]|\. /u).at(-1) ?? ''
+  return isSpent(written, sum) && isKnownCost(sentence, plainForm(written.slice(sum.start, sum.end)), after)
+}
+
 /** Whether a sum is a threshold, a price for each of several things, or covers work that is listed elsewhere. */
 export function isQualified(written: string, sum: Sum): boolean {
   const { before, after } = wordsAround(written, sum)
@@ -90,6 +98,6 @@ export function isQualified(written: string, sum: Sum): boolean {
 /** The doubt about a text's sum, unless that is plainly all that its work costs. */
 export function spendingDoubt(text: string, sum = moneyIn(text)[0]): MonthlyItem['doubt'] {
   if (sum === undefined) return null
-  if (!isQualified(text, sum) && isSpent(text, sum)) return null
+  if (!isQualified(text, sum) && isCost(text, sum)) return null
   return { reason: 'unclear-sum', readings: [text.slice(sum.start, sum.end)] }
 }

@@ -4,7 +4,7 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { ceilingOf } from '#shared/plan/plan.ts'
 import { markerLength } from '../items/proseTask.ts'
 import { lostDashDoubt } from '../phrases/amounts.ts'
-import { isQualified, isSpent } from '../phrases/spending.ts'
+import { isCost, isQualified, isSpent } from '../phrases/spending.ts'
 import { sentencesIn, type Span, trimTrailing } from '../text/clauses.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import type { LiveBlock } from '../text/struck.ts'
@@ -219,7 +219,7 @@ function sumsOf(block: LiveBlock, values: readonly Value[]): LineSum[] {
     found.push({
       ...sumAt(block, value, title, value.amount),
       shape: shape === 'overall' ? shape : (inherited ?? shape),
-      isSpent: Boolean(value.isLabelled) || isSpent(text, value),
+      isSpent: Boolean(value.isLabelled) || isCost(text, value),
       isLabelled: Boolean(value.isLabelled),
       style,
       ...(whole && ceilingOf(value.amount) <= ceilingOf(whole.sum.amount) && { whole }),

@@ -5,7 +5,8 @@
 import { memoize } from '#shared/plan/memoize.ts'
 import { type Amount, ceilingOf, type Period } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
-import { amountDoubt } from '../phrases/amounts.ts'
+import { figureDoubt } from '../phrases/amounts.ts'
+import { isQualified, isSpent } from '../phrases/spending.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { MONEY_WORD, SPENDING_WORD } from '../values/budgetWords.ts'
 import { moneyIn } from '../values/money.ts'
@@ -56,7 +57,8 @@ function candidateIn(
   period: Period,
 ): Candidate | null {
   const [found, other] = moneyIn(clause)
-  if (!found || other || found.amount.per || amountDoubt(clause)) return null
+  if (!found || other || found.amount.per || figureDoubt(clause, found)) return null
+  if (isQualified(clause, found) || !isSpent(clause, found)) return null
   const rest = toSimplified(`${clause.slice(0, found.start)} ${clause.slice(found.end)}`)
   const sentence = toSimplified(before.split(/[。！!]|\. /u).at(-1) ?? '')
   const unknown = [YEARS, WHOLE_PERIOD, MONEY, TOTAL, FILLER].reduce(

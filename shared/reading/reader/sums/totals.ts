@@ -200,8 +200,8 @@ const isGeneralLimit = ({ amount, goal, entries, found, isDecided }: Account): b
 
 /** Such a limit may be the plan's budget, so it is not added to the other sums. */
 export function doubtLimits(accounts: readonly Account[]): void {
-  const counted = accounts.filter(isCounted)
-  for (const one of counted.length > 1 ? counted.filter(isGeneralLimit) : []) {
+  const spent = accounts.filter((one) => isCounted(one) || one.entries.length > 0)
+  for (const one of spent.length > 1 ? spent.filter(isGeneralLimit) : []) {
     one.entries = []
     leaveOut(one, 'overall')
   }

@@ -1,6 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { goalsIn } from '#shared/reading/reader/goals/goals.ts'
-import { amountDoubt, amountIn, amountInCell, currencyOf } from '#shared/reading/reader/phrases/amounts.ts'
+import {
+  amountDoubt,
+  amountIn,
+  amountInCell,
+  currencyOf,
+  figureDoubt,
+} from '#shared/reading/reader/phrases/amounts.ts'
+import { moneyIn } from '#shared/reading/reader/values/money.ts'
 import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
 import { frequencyIn } from '#shared/reading/reader/phrases/recurrence.ts'
 import { englishPeriod } from '#shared/reading/reader/phrases/english.ts'
@@ -71,7 +78,7 @@ describe('money', () => {
         .filter(Boolean)
         .join(' '),
     ).toBe(expected)
-    expect(amountDoubt(text)).toBe(null)
+    expect(moneyIn(text).map((sum) => figureDoubt(text, sum))).toEqual([null])
   })
   test.each(['€2.400', '€12,50', '12,50 euros', '£3 grand'])('%s is in doubt', (text) => {
     expect(amountDoubt(text)?.reason).toBe('partial')

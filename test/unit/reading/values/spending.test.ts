@@ -28,6 +28,10 @@ test.each([
   'Chess evening £900',
   'Run a chess evening, budget 900.',
   'Run a chess evening for all three sites, which will cost £900',
+  '教师节慰问900元',
+  '购置棋具一套，900元',
+  '召开会员大会，会务费900元',
+  '举办棋赛，所需900元由工会承担',
 ])('[R14] %s is counted', (task) => expect(totalOf(inMarch(task))).toBe(900))
 
 test.each([
@@ -44,10 +48,33 @@ test.each([
   'Run a stall that should make £900 for the fund',
   'Hold a raffle to raise £900',
   'Run the quiz, where the winning team takes home £900',
+  // No rule lists these kinds of sum. They are asked about because their words are not known to name a cost.
+  '向区里申请补助900元',
+  '核对账目，年末结余900元',
+  '清点球台 残值 900元',
+  '变卖旧桌椅，所得资金900元',
+  '举办棋赛，上一届经费900元',
+  '举办棋赛（2025年实付费用：900元）',
+  '替职工讨回押金900元',
+  '核算奖金，基数总额900元',
+  '修订制度，单笔支出超过900元须经集体研究',
+  '修订制度，支出超过900元，须集体研究',
+  '明确每位会员全年慰问支出不超过900元',
+  '审议上年收支，总支出900元',
+  '申请专项补助（900元）',
+  'Plan the gala, which cost £900 two seasons ago',
+  'Get two quotes for work costing more than £900',
+  'Bank balance: £900',
 ])('[R14] %s is left out, and asked about', async (task) => {
   const { plan, questions } = await importOf(inMarch(task))
   expect(totalBudget(plan)).toMatchObject({ sums: [], notes: [{ reason: 'doubt' }] })
   expect(questions).toContain(`amount ${task}`)
+})
+
+test('[R14] an undated line with an unknown kind of sum is no cost', () => {
+  const plan = planOf('2027年工作计划\n一、主要措施\n1、替职工讨回押金（900元）\n2、购买棋具（600元）')
+  expect(plan.costs).toMatchObject([{ amount: { value: 600 } }])
+  expect(plan.budget?.leftOut).toMatchObject([{ quote: '900元', isDecided: false }])
 })
 
 test.each([

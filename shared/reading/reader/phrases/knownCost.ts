@@ -1,0 +1,110 @@
+/**
+ * Whether the words around a sum are known to be about a cost. Income, balances and limits have too many wordings to
+ * list, so these lists name costs instead. A word that they lack then gives a question, not a wrong total.
+ */
+import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
+import { BUDGET_NOUNS, INCOME_WORD } from '../values/budgetWords.ts'
+import { isNeutral } from '../values/freeWords.ts'
+import { BOUND_AFTER, BOUND_BEFORE, RATE_BEFORE } from '../values/numbers.ts'
+
+/** The sum is the object of these, whatever stands before them. */
+const SPENDS = withFlags(
+  'i',
+  words`所?需要? 拿出 投入 列支 编列 [出耗斥]资 花费? 用款`,
+  /\b(?:costs?|costing|spend|set aside)\b/u,
+)
+const CALLS_IT_COST = withFlags(
+  'i',
+  BUDGET_NOUNS,
+  words`开支 支出 安排`,
+  /\b(?:budget(?:ed)?|spending|allocated?)\b/u,
+)
+const LINKS = pattern`${[
+  words`[合共总]计 [总一]共 总[额价]? 金额 预[计估] 控制在 计划 本[项次] 各项 专项 资金 [为是共拟]`,
+  pattern`\b${words`a an the of is are at will be with estimated total`}\b`,
+  /[\s:(【|–—-]/u,
+  BOUND_BEFORE,
+  RATE_BEFORE,
+]}`
+/** The words between a name and its sum. */
+const GOVERNS = withFlags('i', pattern`(?:${[SPENDS, CALLS_IT_COST, LINKS]}){0,10}$`)
+
+const BUYS = withFlags(
+  'i',
+  pattern`${words`(?<![自团])[购买] 添置 租[用赁借车] 印制 制作 慰问`}|\b${words`buy purchase hire`}\b`,
+)
+/** Verbs of work that costs money. */
+const DOES = withFlags(
+  'i',
+  pattern`${words`举[办行] 开[展办设] 组织 召开 走访 表彰 发放 更[换新] [维装]修 改[造建] 建设 布置`}|\b${words`hold host run organi[sz]e (?:re)?build (?:re)?paint repair replace support`}\b`,
+)
+/** A name that ends in an event, or in something that is bought. */
+const COSTS_MONEY = withFlags(
+  'i',
+  pattern`${words`
+    [赛游展课品餐] 食材 (?<![工分])会 活动 培训 讲座 体检 疗?休养 演出 汇演 联[欢谊] 观影 参观 健步走 比武 灯谜 送温暖 送清凉
+    场地 交通 住宿 餐饮 服装 器材 道具 设备 物资 材料 宣传 印刷 图书 包车 布置 蛋糕 水果 饮用水 横幅 奖[状杯金]`}费?$`,
+  /^\p{Script=Han}{1,2}费$/u,
+  pattern`\b${words`
+    day evening night part(?:y|ie) picnic dinner lunch barbecue trip outing quiz match tournament workshop training meeting
+    venue hall food drink catering refreshment prize gift travel transport coach printing material equipment supplies`}s?$`,
+)
+
+/** What may follow a sum in its clause: its bound, its purpose, or the fund that pays. */
+const KNOWN_AFTER = withFlags(
+  'i',
+  pattern`^(?:${BOUND_AFTER}|整)?${[
+    /\s*(?:$|[^\p{L}\s])/u,
+    words`用[于作] [购买] 添置`,
+    pattern`的?.{0,4}${[BUDGET_NOUNS, '资金']}`,
+    pattern`[由从在](?:本会|工会)`,
+    pattern` ${words`for on to from over per each in.total total budget set.aside allocated`}\b`,
+  ]}`,
+)
+/** 拿出900元慰问职工: after these, the rest of the clause says what the sum is for. */
+const TAKES_PURPOSE = oneOf(words`拿出 投入 安排 [出耗斥]资 花`)
+/** 超过2000元 is a threshold more often than a budget. */
+const THRESHOLD = /^(?:超|[高多大]于|逾|over|above|more)/iu
+const OTHER_YEAR = /[去上往前]年(?!级)|决算|\blast year/iu
+const SEEKS_MONEY = withFlags(
+  'i',
+  INCOME_WORD,
+  words`申[请领] 补[助贴] 收 缴 捐`,
+  /\b(?:appl[yi]|grant|rais|collect)/u,
+)
+
+const CLAUSE_END = /[，;]|,(?!\d)/u
+const DATE = /^.*(?:[\d一二三四五六七八九十](?:月份?|[日号])|全年)[\s)]*/u
+/** 春游（3000元）, Quiz night - £200: a price list sets its prices apart like this. */
+const SETS_APART = /^\s*[(【|–—-]/u
+
+/** 购买图书, but not 购买设备超过 or 自购年卡可便宜. */
+function isPurchase(name: string): boolean {
+  const verb = BUYS.exec(name)
+  return verb !== null && isNeutral(name.slice(verb.index))
+}
+
+const isWork = (text: string): boolean =>
+  !SEEKS_MONEY.test(text) &&
+  text.split(CLAUSE_END).some((clause) => [COSTS_MONEY, BUYS, DOES].some((sign) => sign.test(clause)))
+
+/** The three parts of the sum's sentence are in plain form. */
+export function isKnownCost(lead: string, sum: string, after: string): boolean {
+  const earlier = lead.split(CLAUSE_END)
+  const clause = (earlier.pop() ?? '').replace(DATE, '')
+  const [rest = ''] = after.split(CLAUSE_END)
+  if (THRESHOLD.test(sum) || OTHER_YEAR.test(clause + rest)) return false
+  const [link = ''] = GOVERNS.exec(clause) ?? []
+  // Words in the sum's own brackets say what it is, whatever the work.
+  const name = clause.slice(0, clause.length - link.length).replace(/.*\((?!.*\))/u, '')
+  if (isPurchase(name) && isNeutral(rest.replace(/[)】].*/u, ''))) return true
+  if (!KNOWN_AFTER.test(rest) && !TAKES_PURPOSE.test(link)) return false
+  if (SPENDS.test(link)) return true
+  const isCalledCost = CALLS_IT_COST.test(link)
+  if (SETS_APART.test(link)) return isCalledCost || isWork(name)
+  if (/\p{L}/u.test(name)) return COSTS_MONEY.test(name) || (isCalledCost && DOES.test(name))
+  // A clause without a name of its own is about the earlier ones.
+  if (OTHER_YEAR.test(earlier.at(-1) ?? '')) return false
+  if (isCalledCost || /\p{L}/u.test(rest) || earlier.length === 0) return true
+  return isWork(lead)
+}
