@@ -145,10 +145,12 @@ function applyMarks(block: Block, context: BlockContext, reading: BlockReading):
     goalSpans,
     withValuesOf(asGoals, markedGoals(block, goalSpans, asGoals)),
   )
+  const takesBudget =
+    reading.monthly.length === 1 && itemSpans.length === 1 && coversText(block.text, itemSpans)
   const read = (words: string): ItemReading =>
     context.cell === null
       ? itemOf(words, { months: block.months ?? context.stageMonths, part: context.part })
-      : itemInRow(words, context.cell)
+      : itemInRow(words, context.cell, takesBudget)
   const marked = itemSpans.map((span) => markedItem(block, span, read))
   if (block.kind !== 'monthlyItem')
     return { ...reading, goals, monthly: withMarked(found, itemSpans, marked) }

@@ -1,7 +1,7 @@
 /** What becomes of an entry's sums when it is dropped or made a cost, and of a cost that is made an entry. */
 import { ceilingOf } from '#shared/plan/plan.ts'
 import { decidedRole } from '#shared/plan/verdicts.ts'
-import { kindOf, overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
+import { kindOf, overlap, quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { formatAmount } from '#shared/reading/render/notes.ts'
 import { addEntry } from '../addEntry.ts'
@@ -108,7 +108,10 @@ export function makeEntry(
       .entriesIn(now.block)
       .find(({ reading }) => kindOf(reading) === kind && overlap(quoteSpan(reading), now))
   }
-  if (copy.attempt(() => marked()?.reading.amount?.value === sum.amount.value)) {
+  const hasBudget = (reading: Reading | undefined): boolean =>
+    reading?.amount?.value === sum.amount.value &&
+    !('metric' in reading && reading.value === sum.amount.value)
+  if (copy.attempt(() => hasBudget(marked()?.reading))) {
     copy.decideSum(cost.words, 'entry')
     return null
   }

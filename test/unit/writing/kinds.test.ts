@@ -56,3 +56,22 @@ test('a sum that was the total budget does not become a cost when another replac
   const after = sums.reduce((now, sum) => written(now, { type: 'sum', sum, as: 'stated' }), text)
   expect([after.plan.budget?.stated?.amount.value, costsOf(after)]).toEqual([5150, ['场地 1500']])
 })
+
+test('a row of a table that becomes a goal and then work again keeps its words and its budget', () => {
+  const text = planOf(
+    `## 月程安排\n${tableOf('月份|工作内容|经费（元）', '3月|走访职工|', '5月|职工体检|1330')}`,
+  )
+  const goal = written(text, { type: 'kind', of: entryWith(text, '体检'), kind: 'goal' })
+  const work = written(goal, { type: 'kind', of: entryWith(goal, '体检'), kind: 'monthlyItem' })
+  expect([linesIn(work), work.plan.monthly[1]?.amount?.value]).toEqual([linesIn(text), 1330])
+})
+
+test('[R14] a cost that was work for a while becomes a goal as any cost does', () => {
+  const text = planOf(
+    '## 工作目标\n1、建成书屋2个\n## 经费预算\n1、奖品：3000元\n2、场地：1500元\n合计：4500元',
+  )
+  const work = written(text, { type: 'kind', of: costWith(text, '奖品'), kind: 'monthlyItem' })
+  const cost = written(work, { type: 'kind', of: entryWith(work, '奖品'), kind: 'cost' })
+  const goal = written(cost, { type: 'kind', of: costWith(cost, '奖品'), kind: 'goal' })
+  expect([costsOf(goal), linesIn(goal).at(-1)]).toEqual([['场地 1500'], '合计：1500元'])
+})
