@@ -14,7 +14,7 @@ import type { ChangeKind, EntryRef, Passage, Refusal } from './operations.ts'
 import type { Found, WorkingCopy } from './workingCopy.ts'
 import { keepValues, restoreFields, writeFields } from './writeFields.ts'
 
-type ToEntry = ChangeKind & { of: EntryRef | Passage; kind: EntryKind }
+export type ToEntry = Omit<ChangeKind, 'of'> & { of: EntryRef | Passage; kind: EntryKind }
 
 function passageOf(copy: WorkingCopy, of: EntryRef | Passage): Passage | null {
   if (!('kind' in of)) {

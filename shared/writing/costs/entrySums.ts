@@ -5,7 +5,7 @@ import { kindOf, overlap, quoteSpan, type Reading } from '#shared/reading/reader
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { formatAmount } from '#shared/reading/render/notes.ts'
 import { addEntry } from '../addEntry.ts'
-import { changeKind } from '../changeKind.ts'
+import { changeKind, type ToEntry } from '../changeKind.ts'
 import { deleteEntry, dropEntry } from '../deleteEntry.ts'
 import { linesOf, writtenSpan } from '../editEntry.ts'
 import { type Entry, entryIn, placedOf, readingOf } from '../fields/entry.ts'
@@ -73,10 +73,7 @@ export function makeCost(copy: WorkingCopy, of: EntryRef | Passage): Refusal | n
  * Changes the kind of an entry or of words by `changeKind`, so that an entry's budget still counts once. A goal would
  * take the sum of a budget line (奖品：3000元) for its target, so that line moves to the goals, as a cost's does.
  */
-export function changeKindWithSum(
-  copy: WorkingCopy,
-  operation: ChangeKind & { of: EntryRef | Passage; kind: EntryKind },
-): Refusal | null {
+export function changeKindWithSum(copy: WorkingCopy, operation: ToEntry): Refusal | null {
   const { of, kind } = operation
   const entry = 'kind' in of && of.kind !== kind ? entryIn(copy.first, of) : null
   const own = entry && ownSum(copy, entry)

@@ -10,6 +10,7 @@ import { readPlan } from '#shared/reading/reader/read.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { textOf } from '../../harness/operations.ts'
 import { openRaw } from '../../harness/rawClient.ts'
+import { boxOf } from '../../pages/controls.ts'
 import { TaskRow, TaskTable } from '../../pages/taskTable.ts'
 import { pause, sized } from '../quick.ts'
 import { compare, printHeading, report, ROUNDS, type Stack, urlOf, withStack } from './compare.ts'
@@ -99,10 +100,13 @@ const isPasted = ({ title, owners, budget }: StoredRow): boolean =>
 /** Drags the ticked rows to the upper edge of the last row, and returns the drop. */
 async function dragToEnd({ rows }: TaskTable, ticked: TaskRow): Promise<() => Promise<void>> {
   const { mouse } = rows.page()
-  await ticked.root.hover()
-  await ticked.root.locator('.task-grip').hover()
+  const grip = ticked.root.locator('.task-grip')
+  await aimAt(ticked.root)
+  await grip.hover()
+  const { x: left, y: top } = await boxOf(grip)
   await mouse.down()
-  await ticked.cell('title').hover()
+  // A hover may scroll before the drag has begun, and the browser would then take another row.
+  await mouse.move(left + 40, top + 10, { steps: 2 })
   await rows.last().evaluate((element) => element.scrollIntoView({ block: 'center' }))
   // The first move only enters the row.
   for (const x of [100, 110]) await rows.last().hover({ position: { x, y: 4 } })
