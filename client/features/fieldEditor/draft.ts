@@ -4,6 +4,7 @@ import { narrow } from '#shared/plan/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type Entry, readingOf, withText } from '#shared/writing/fields/entry.ts'
 import { emptyField, type FieldValues, parseField } from '#shared/reading/reader/fields/values.ts'
+import { isClock } from '#shared/reading/reader/fields/readFields.ts'
 import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
 import { type Rewrite, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import { isMovedBy } from '#shared/writing/fields/writeField.ts'
@@ -11,7 +12,8 @@ import { readPlan } from '#shared/reading/reader/read.ts'
 import { type BlockReading, readBlock } from '#shared/reading/reader/readBlock.ts'
 import { withTotal } from '#shared/reading/reader/values/money.ts'
 import { isOpenAnswer } from '#shared/reading/reader/values/open.ts'
-import { spellTime, withMonth } from '#shared/reading/reader/values/time.ts'
+import { isCompleteTime, isOnlyMonths, spellTime, withMonth, withoutMonth } from '#shared/reading/reader/values/time.ts'
+import { formatMonths } from '#shared/reading/render/notes.ts'
 import { editsBetween } from '#shared/text/suggestion.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
@@ -79,6 +81,32 @@ export const valuesOf = (
   words: string,
 ): FieldValues | null => (words === '' ? emptyField(kind, name) : parseField(kind, name, words, conventions))
 
+/** Whether words say when but leave the month open, so that a month adds to them: 第3周, 周六上午9:00. */
+function lacksMonth(opened: OpenedEntry, words: string): boolean {
+  if (words === '' || isCompleteTime(words)) return false
+  const { months, deadline, recurrence } = valuesOf(opened, 'due', words) ?? {}
+  const { reading } = opened
+  // A lunar date gets its month from the plan's year.
+  if (months) return months.length === 0 && !(reading && 'months' in reading && reading.months.length > 0)
+  return !deadline && !recurrence
+}
+
+/** A new time as it is written: a bare month goes beside `old` words that lack one. */
+function keepingWords(opened: OpenedEntry, old: string, due: string, lang: Plan['lang']): string {
+  // The writer moves a scheduled item under its month's heading, and leaves the time of day that it has.
+  const isKept =
+    opened.entry.block.kind === 'monthlyItem' && isClock(old) && opened.fields.some(({ shown }) => shown === old)
+  return !isKept && isOnlyMonths(due, opened.conventions) && lacksMonth(opened, old)
+    ? withMonth(old, due, lang)
+    : due
+}
+
+/** A time's words after a month is picked. Unlike typing, picking also keeps the words beside an earlier month. */
+export function withPickedMonth(opened: OpenedEntry, words: string, month: number): string {
+  const lang = langFor(opened.sentence, opened.typed.plan)
+  return keepingWords(opened, withoutMonth(words), formatMonths([month], null, lang), lang)
+}
+
 /** The smallest edits between two texts, to apply one after another. */
 export const editsTo = (before: string, after: string): TextEdit[] =>
   editsBetween(before, after)
@@ -110,8 +138,10 @@ export function writtenWords(
   for (const field of fields) {
     const { name, shown, automatic } = field
     const own = changes[name]
-    if (own !== undefined && (own !== shown || automatic !== null || isUnsettled(opened, name, own)))
-      words[name] = spell(opened, name, own, lang)
+    if (own !== undefined && (own !== shown || automatic !== null || isUnsettled(opened, name, own))) {
+      const spelled = spell(opened, name, own, lang)
+      words[name] = name === 'due' ? keepingWords(opened, shown, spelled, lang) : spelled
+    }
     const written = words[name] ?? shown
     const values = valuesOf(opened, name, written)
     if (isOpenAnswer(written) || (values !== null && values.amount?.per === undefined)) continue

@@ -1,18 +1,16 @@
 import { type ReactNode, useState } from 'react'
 import type { Plan } from '#shared/plan/plan.ts'
-import { formatMonths } from '#shared/reading/render/notes.ts'
-import { langFor } from '#shared/writing/fields/fieldWords.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { joinWords } from '../../lib/joinWords.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
-import type { Changes } from '../fieldEditor/draft.ts'
+import { type Changes, withPickedMonth } from '../fieldEditor/draft.ts'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
 import type { OpenedEntry } from '../fieldEditor/openEntry.ts'
 import { MonthPopover } from '../months/MonthPopover.tsx'
-import { changesOfCell } from './cellFields.ts'
+import { changesOfCell, wordsOfCell } from './cellFields.ts'
 import { tableWords } from './messages.ts'
 import { OwnerPopover, WordsForm } from './OwnerPopover.tsx'
 
@@ -81,7 +79,7 @@ export function BulkBar({ journal, count, plan, people, onApply, onCancel, child
           name={words.selected(count)}
           // Recurring work keeps its frequency in its new month.
           onPick={(month) =>
-            setTime(({ sentence }) => ({ due: formatMonths([month], null, langFor(sentence, plan)) }))
+            setTime((opened) => ({ due: withPickedMonth(opened, wordsOfCell(opened, 'time'), month) }))
           }
           onClose={time.closing(close)}
         >

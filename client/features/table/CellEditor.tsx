@@ -1,7 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { type KeyboardEvent, useId, useLayoutEffect, useRef, useState } from 'react'
 import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
-import { formatMonths } from '#shared/reading/render/notes.ts'
 import { onOneLine } from '#shared/reading/table/cells.ts'
 import { MonthButtons } from '../../editor/toolbar/MonthButtons.tsx'
 import { commonWords } from '../../i18n/common.ts'
@@ -11,7 +10,7 @@ import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { RestoredHint } from '../../ui/RestoredHint.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
-import { type Changes, draftBasisOf, draftNameOf, draftOf, typedWords } from '../fieldEditor/draft.ts'
+import { type Changes, draftBasisOf, draftNameOf, draftOf, typedWords, withPickedMonth } from '../fieldEditor/draft.ts'
 import { DraftOutcome, ObstacleNote } from '../fieldEditor/DraftOutcome.tsx'
 import { FieldReading } from '../fieldEditor/FieldReading.tsx'
 import { requestedField } from '../fieldEditor/fieldWords.ts'
@@ -140,14 +139,7 @@ export function CellEditor(props: CellEditorProps) {
     change(next)
     void save('stay', changesFor(next, beside))
   }
-  const pickMonth = (month: number): void => {
-    if (proposed === null) return
-    if (!proposed.incomplete.includes('due')) return pick(formatMonths([month], null, proposed.lang))
-    // A month goes beside words that name none, and does not replace them.
-    const added = { month: `${month}` }
-    type({ beside: added })
-    void save('stay', changesFor(typed, added))
-  }
+  const pickMonth = (month: number): void => pick(withPickedMonth(opened, value, month))
 
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key: name, shiftKey, altKey, target } = event

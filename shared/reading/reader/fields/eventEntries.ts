@@ -19,8 +19,11 @@ function timeField(block: Block, conventions: TimeConventions): LabelledField {
   const { label, start, end } = timeOfLine(block)
   const words = block.text.slice(start, end)
   const isWhole = parseField('monthlyItem', 'due', words, conventions) !== null
-  const [time] = !isWhole && whenOf(words)?.months.length ? timesIn(words, conventions) : []
-  return { name: 'due', start: label, from: start + (time?.start ?? 0), to: time ? start + time.end : end }
+  const hasMonth = isWhole || !!whenOf(words)?.months.length
+  const [time] = !isWhole && hasMonth ? timesIn(words, conventions) : []
+  // Words that are no date end with their line, or a new time would replace the lines below it too.
+  const length = hasMonth ? words.length : words.replace(/\s*\n.*/su, '').length
+  return { name: 'due', start: label, from: start + (time?.start ?? 0), to: start + (time?.end ?? length) }
 }
 
 /** Whether the block is read as its scheme's item. Words that a member marked are read as she marked them. */

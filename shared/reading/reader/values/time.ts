@@ -159,11 +159,25 @@ export const isCompleteTime = (due = ''): boolean =>
 const monthName = (month: Month, lang: Plan['lang']): string =>
   lang === 'en' ? (ENGLISH_MONTHS[month - 1] ?? '') : `${month}月`
 
-/** Writes a month beside words, in place of any that stood there: 学期末（6月）. */
-export function withMonth(words: string, month: Month, lang: Plan['lang']): string {
-  const own = besideWords(words.trim(), {})?.own ?? words.trim()
-  const name = monthName(month, lang)
-  return own === '' ? name : lang === 'en' ? `${own} (${name})` : `${own}（${name}）`
+/** The words without the month that stands beside them: 学期末 of 学期末（6月）. */
+export const withoutMonth = (words: string): string => besideWords(words.trim(), {})?.own ?? words.trim()
+
+/** Whether words name whole months and nothing else: 5月, 5—6月, 第二季度. */
+export function isOnlyMonths(words: string, conventions: TimeConventions): boolean {
+  const time = wholeTime(words, conventions)
+  return !!time?.months?.length && time.dates.every((one) => !(one.day ?? one.nth ?? one.part ?? one.clock))
+}
+
+/** Writes months beside words, in place of any that stood there: 学期末（6月）. A bare day joins its month: 6月8日. */
+export function withMonth(words: string, months: Month | string, lang: Plan['lang']): string {
+  const own = withoutMonth(words)
+  const name = typeof months === 'string' ? months : monthName(months, lang)
+  if (own === '') return name
+  const isEnglish = lang === 'en'
+  const [first] = wholeTime(own, { isEnglish })?.dates ?? []
+  const joined = isEnglish ? `${own} ${name}` : name + own
+  if ((first?.day ?? first?.part) && wholeTime(joined, { isEnglish })?.months?.length === 1) return joined
+  return isEnglish ? `${own} (${name})` : `${own}（${name}）`
 }
 
 /**
