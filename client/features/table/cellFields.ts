@@ -1,4 +1,5 @@
 /** Between a cell's words and the fields of its entry. */
+import type { Plan } from '#shared/plan/plan.ts'
 import { parseField } from '#shared/reading/reader/fields/values.ts'
 import { frequencyPhrase } from '#shared/reading/reader/phrases/recurrence.ts'
 import { isAllYear } from '#shared/reading/reader/values/time.ts'
@@ -12,6 +13,9 @@ export function isEditable({ kind, columns }: ShownRow, column: Column): column 
   if (columns?.every((one) => one !== column)) return false
   return column === 'target' ? kind === 'goal' : ['title', 'time', 'owners', 'budget'].includes(column)
 }
+
+/** The time of work whose month is not decided yet. Nothing asks for its month. */
+export const undecidedTime = (lang: Plan['lang']): string => (lang === 'en' ? 'TBC' : '待定')
 
 const shownIn = ({ fields }: OpenedEntry, name: string): string =>
   fields.find((field) => field.name === name)?.shown ?? ''

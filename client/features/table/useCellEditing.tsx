@@ -1,6 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { type ReactNode, useState } from 'react'
 import { flushSync } from 'react-dom'
+import type { Plan } from '#shared/plan/plan.ts'
 import type { Grouping } from '#shared/reading/table/groups.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import type { CostRef } from '#shared/writing/operations.ts'
@@ -16,7 +17,7 @@ import type { Journal } from '../../sync/record/journal.ts'
 import type { Changes } from '../fieldEditor/draft.ts'
 import { openEntry } from '../fieldEditor/openEntry.ts'
 import { CellEditor, type Move } from './CellEditor.tsx'
-import { isEditable } from './cellFields.ts'
+import { isEditable, undecidedTime } from './cellFields.ts'
 import { CostEditor } from './CostEditor.tsx'
 import { type Cursor, isTouch } from './cursor.ts'
 import type { CellEditing, GridContext } from './gridContext.ts'
@@ -44,7 +45,7 @@ type Options = Pick<GridContext, 'latest'> & {
   setOpen: (open: OpenCell | null) => void
 }
 
-export function newRowIn(group: ShownGroup): NewRow {
+export function newRowIn(group: ShownGroup, lang: Plan['lang']): NewRow {
   if (group.kind === 'costs') return { block: newBlockId(), kind: 'cost', index: 0, preset: {} }
   const last = group.rows.at(-1)
   const isSection = group.kind === 'section' && last !== undefined
@@ -55,7 +56,7 @@ export function newRowIn(group: ShownGroup): NewRow {
     kind,
     index: 0,
     adding: { kind, months, atCursor: false, ...(isSection && { after: last.block }) },
-    preset: group.kind === 'owner' ? { owners: group.name } : {},
+    preset: group.kind === 'owner' ? { owners: group.name } : group.kind === 'undated' ? { due: undecidedTime(lang) } : {},
   }
 }
 
@@ -161,7 +162,7 @@ export function useCellEditing({
           typed: live,
           grouping,
           cursor: { group: group.key, row: '', column: 'add' },
-          newRow: newRowIn(group),
+          newRow: newRowIn(group, live.plan.lang),
         })
     },
   }

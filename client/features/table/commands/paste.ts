@@ -134,7 +134,7 @@ export function pasteOver(command: Command, pasted: Sheet, copied: Copied | null
 function addOperations(command: Command, pasted: Sheet, group: ShownGroup): RowOperation[] {
   const { grid, typed } = command
   const words = messagesNow(commandWords)
-  const own = grid.columns.filter((column) => !LACKING[newRowIn(group).kind].includes(column))
+  const own = grid.columns.filter((column) => !LACKING[newRowIn(group, typed.plan.lang).kind].includes(column))
   const sheet = withoutHeadings(pasted, grid.columns)
   const columns = columnsFor(sheet, grid.columns, own)
   checkWidth(sheet, columns)
@@ -145,7 +145,7 @@ function addOperations(command: Command, pasted: Sheet, group: ShownGroup): RowO
       .filter(({ value }) => value !== '')
     const [first] = cells
     if (first === undefined) return []
-    const newRow = newRowIn(group)
+    const newRow = newRowIn(group, typed.plan.lang)
     const opened = newRow.kind === 'cost' ? undefined : openEntry(typed, newRow)
     if (first.column !== 'title' || opened === null) throw new Refused(words.noTitle(at + 1))
     const title = first.value
@@ -153,7 +153,10 @@ function addOperations(command: Command, pasted: Sheet, group: ShownGroup): RowO
       if (!own.includes(column)) throw new Refused(words.noSuchCell(title, columnName(column)))
       check(title, column, value)
     }
-    const changes = { ...newRow.preset, ...changesOfCells(opened, cells) }
+    const given = changesOfCells(opened, cells)
+    // A row that says how often has a time of its own.
+    const { due: _due, ...untimed } = newRow.preset
+    const changes = { ...(given.frequency ? untimed : newRow.preset), ...given }
     if (group.kind === 'recurring' && !changes.frequency && !changes.due)
       throw new Refused(words.needsFrequency(title))
     const place = opened?.adding && { months: opened.adding.months, near: opened.adding.after }

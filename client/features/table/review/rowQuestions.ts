@@ -3,6 +3,7 @@ import { kindOf } from '#shared/reading/reader/fields/spans.ts'
 import { rowQuestionsOf } from '#shared/reading/table/decisions.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { messagesNow } from '../../../i18n/messages.ts'
+import { undecidedTime } from '../cellFields.ts'
 import { runCommand, Refused } from '../commands/runCommand.ts'
 import { type Cursor, elementAt } from '../cursor.ts'
 import type { GridContext } from '../gridContext.ts'
@@ -29,7 +30,7 @@ export const questionNotes = memoizeWeak((typed: TypedPlanState): NotesByRow => 
   const table = tableOf(typed)
   const indexes = new Map(table.rows.map(({ key, index }) => [key, index]))
   const term = table.term.map(({ month }) => month)
-  const undecided = typed.plan.lang === 'en' ? 'TBC' : '待定'
+  const undecided = undecidedTime(typed.plan.lang)
   const asked = rowQuestionsOf(typed, table).map((question): AskedInRow => {
     const { block, entry, row } = question
     return { ...question, term, undecided, ref: { block, kind: kindOf(entry), index: indexes.get(row) ?? 0 } }
