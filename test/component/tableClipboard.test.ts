@@ -252,3 +252,10 @@ test('costs take a title and a sum, over their rows and at their ＋, and nothin
   await expect.poll(costs).toEqual(['办公用品 600元', '场地费 1,000元', '报刊费 200元'])
   expect(await editor.lines()).toContain('合计1800元')
 })
+
+test('[R18] a paste over the item of a scheme says that the plan’s title changed with it', async () => {
+  const { table } = await mountTable('秋游方案\n一、活动时间：10月16日\n二、活动地点：西湖')
+  await table.row('秋游').select('title')
+  await table.paste(column('登山比赛'))
+  await expect.poll(() => table.warning.allTextContents()).toEqual(['标题也随之改为“登山比赛方案”。'])
+})

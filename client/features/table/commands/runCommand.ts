@@ -63,7 +63,10 @@ export function runCommand(drawn: () => GridContext, command: (context: Command)
     return drawn()
   }
   try {
-    notices.show(command({ grid, typed, latest, commit }))
+    const status = command({ grid, typed, latest, commit })
+    // The item of a scheme is named by the plan's title, and a command has no preview that would say so.
+    const title = typedPlanOf(editor.state)?.plan.title
+    notices.show(status, title && title !== typed.plan.title ? [words.retitled(title)] : [])
   } catch (error) {
     if (!(error instanceof Refused)) throw error
     notices.show('', [words.refused(error.message)])
