@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { fromWorkbook } from '../fixtures/workbook.ts'
 import { violations } from '../harness/axe.ts'
+import { boxOf } from '../pages/controls.ts'
 import { PHONE } from './harness/mount.ts'
 import { storedText } from './harness/setup.ts'
 import { mountTable, TABLE_PLAN } from './harness/table.ts'
@@ -98,6 +99,17 @@ test('rows in running text get one question, whose answers remove their words or
     await expect.poll(() => table.total.textContent()).toContain('19,500元')
     expect(await editor.lines()).toEqual(before)
   }
+})
+
+test.each([
+  ['a desk', { width: 1440 }],
+  ['a phone', PHONE],
+])('on %s the question’s buttons fit, in English too', async (_name, size) => {
+  const { table } = await mountTable(WITH_PROSE, { ...size, language: 'en' })
+  await table.row('运动会').choose('Delete')
+  const cancel = table.deleteQuestion.button('Cancel')
+  await cancel.waitFor()
+  expect((await boxOf(cancel)).x).toBeGreaterThan((await boxOf(table.deleteQuestion.root)).x + 8)
 })
 
 test('the question names a row that would go with the deleted words', async () => {

@@ -81,6 +81,7 @@ export function useCommands(grid: GridContext): Commands {
         <Menu trigger={<Button>{changeKind}</Button>}>
           <KindItems rows={rows} run={run} isWordsOnly={typed.isWordsOnly} />
         </Menu>
+        {!typed.isWordsOnly && <Button onClick={() => dropRows(rows)}>{words.keepWords}</Button>}
         <Button onClick={() => deleteRows(rows)}>{words.delete}</Button>
       </>
     ),

@@ -108,6 +108,7 @@ export function useDeleting(
   const dialog = question && (
     <Dialog
       role="alertdialog"
+      size="large"
       title={words.deleteTitle}
       description={
         <>

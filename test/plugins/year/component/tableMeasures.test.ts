@@ -35,4 +35,8 @@ test('measures stop counting singly or ticked with other rows, as one undo step 
   expect(await editor.lines()).toEqual(before)
   await plan.press('ControlOrMeta+z')
   await expect.poll(() => table.rows.count()).toBe(3)
+  await measures.checkbox.click()
+  await table.bar.button('保留原文，不再计入').click()
+  await measures.root.waitFor({ state: 'detached' })
+  expect(await editor.lines()).toEqual(before)
 })
