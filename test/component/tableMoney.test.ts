@@ -96,11 +96,15 @@ test('the total budget is typed and cleared in the head, and overspending leads 
   await table.row('春游').root.waitFor()
 })
 
-test('a sum that may be the budget is offered in the head', async () => {
-  const { table } = await mountTable(
+test('a sum that may be the budget is offered once, and the head leads to it', async () => {
+  const plan = await mountTable(
     '2027年工作计划\n一、总体要求\n女工委全年预算1.5万元。\n二、月度安排\n三月份：\n1、春游（经费：3000元）',
   )
-  await table.button('作为总预算').click()
+  const { table } = plan
+  await table.leftover('1.5万元').root.waitFor()
+  expect((await table.root.textContent())?.match(/1\.5万元|15,000元/gu)).toHaveLength(1)
+  await table.button('确认总预算').click()
+  await plan.press('Enter')
   await expect.poll(() => table.total.textContent()).toBe('已安排 3,000元 / 总预算15,000元 还剩12,000元')
 })
 
@@ -113,6 +117,18 @@ test('in 建议模式 a cost’s new sum is marked, and the question is left to 
   await expect
     .poll(() => table.root.locator('[data-changed]').allTextContents())
     .toEqual(['2,500元建议修改，原为3000元'])
+})
+
+test('in 建议模式 a renamed cost and a new one in the same sentence are each marked as what they are', async () => {
+  const plan = await mountTable('2027年工作计划\n一、经费预算\n节日慰问品12000元，活动室器材3000元。')
+  const { table, suggesting } = plan
+  await suggesting.start()
+  await table.row('慰问品').set('title', '月饼')
+  await table.button('添加到其他经费').click()
+  await table.paste({ text: '横幅\t80' })
+  await expect
+    .poll(() => table.root.locator('[data-changed], [data-deleted]').allTextContents())
+    .toEqual(['月饼建议修改，原为节日慰问品', '横幅建议添加', '80元建议添加'])
 })
 
 test('a colleague’s new sum for the same cost is shown before it is replaced', async () => {

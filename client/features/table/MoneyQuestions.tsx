@@ -7,7 +7,6 @@ import type { TaskTable } from '#shared/reading/table/table.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { runOperations } from '../../editor/commands/write.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
-import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -15,9 +14,6 @@ import type { GridContext } from './gridContext.ts'
 import { moneyWords } from './moneyMessages.ts'
 import { sumText } from './Row.tsx'
 import { tableOf } from './rows.ts'
-
-/** The others are in the list below the rows. */
-const MAX_OFFERS = 2
 
 /** Null for those who cannot decide. */
 type Decide = ((operation: Operation) => void) | null
@@ -80,33 +76,5 @@ export function MoneyQuestions({ editor, typed, selection }: GridContext) {
           if (selection.cursor) selection.moveTo(selection.cursor, false)
         }
       : null
-  const leftOut = editor && table.stated === null ? (typed.plan.budget?.leftOut ?? []) : []
-  const offers = leftOut.filter(({ reason, isDecided }) => reason === 'overall' && !isDecided)
-  return (
-    <>
-      {offers.slice(0, MAX_OFFERS).map(({ block, start, quote, title, amount }) => (
-        <div key={`${block} ${start}`} className="row note task-money">
-          <p>
-            {words.offered(sumText(amount))} {title && <span className="soft">“{title}”</span>} {note}
-          </p>
-          {editor && decide && (
-            <Button
-              small
-              onClick={() => {
-                // A colleague's edit may have moved the sum since it was drawn.
-                const now = typedPlanOf(editor.state)?.plan.budget?.leftOut.find(
-                  (one) => one.block === block && one.quote === quote && one.title === title,
-                )
-                if (now) decide({ type: 'sum', sum: now, as: 'stated' })
-                else planStoreOf(editor).flush()
-              }}
-            >
-              {words.takeOffered}
-            </Button>
-          )}
-        </div>
-      ))}
-      <Combination {...{ table, decide, note }} />
-    </>
-  )
+  return <Combination {...{ table, decide, note }} />
 }

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { ceilingOf } from '#shared/plan/plan.ts'
+import { ceilingOf, type Sum } from '#shared/plan/plan.ts'
 import { hasKeptBudgets } from '#shared/reading/budget/kept.ts'
 import { sumsOf } from '#shared/reading/reader/sums/add.ts'
 import { sumWords } from '#shared/reading/table/costRows.ts'
@@ -36,13 +36,24 @@ function Planned({ table }: { table: TaskTable }) {
   )
 }
 
+type TableTotalProps = Pick<GridContext, 'journal' | 'editor' | 'typed'> & {
+  /** Goes to the first of these sums in the list below the rows. False if none is listed. */
+  onFindSums: (sums: readonly Sum[]) => boolean
+}
+
 /** The total against the stated budget, which can be typed here. */
-export function TableTotal({ journal, editor, typed }: Pick<GridContext, 'journal' | 'editor' | 'typed'>) {
+export function TableTotal({ journal, editor, typed, onFindSums }: TableTotalProps) {
   const words = useMessages(moneyWords)
   const [anchor, setAnchor] = useState<HTMLElement | null>(null)
   const table = tableOf(typed)
   const { totals, stated } = table
   const { budget } = typed.plan
+  // The list offers a sum that may be the budget, so the head leads there instead of asking for it again.
+  const offered =
+    stated || typed.isWordsOnly
+      ? []
+      : (budget?.leftOut.filter(({ reason, isDecided }) => reason === 'overall' && !isDecided) ?? [])
+  const prompt = offered.length > 0 ? words.confirmStated : words.setStated
   const excess = excessOf(table)
   const isOver = excess !== null && excess.value > 0
   const over = table.combination === 'undecided' ? 'overAtLeast' : 'over'
@@ -57,10 +68,10 @@ export function TableTotal({ journal, editor, typed }: Pick<GridContext, 'journa
           <Button
             variant="link"
             className="task-stated"
-            aria-haspopup="dialog"
-            aria-label={stated ? words.changeStated(sumText(stated)) : words.setStated}
-            data-prompt={stated ? undefined : words.setStated}
-            onClick={({ currentTarget }) => setAnchor(currentTarget)}
+            aria-haspopup={offered.length > 0 ? undefined : 'dialog'}
+            aria-label={stated ? words.changeStated(sumText(stated)) : prompt}
+            data-prompt={stated ? undefined : prompt}
+            onClick={({ currentTarget }) => onFindSums(offered) || setAnchor(currentTarget)}
           >
             {stated ? sumText(stated) : ''}
           </Button>

@@ -153,7 +153,7 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
       <TableHead
         {...{ table, grouping }}
         plan={typed.plan}
-        total={<TableTotal {...grid} />}
+        total={<TableTotal {...grid} onFindSums={decisions.goToSums} />}
         undecided={decisions.count}
         onFindUndecided={() => decisions.goTo({ kind: 'next' })}
         onFindSums={findSums}

@@ -58,7 +58,12 @@ export function matchRows<Old extends Row, New extends Row>(
     })
     for (const { row, old, score } of alike.sort((a, b) => b.score - a.score))
       if (score >= MIN_LIKENESS) match(row, old)
-    // Rows that were reworded altogether are known only if the block has as many as before.
+    // A cost has only its sum besides its title.
+    for (const row of rows.filter(({ kind }) => kind === 'cost')) {
+      const [old, other] = olds.filter((one) => one.kind === 'cost' && one.cells.budget === row.cells.budget)
+      if (other === undefined) match(row, old)
+    }
+    // Other rows that were reworded altogether are known only if the block has as many as before.
     const [reworded, lost] = [rows.filter((row) => newLeft.has(row)), olds.filter((old) => oldLeft.has(old))]
     if (reworded.length === lost.length) for (const [at, row] of reworded.entries()) match(row, lost[at])
   }
