@@ -13,6 +13,7 @@ import { firstIndex, Row, type RowProps } from './Row.tsx'
 import type { NotesByRow, RowNotes } from './rowNotes.ts'
 import type { LowerGroupKind, ShownGroup } from './rows.ts'
 import type { GridSelection } from './useSelection.ts'
+import './grid.css'
 
 const NO_NOTES: RowNotes = {}
 /** More rows of one group are drawn on request. */
@@ -117,7 +118,7 @@ function Group({ group, ...state }: GridState & { group: ShownGroup }) {
 
 type GridProps = { state: GridState; groups: readonly ShownGroup[] } & ComponentProps<'div'>
 
-/** Draws the groups. A narrow container makes it a list (table.css). */
+/** Draws the groups. A narrow container makes it a list (row.css). */
 export function Grid({ state, groups, ...handlers }: GridProps) {
   const words = useMessages(tableWords)
   const names = TABLE_WORDS[useLanguage()].columns

@@ -15,6 +15,7 @@ import type { Column, DataColumn } from './cursor.ts'
 import { tableWords } from './messages.ts'
 import { moneyWords } from './moneyMessages.ts'
 import type { ShownRow } from './rows.ts'
+import './row.css'
 
 export type RowProps = CellNotesProps & {
   /** The months of the strip, joined by commas. */

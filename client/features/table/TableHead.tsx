@@ -9,6 +9,7 @@ import { decisionWords } from '../check/decisionMessages.ts'
 import type { Column } from './cursor.ts'
 import { tableWords } from './messages.ts'
 import { moneyWords } from './moneyMessages.ts'
+import './tableHead.css'
 
 type TableHeadProps = {
   table: TaskTable

@@ -12,7 +12,6 @@ import { moneyWords } from './moneyMessages.ts'
 import { sumText } from './Row.tsx'
 import { tableOf } from './rows.ts'
 import { StatedBudgetForm } from './StatedBudgetForm.tsx'
-import './money.css'
 
 /** What is counted so far. Until the costs are known to include the entries or not, the two stay apart. */
 function Planned({ table }: { table: TaskTable }) {

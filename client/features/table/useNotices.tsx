@@ -37,7 +37,7 @@ export function useNotices(): Notices {
             </Button>
           </div>
         )}
-        <Toast className="task-toast" text={status} />
+        <Toast text={status} />
       </>
     ),
   }
