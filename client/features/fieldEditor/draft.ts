@@ -12,7 +12,13 @@ import { readPlan } from '#shared/reading/reader/read.ts'
 import { type BlockReading, readBlock } from '#shared/reading/reader/readBlock.ts'
 import { withTotal } from '#shared/reading/reader/values/money.ts'
 import { isOpenAnswer } from '#shared/reading/reader/values/open.ts'
-import { isCompleteTime, isOnlyMonths, spellTime, withMonth, withoutMonth } from '#shared/reading/reader/values/time.ts'
+import {
+  isCompleteTime,
+  isOnlyMonths,
+  spellTime,
+  withMonth,
+  withoutMonth,
+} from '#shared/reading/reader/values/time.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
 import { editsBetween } from '#shared/text/suggestion.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
@@ -95,7 +101,9 @@ function lacksMonth(opened: OpenedEntry, words: string): boolean {
 function keepingWords(opened: OpenedEntry, old: string, due: string, lang: Plan['lang']): string {
   // The writer moves a scheduled item under its month's heading, and leaves the time of day that it has.
   const isKept =
-    opened.entry.block.kind === 'monthlyItem' && isClock(old) && opened.fields.some(({ shown }) => shown === old)
+    opened.entry.block.kind === 'monthlyItem' &&
+    isClock(old) &&
+    opened.fields.some(({ shown }) => shown === old)
   return !isKept && isOnlyMonths(due, opened.conventions) && lacksMonth(opened, old)
     ? withMonth(old, due, lang)
     : due

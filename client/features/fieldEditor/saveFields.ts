@@ -34,7 +34,8 @@ function blockAtCursor({ state }: Editor): BlockId | undefined {
   return node ? cachedBlocks(node)[0]?.id : undefined
 }
 
-function run(editor: Editor, operation: Operation): Obstacle | null {
+/** Null means saved. */
+export function saveOperation(editor: Editor, operation: Operation): Obstacle | null {
   const reason = runOperations(editor, [operation]).get(0)
   return reason === undefined ? null : { reason }
 }
@@ -50,7 +51,7 @@ export async function saveFields(
   if (adding) {
     const cursor = adding.atCursor ? blockAtCursor(editor) : undefined
     const { months, after: near } = adding
-    return run(editor, { type: 'add', id: block, kind, changes: words, months, near, cursor })
+    return saveOperation(editor, { type: 'add', id: block, kind, changes: words, months, near, cursor })
   }
   const engine =
     words.what !== undefined && isRewritten(opened, typedPlanOf(editor.state)) ? await loadEngine() : null
@@ -58,5 +59,5 @@ export async function saveFields(
   if (rebased === null) return { reason: 'gone' }
   const { entry, changes, theirs } = rebased
   if (theirs !== null && theirs !== overrides) return { reason: 'conflict', theirs }
-  return run(editor, { ...operationOf(draft), entry, changes })
+  return saveOperation(editor, { ...operationOf(draft), entry, changes })
 }

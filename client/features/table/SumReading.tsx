@@ -1,18 +1,16 @@
 import { parseMoney } from '#shared/reading/reader/values/money.ts'
 import type { Refusal } from '#shared/writing/operations.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import type { Obstacle } from '../fieldEditor/saveFields.ts'
 import { moneyWords } from './moneyMessages.ts'
 import { sumText } from './Row.tsx'
-
-/** Why a sum was not saved. `theirs` is what a colleague wrote in its place meanwhile. */
-export type SumObstacle = { reason: Refusal } | { reason: 'conflict'; theirs: string }
 
 type SumReadingProps = {
   id: string
   words: string
   /** The currency of a bare figure. */
   unit: string | undefined
-  obstacle: SumObstacle | null
+  obstacle: Obstacle | null
 }
 
 /** What the typed words of a cost or of the total budget come to, or why they were refused. */

@@ -13,7 +13,8 @@ export const tableWords = messages({
     empty: '还没有目标和工作。',
     emptyHint: '在下面选一个月份添加工作，或在正文里写上“三月份：”和每项工作。',
     groups: { recurring: '全年或定期', costs: '其他经费', measures: '未写时间和负责人', deleted: '已删除' },
-    measuresHint: '正文里的工作，通过后也会跟踪。写上负责人或时间，就列入上表；不必跟踪的，勾选后点“保留原文，不再计入”',
+    measuresHint:
+      '正文里的工作，通过后也会跟踪。写上负责人或时间，就列入上表；不必跟踪的，勾选后点“保留原文，不再计入”',
     outside: '计划期外',
     thisMonth: '本月',
     addElsewhere: '添加到',

@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { type ReactNode, useState } from 'react'
+import { useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { Grouping } from '#shared/reading/table/groups.ts'
@@ -16,13 +16,14 @@ import { commonWords } from '../../i18n/common.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import type { Changes } from '../fieldEditor/draft.ts'
 import { openEntry } from '../fieldEditor/openEntry.ts'
-import { CellEditor, type Move } from './CellEditor.tsx'
+import { type CellContent, CellEditor, type Move } from './CellEditor.tsx'
 import { isEditable, undecidedTime } from './cellFields.ts'
-import { CostEditor } from './CostEditor.tsx'
+import { costCell } from './costCell.tsx'
 import { type Cursor, isTouch } from './cursor.ts'
+import { entryCell } from './entryCell.tsx'
 import type { CellEditing, GridContext } from './gridContext.ts'
 import { destination, lineAt } from './lines.ts'
-import { type ShownGroup, tableOf } from './rows.ts'
+import type { ShownGroup } from './rows.ts'
 import type { GridSelection } from './useSelection.ts'
 
 type NewRow = ((EntryRef & { adding: NewEntry }) | CostRef) & { preset: Changes }
@@ -56,7 +57,12 @@ export function newRowIn(group: ShownGroup, lang: Plan['lang']): NewRow {
     kind,
     index: 0,
     adding: { kind, months, atCursor: false, ...(isSection && { after: last.block }) },
-    preset: group.kind === 'owner' ? { owners: group.name } : group.kind === 'undated' ? { due: undecidedTime(lang) } : {},
+    preset:
+      group.kind === 'owner'
+        ? { owners: group.name }
+        : group.kind === 'undated'
+          ? { due: undecidedTime(lang) }
+          : {},
   }
 }
 
@@ -108,40 +114,25 @@ export function useCellEditing({
       selection.moveTo(next || at)
     })
   }
-  const inputOf = (): ReactNode => {
-    if (!editor || !ref || !at || !column) return null
-    const props = {
-      journal,
-      editor,
-      label: row ? noted(columns[column], row.cells.title) : columns[column],
-      isOpen: open !== null,
-      onOpen: () => setOpen(open ?? { typed: live, grouping, cursor: at }),
-      onClose: close,
-    }
-    if (opened)
-      return (
-        <CellEditor
-          key={serial}
-          {...{ ...props, opened, column, members }}
-          heading={columns[column]}
-          title={row?.cells.title ?? ''}
-          preset={newRow?.preset ?? {}}
-        />
-      )
-    if (!isCost) return null
-    const { totals, stated, lang } = tableOf(typed)
-    return (
-      <CostEditor
-        key={serial}
-        {...{ ...props, row, lang, latest }}
-        text={typed}
-        block={ref.block}
-        column={column === 'title' ? column : 'budget'}
-        unit={(row?.cost ?? totals[0] ?? stated)?.unit}
-      />
-    )
+  const contentOf = (): CellContent | null => {
+    if (!editor || !ref || !column) return null
+    const heading = columns[column]
+    const cell = { editor, label: row ? noted(heading, row.cells.title) : heading }
+    const title = row?.cells.title ?? ''
+    if (opened) return entryCell({ ...cell, opened, column, members, heading, title, preset: newRow?.preset })
+    const own = column === 'title' ? column : 'budget'
+    return isCost ? costCell({ ...cell, row, latest, text: typed, block: ref.block, column: own }) : null
   }
-  const element = inputOf()
+  const content = contentOf()
+  const element = content && at && (
+    <CellEditor
+      key={serial}
+      {...{ journal, content }}
+      isOpen={open !== null}
+      onOpen={() => setOpen(open ?? { typed: live, grouping, cursor: at })}
+      onClose={close}
+    />
+  )
   return {
     input: element && at ? { ...at, row: newRow ? null : at.row, element } : null,
     isOpen: open !== null,

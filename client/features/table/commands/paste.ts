@@ -134,7 +134,9 @@ export function pasteOver(command: Command, pasted: Sheet, copied: Copied | null
 function addOperations(command: Command, pasted: Sheet, group: ShownGroup): RowOperation[] {
   const { grid, typed } = command
   const words = messagesNow(commandWords)
-  const own = grid.columns.filter((column) => !LACKING[newRowIn(group, typed.plan.lang).kind].includes(column))
+  const own = grid.columns.filter(
+    (column) => !LACKING[newRowIn(group, typed.plan.lang).kind].includes(column),
+  )
   const sheet = withoutHeadings(pasted, grid.columns)
   const columns = columnsFor(sheet, grid.columns, own)
   checkWidth(sheet, columns)
