@@ -1,6 +1,7 @@
 /** The costs and the total of 任务表. */
 import { expect, test } from 'vitest'
 import { violationsInBoth } from '../harness/axe.ts'
+import { boxOf } from '../pages/controls.ts'
 import { mountTable } from './harness/table.ts'
 
 const BOTH = `2027年工会工作计划
@@ -106,6 +107,14 @@ test('a sum that may be the budget is offered once, and the head leads to it', a
   await table.button('确认总预算').click()
   await plan.press('Enter')
   await expect.poll(() => table.total.textContent()).toBe('已安排 3,000元 / 总预算15,000元 还剩12,000元')
+})
+
+test('the head has room for its counts in English', async () => {
+  const source = BOTH.replace('负责人：王芳；', '').replace('全年总预算20000元。', '另有上级补助5000元。')
+  const { table } = await mountTable(source, { width: 1280, language: 'en' })
+  await table.button('2 to decide').waitFor()
+  const heightOf = async (name: string) => (await boxOf(table.root.locator(name))).height
+  expect(await heightOf('.task-counts')).toBeLessThan(await heightOf('.task-head'))
 })
 
 test('in 建议模式 a cost’s new sum is marked, and the question is left to the writers', async () => {
