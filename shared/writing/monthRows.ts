@@ -163,6 +163,9 @@ export function moveToMonthRow(
   const months = own && parseField(entry.kind, 'due', changes.due ?? '', context)?.months
   const tasks = months?.length ? monthCellsOf(copy, block.cell?.table) : null
   if (!own || !months || tasks === null || context.cell?.months.includes(months[0] ?? 0)) return false
+  // A row of one task whose time only gains a month (第3周 becomes 第3周（5月）) would be left empty.
+  const rowTime = context.cell?.months.length === 0 ? context.cell.words : ''
+  if (rowTime && changes.due?.includes(rowTime) && itemsIn(copy, block.id).length === 1) return false
   return copy.attempt(() => {
     const target = cellFor(copy, tasks, months, copy.newId(), block.cell?.column)
     const others = [
