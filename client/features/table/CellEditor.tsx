@@ -61,6 +61,9 @@ type CellEditorProps = {
   onClose: (move: Move, isSaved: boolean) => void
 }
 
+const Preview = ({ content, ...state }: OpenState & { content: CellContent }): ReactNode =>
+  content.preview(state)
+
 /** A cell's words in an input, with a preview of what they are read as and what the text will say. */
 export function CellEditor({ journal, content, isOpen, onOpen, onClose }: CellEditorProps) {
   const { initial, hasChoices = false, needsSum = false } = content
@@ -187,7 +190,7 @@ export function CellEditor({ journal, content, isOpen, onOpen, onClose }: CellEd
       {isOpen && (
         <div ref={panel} className="stack gap-2 task-preview">
           <RestoredHint isRestored={draft.isRestored} />
-          {content.preview({ typed, obstacle, id, type, pick })}
+          <Preview {...{ content, typed, obstacle, id, type, pick }} />
           {isTouch() || obstacle !== null ? (
             <div className="row end">
               <Button small onClick={() => close('stay', false)}>
