@@ -180,3 +180,21 @@ test('[R5] 检查 offers the plan’s years for a masked one, and one answer fil
   await plan.press('ControlOrMeta+z')
   await text(plan).toContain('继续抓好20xx年的教师培训工作')
 })
+
+test('[R14] the unclear sums of ticked rows are counted in one step, but not a grant that is left unticked or a rate', async () => {
+  const plan = await mountTable(
+    `${SCHEDULE}三月份：\n1、插花 1200元\n2、申请补助2万元\n3、观鸟 800元\n4、慰问职工，每人200元\n5、棋赛（经费：500元）`,
+  )
+  const { table } = plan
+  const total = () => expect.poll(() => table.total.textContent())
+  await total().toContain('500元')
+  for (const title of ['插花', '观鸟', '慰问职工', '棋赛']) await table.row(title).checkbox.click()
+  await plan.page.getByRole('button', { name: '计入2笔金额' }).click()
+  await total().toContain('2,500元')
+  expect(await table.row('观鸟').answers()).toEqual([])
+  expect(await table.row('申请补助').answers()).toContain('不计入')
+  expect(await table.row('慰问职工').answers()).toContain('填写总额…')
+  await plan.press('ControlOrMeta+z')
+  await total().not.toContain('2,500元')
+  expect(await table.row('观鸟').answers()).toContain('不计入')
+})

@@ -7,10 +7,13 @@ import { BUDGET_NOUNS, INCOME_WORD } from '../values/budgetWords.ts'
 import { isNeutral } from '../values/freeWords.ts'
 import { BOUND_AFTER, BOUND_BEFORE, RATE_BEFORE } from '../values/numbers.ts'
 
+/** 共花900元, but not 插花900元. */
+const SPEND = /(?<![^\s共只要将需计约拟])花/u
 /** The sum is the object of these, whatever stands before them. */
 const SPENDS = withFlags(
   'i',
-  words`所?需要? 拿出 投入 列支 编列 [出耗斥]资 花费? 用款`,
+  words`所?需要? 拿出 投入 列支 编列 [出耗斥]资 花费 用款`,
+  SPEND,
   /\b(?:costs?|costing|spend|set aside)\b/u,
 )
 const CALLS_IT_COST = withFlags(
@@ -62,7 +65,7 @@ const KNOWN_AFTER = withFlags(
   ]}`,
 )
 /** 拿出900元慰问职工: after these, the rest of the clause says what the sum is for. */
-const TAKES_PURPOSE = oneOf(words`拿出 投入 安排 [出耗斥]资 花`)
+const TAKES_PURPOSE = oneOf(words`拿出 投入 安排 [出耗斥]资 花费`, SPEND)
 /** 超过2000元 is a threshold more often than a budget. */
 const THRESHOLD = /^(?:超|[高多大]于|逾|over|above|more)/iu
 const OTHER_YEAR = /[去上往前]年(?!级)|决算|\blast year/iu
