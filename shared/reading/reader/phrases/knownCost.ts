@@ -91,6 +91,12 @@ const isWork = (text: string): boolean =>
   !SEEKS_MONEY.test(text) &&
   text.split(CLAUSE_END).some((clause) => [COSTS_MONEY, BUYS, DOES].some((sign) => sign.test(clause)))
 
+/** 教师节慰问品, 棋赛场地费; not 可省场地费, since a verb can stand before a fee. */
+function namesCost(name: string): boolean {
+  const before = name.slice(0, COSTS_MONEY.exec(name)?.index)
+  return before !== name && (!name.endsWith('费') || before.length < 2 || isWork(before))
+}
+
 /** The three parts of the sum's sentence are in plain form. */
 export function isKnownCost(lead: string, sum: string, after: string): boolean {
   const earlier = lead.split(CLAUSE_END)
@@ -100,12 +106,14 @@ export function isKnownCost(lead: string, sum: string, after: string): boolean {
   const [link = ''] = GOVERNS.exec(clause) ?? []
   // Words in the sum's own brackets say what it is, whatever the work.
   const name = clause.slice(0, clause.length - link.length).replace(/.*\((?!.*\))/u, '')
+  // 购置时花费900元, 投入9万元建成的书屋: a subordinate clause describes something else than the work.
+  if (name.endsWith('时') || /^(?!的|用[于作]).+的/u.test(rest)) return false
   if (isPurchase(name) && isNeutral(rest.replace(/[)】].*/u, ''))) return true
   if (!KNOWN_AFTER.test(rest) && !TAKES_PURPOSE.test(link)) return false
   if (SPENDS.test(link)) return true
   const isCalledCost = CALLS_IT_COST.test(link)
   if (SETS_APART.test(link)) return isCalledCost || isWork(name)
-  if (/\p{L}/u.test(name)) return COSTS_MONEY.test(name) || (isCalledCost && DOES.test(name))
+  if (/\p{L}/u.test(name)) return namesCost(name) || (isCalledCost && DOES.test(name))
   // A clause without a name of its own is about the earlier ones.
   if (OTHER_YEAR.test(earlier.at(-1) ?? '')) return false
   if (isCalledCost || /\p{L}/u.test(rest) || earlier.length === 0) return true
