@@ -30,6 +30,7 @@ const WARM_UP_EDITS = sized(3, 0)
 const KEY_MS = 120
 /** A measurement runs on for this long, so that deferred work counts too. The last is the copy of the text last seen. */
 const DEFERRED_MS = 3_500
+const MAX_WAITS = 8
 
 type Edit = { title: string; column: 'budget' | 'owners' | 'time'; words: string }
 
@@ -138,6 +139,8 @@ async function measureBulk(
     const cpuMs = await cpuMsOf(cdp, async () => {
       await action()
       await pause(DEFERRED_MS, isStored)
+      // On a busy machine the work outlasts the pause, and all of it must count.
+      for (let waits = 0; waits < MAX_WAITS && !(await isStored()); waits++) await pause(DEFERRED_MS)
     })
     assert.ok(await isStored(), 'the text lacks a row of a change in bulk')
     return cpuMs
