@@ -4,7 +4,14 @@ import { droppedKey, rejectedBlocks, verdictKey, withoutRejected } from '#shared
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { clausesOf, type Span } from '#shared/reading/reader/text/clauses.ts'
-import { hasField, kindOf, overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
+import {
+  hasField,
+  kindOf,
+  overlap,
+  quoteSpan,
+  type Reading,
+  sentenceAround,
+} from '#shared/reading/reader/fields/spans.ts'
 import { writtenSpan } from './editEntry.ts'
 import { entryMark } from './fields/blockText.ts'
 import { placedOf } from './fields/entry.ts'
@@ -121,6 +128,13 @@ function dropInherited(copy: WorkingCopy, made: Found): void {
   writeFields(copy, entry, Object.fromEntries(inherited.map((name) => [name, ''])), { keepsSentence: true })
 }
 
+/** The reading without its doubt about a sum that a member has counted since. */
+function asDecided({ first: { plan } }: WorkingCopy, reading: Reading): Reading {
+  const entries: Reading[] = 'task' in reading ? plan.monthly : plan.goals
+  const listed = entries.find(({ block, quote }) => block === reading.block && quote === reading.quote)
+  return listed?.amount ? { ...reading, doubt: listed.doubt } : reading
+}
+
 export function changeKind(copy: WorkingCopy, operation: ToEntry): Refusal | null {
   const { kind, months } = operation
   const words = passageOf(copy, operation.of)
@@ -154,7 +168,7 @@ export function changeKind(copy: WorkingCopy, operation: ToEntry): Refusal | nul
   if (now && rejectedBlocks(copy.first.front.verdicts).has(words.block))
     copy.answers.push({ about: now, keyOf: droppedKey, verdict: 'right' })
   if (replaced && now) {
-    const lost = differingFields(replaced, now.reading).filter(
+    const lost = differingFields(asDecided(copy, replaced), now.reading).filter(
       (name) => hasField(replaced, name) && (name !== 'due' || !hasField(now.reading, name)),
     )
     restoreFields(copy, now, replaced, lost)

@@ -8,9 +8,11 @@ import { type ItemReading, withDay } from './items/items.ts'
 import { itemsInProse } from './items/prose.ts'
 import { markerLength } from './items/proseTask.ts'
 import { type Span, trimSpan, trimTrailing } from './text/clauses.ts'
+import { amountDoubt } from './phrases/amounts.ts'
 import { monthPhrases } from './phrases/dates.ts'
 import { deadlineOf } from './phrases/deadlines.ts'
 import { bareFigures, figuresIn } from './values/figures.ts'
+import { isDoubtful } from './sums/entryCost.ts'
 import { moneyIn } from './values/money.ts'
 import { peopleIn } from './phrases/people.ts'
 import { toSimplified } from './text/toSimplified.ts'
@@ -69,7 +71,7 @@ export function markedGoals(
   spans: readonly Span[],
   replaced: readonly MonthlyItem[],
 ): Goal[] {
-  const budgets = replaced.flatMap(({ amount }) => amount?.value ?? [])
+  const budgets = replaced.flatMap((item) => (item.amount && !isDoubtful(item) ? item.amount.value : []))
   return spans.flatMap((span) => {
     const words = text.slice(span.start, span.end)
     const found = goalsIn(words, true)
@@ -117,7 +119,7 @@ export function markedItem(
     start: span.start + skip,
     quote,
     source: 'prose',
-    doubt: null,
+    doubt: item.amount === null || item.words?.budget ? null : amountDoubt(quote),
     expected: null,
     ...withDay(item, daysOf(before.slice(markerLength(before)))),
     fixed: span.months.length > 0 ? [MARKED, 'months'] : [MARKED],
@@ -190,7 +192,7 @@ export const withValuesOf = (items: readonly MonthlyItem[], goals: readonly Goal
       ...goal,
       deadline: goal.deadline ?? (month === undefined ? null : { month, part: item.part }),
       owners: goal.owners.length > 0 ? goal.owners : item.owners,
-      ...(amount && { amount }),
+      ...(amount && { amount, doubt: isDoubtful(item) ? item.doubt : goal.doubt }),
     }
   })
 

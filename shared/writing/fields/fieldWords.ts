@@ -5,6 +5,7 @@ import type { FixField } from '#shared/plan/fix.ts'
 import { langOf } from '#shared/plan/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
+import { isDoubtful } from '#shared/reading/reader/sums/entryCost.ts'
 import { FIELDS_OF, hasValues, valuesIn } from '#shared/reading/reader/fields/values.ts'
 import { formatAmount, formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'
 
@@ -58,5 +59,8 @@ export function wordsOfValue(reading: Reading, name: FieldName, lang: Lang): str
 export const differingFields = (before: Reading, after: Reading): FieldName[] =>
   FIELDS_OF[kindOf(after)].filter(
     (name) =>
-      FIELDS_OF[kindOf(before)].includes(name) && !hasValues(after, valuesIn(kindOf(before), name, before)),
+      FIELDS_OF[kindOf(before)].includes(name) &&
+      // Writing a doubtful sum as a budget would count it.
+      !(name === 'budget' && isDoubtful(before)) &&
+      !hasValues(after, valuesIn(kindOf(before), name, before)),
   )

@@ -1,5 +1,6 @@
 /** A row's sum counts once whatever its kind becomes, and a decision about one sum leaves the others alone. */
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import { totalBudget } from '#shared/reading/budget/total.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { costsIn, costWith, entryWith, linesIn, planOf, tableOf, written } from '../../harness/operations.ts'
 
@@ -74,4 +75,29 @@ test('[R14] a cost that was work for a while becomes a goal as any cost does', (
   const cost = written(work, { type: 'kind', of: entryWith(work, '奖品'), kind: 'cost' })
   const goal = written(cost, { type: 'kind', of: costWith(cost, '奖品'), kind: 'goal' })
   expect([costsOf(goal), linesIn(goal).at(-1)]).toEqual([['场地 1500'], '合计：1500元'])
+})
+
+describe.each([
+  ['a list', '三月份：\n1、替职工讨回押金900元'],
+  ['a table', tableOf('月份|工作内容', '3月|替职工讨回押金900元', '5月|走访职工')],
+  ['prose', '拟在3月替职工讨回押金900元。'],
+])('[R14] an unclear sum of work in %s', (_place, lines) => {
+  const text = planOf(`## 月程安排\n${lines}`)
+  const totalOf = ({ plan }: ReadText) => totalBudget(plan).sums[0]?.total.value
+  const turned = (now: ReadText, kind: 'goal' | 'monthlyItem') =>
+    written(now, { type: 'kind', of: entryWith(now, '押金'), kind })
+
+  test('is not counted by a change of kind', () => {
+    const goal = turned(text, 'goal')
+    const work = turned(goal, 'monthlyItem')
+    expect([text, goal, work].map(totalOf)).toEqual([undefined, undefined, undefined])
+    expect(linesIn(work)).toEqual(linesIn(text))
+  })
+
+  test('stays counted through a change of kind, once the author has counted it', () => {
+    const open = text.plan.budget?.leftOut ?? []
+    const counted = written(text, ...open.map((sum) => ({ type: 'sum', sum, as: 'cost' }) as const))
+    const goal = turned(counted, 'goal')
+    expect([counted, goal, turned(goal, 'monthlyItem')].map(totalOf)).toEqual([900, 900, 900])
+  })
 })
