@@ -77,15 +77,16 @@ test('[R14] a cost that was work for a while becomes a goal as any cost does', (
   expect([costsOf(goal), linesIn(goal).at(-1)]).toEqual([['场地 1500'], '合计：1500元'])
 })
 
+const totalOf = ({ plan }: ReadText) => totalBudget(plan).sums[0]?.total.value
+const turned = (now: ReadText, kind: 'goal' | 'monthlyItem') =>
+  written(now, { type: 'kind', of: entryWith(now, '押金'), kind })
+
 describe.each([
   ['a list', '三月份：\n1、替职工讨回押金900元'],
   ['a table', tableOf('月份|工作内容', '3月|替职工讨回押金900元', '5月|走访职工')],
   ['prose', '拟在3月替职工讨回押金900元。'],
 ])('[R14] an unclear sum of work in %s', (_place, lines) => {
   const text = planOf(`## 月程安排\n${lines}`)
-  const totalOf = ({ plan }: ReadText) => totalBudget(plan).sums[0]?.total.value
-  const turned = (now: ReadText, kind: 'goal' | 'monthlyItem') =>
-    written(now, { type: 'kind', of: entryWith(now, '押金'), kind })
 
   test('is not counted by a change of kind', () => {
     const goal = turned(text, 'goal')

@@ -77,7 +77,8 @@ const SEEKS_MONEY = withFlags(
 )
 
 const CLAUSE_END = /[，;]|,(?!\d)/u
-const DATE = /^.*(?:[\d一二三四五六七八九十](?:月份?|[日号])|全年)[\s)]*/u
+/** A date or a rate before a name: 3月, 每次. */
+const LEAD_IN = pattern`^(?:.*(?:[\d一二三四五六七八九十](?:月份?|[日号])|全年)[\s)]*)?${RATE_BEFORE}?`
 /** 春游（3000元）, Quiz night - £200: a price list sets its prices apart like this. */
 const SETS_APART = /^\s*[(【|–—-]/u
 
@@ -100,7 +101,7 @@ function namesCost(name: string): boolean {
 /** The three parts of the sum's sentence are in plain form. */
 export function isKnownCost(lead: string, sum: string, after: string): boolean {
   const earlier = lead.split(CLAUSE_END)
-  const clause = (earlier.pop() ?? '').replace(DATE, '')
+  const clause = (earlier.pop() ?? '').replace(LEAD_IN, '')
   const [rest = ''] = after.split(CLAUSE_END)
   if (THRESHOLD.test(sum) || OTHER_YEAR.test(clause + rest)) return false
   const [link = ''] = GOVERNS.exec(clause) ?? []

@@ -81,6 +81,9 @@ test('[R14] an undated line with an unknown kind of sum is no cost', () => {
   expect(plan.budget?.leftOut).toMatchObject([{ quote: '900元', isDecided: false }])
 })
 
+test('[R14] a fee for each time is multiplied', () =>
+  expect(totalOf('2027年工作计划\n\n每季度举办讲座，每次场地费200元。')).toBe(800))
+
 test.each([
   'Approve the budget 2027',
   '审查经费，支出120笔',
