@@ -112,6 +112,8 @@ export function isKnownCost(lead: string, sum: string, after: string): boolean {
   if (isPurchase(name) && isNeutral(rest.replace(/[)】].*/u, ''))) return true
   if (!KNOWN_AFTER.test(rest) && !TAKES_PURPOSE.test(link)) return false
   if (SPENDS.test(link)) return true
+  // A count times a price is a bill: 10张×2元.
+  if (/[×*]/u.test(sum)) return !SEEKS_MONEY.test(lead)
   const isCalledCost = CALLS_IT_COST.test(link)
   if (SETS_APART.test(link)) return isCalledCost || isWork(name)
   if (/\p{L}/u.test(name)) return namesCost(name) || (isCalledCost && DOES.test(name))
