@@ -76,7 +76,7 @@ const SEEKS_MONEY = withFlags(
   /\b(?:appl[yi]|grant|rais|collect)/u,
 )
 
-const CLAUSE_END = /[，;]|,(?!\d)/u
+const CLAUSE_END = /[，;]|(?<![合兼])并|,(?!\d)/u
 /** A date or a rate before a name: 3月, 每次. */
 const LEAD_IN = pattern`^(?:.*(?:[\d一二三四五六七八九十](?:月份?|[日号])|全年)[\s)]*)?${RATE_BEFORE}?`
 /** 春游（3000元）, Quiz night - £200: a price list sets its prices apart like this. */

@@ -29,6 +29,7 @@ test.each([
   'Run a chess evening, budget 900.',
   'Run a chess evening for all three sites, which will cost £900',
   '教师节慰问900元',
+  '举办棋赛，经费900元并公示账目',
   '棋谱：30本×30元',
   '购置棋具一套，900元',
   '召开会员大会，会务费900元',
