@@ -86,7 +86,7 @@ const COMMANDS: Record<string, Command> = {
   },
   token: {
     usage: [
-      '--plan ID|new --role ROLE [--committee ID] [--data DIR]',
+      '--plan ID|new --role ROLE [--name NAME] [--committee ID] [--data DIR]',
       'list|revoke ID [--committee ID] [--data DIR]',
     ],
     summary: tr('生成、列出或撤销供脚本使用的令牌', 'Create, list or revoke API tokens'),
@@ -145,10 +145,10 @@ async function allCommands(): Promise<Record<string, Command>> {
   }
 }
 
-const help = async (): Promise<string> =>
+const helpOf = (commands: Record<string, Command>): string =>
   [
     tr('用法：', 'Usage:'),
-    ...Object.entries(await allCommands()).flatMap(([name, { usage, summary }]) => [
+    ...Object.entries(commands).flatMap(([name, { usage, summary }]) => [
       ...usage.map((line) => `  gongni ${name} ${line}`),
       `      ${summary}`,
     ]),
@@ -157,8 +157,9 @@ const help = async (): Promise<string> =>
 const [name = '', ...args] = process.argv.slice(2)
 const commands = Object.hasOwn(COMMANDS, name) ? COMMANDS : await allCommands()
 const command = Object.hasOwn(commands, name) ? commands[name] : undefined
-if ([name, ...args].some((word) => word === '--help' || word === '-h')) console.log(await help())
+if ([name, ...args].some((word) => word === '--help' || word === '-h'))
+  console.log(helpOf(command === undefined ? commands : { [name]: command }))
 else if (command === undefined) {
-  console.error(await help())
+  console.error(helpOf(commands))
   process.exitCode = 2
 } else process.exitCode = await (await command.load())(args)

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { idsApart } from '../../../server/cli/command.ts'
+import { usageOf } from '../../harness/answers/contract.ts'
 import { gongni } from '../../harness/command.ts'
 
 const ID = '-bcdefghijklmnopqrst_v'
@@ -10,9 +11,18 @@ test('an id starting with a hyphen is never parsed as an option', () => {
   expect(idsApart(['list', '--data', 'dir'])).toEqual(['list', '--data', 'dir'])
 })
 
-test('--help after a command, or an unknown command, prints the usage', async () => {
-  const help = await gongni('read', '--help')
+test('--help alone, or an unknown command, lists every command', async () => {
+  const help = await gongni('--help')
   expect([help.code, help.err]).toEqual([0, ''])
-  expect(help.out).toContain('chair-link')
+  expect(Object.keys(usageOf(help.out))).toEqual(expect.arrayContaining(['read', 'chair-link', 'demo']))
   expect(await gongni('raed')).toMatchObject({ code: 2, out: '', err: help.out })
+})
+
+test.each([
+  ['token', '--help'],
+  ['demo', '--help'],
+  ['binder', '-h'],
+])('%s %s prints only that command’s help', async (name: string, flag: string) => {
+  const help = await gongni(name, flag)
+  expect([help.code, help.err, Object.keys(usageOf(help.out))]).toEqual([0, '', [name]])
 })
