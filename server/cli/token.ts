@@ -1,16 +1,29 @@
 import { type CommitteeId, PlanId } from '#shared/plan/ids.ts'
+import { MAX_TOKEN_NAME_LENGTH } from '#shared/record/programs.ts'
 import { Role } from '#shared/record/roles.ts'
 import { createApiToken, revokeApiToken } from '../features/people/apiTokens.ts'
+import { ApiError } from '../lib/apiError.ts'
 import { tr } from '../lib/locale.ts'
 import type { Store } from '../store/store.ts'
 import { blankPlan } from './blankPlan.ts'
 import { addressOf, command, needData, withData, CliError } from './command.ts'
 import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
 
-const HOW = 'gongni token --plan ID|new --role chair|member|delegate|reader'
+const HOW = 'gongni token --plan ID|new --role chair|member|delegate|reader [--name NAME]'
+
+function explainName(cause: unknown): never {
+  if (!(cause instanceof ApiError)) throw cause
+  throw new CliError(
+    tr(
+      `--name 应为 1 至 ${MAX_TOKEN_NAME_LENGTH} 个字，且不能与成员同名。`,
+      `--name takes 1 to ${MAX_TOKEN_NAME_LENGTH} characters, and cannot be a member’s name.`,
+    ),
+    2,
+  )
+}
 
 /** Makes a token for an existing plan, or for a new empty one. */
-function make(store: Store, where: PlanId | 'new', role: Role, chosen: CommitteeId | null) {
+function make(store: Store, where: PlanId | 'new', role: Role, chosen: CommitteeId | null, given?: string) {
   const at = Date.now()
   return store.transaction(async () => {
     const committee =
@@ -24,10 +37,12 @@ function make(store: Store, where: PlanId | 'new', role: Role, chosen: Committee
           `There is no plan ${where}. Use the id after /plan/ in the address bar.`,
         ),
       )
-    const { id, user, token } = await createApiToken(store, committee, role, at)
-    if (where === 'new') return { id, token, plan: await blankPlan(store, { committee, user, id }, at) }
+    const { id, user, name, token } = await createApiToken(store, committee, role, at, given).catch(
+      explainName,
+    )
+    if (where === 'new') return { id, name, token, plan: await blankPlan(store, { committee, user, id }, at) }
     await store.apiTokens.bind(id, where)
-    return { id, token, plan: where }
+    return { id, name, token, plan: where }
   })
 }
 
@@ -36,7 +51,7 @@ function make(store: Store, where: PlanId | 'new', role: Role, chosen: Committee
  * (RULES H8). `token list` names those that work, `token revoke ID` ends one. The server may run meanwhile.
  */
 export const token = command(
-  { ...COMMITTEE_OPTION, plan: { type: 'string' }, role: { type: 'string' } },
+  { ...COMMITTEE_OPTION, plan: { type: 'string' }, role: { type: 'string' }, name: { type: 'string' } },
   ({ config, values, positionals: [word, id = ''] }) => {
     needData(config)
     return withData(config, async (store) => {
@@ -62,11 +77,13 @@ export const token = command(
       const role = Role.safeParse(values.role).data
       if (word !== undefined || where === undefined || role === undefined)
         throw new CliError(tr(`请写：${HOW}`, `Usage: ${HOW}`), 2)
-      const made = await make(store, where, role, chosen)
+      const made = await make(store, where, role, chosen, values.name)
       const base = await addressOf(store, config)
       const url = `${base.replace(/^http/, 'ws')}/sync/text/${made.plan}`
-      const { id: token, plan, token: secret } = made
-      console.log(JSON.stringify({ id: token, plan, role, url, api: `${base}/api`, token: secret }, null, 2))
+      const { id: token, name, plan, token: secret } = made
+      console.log(
+        JSON.stringify({ id: token, name, plan, role, url, api: `${base}/api`, token: secret }, null, 2),
+      )
       return 0
     })
   },

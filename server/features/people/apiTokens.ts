@@ -1,17 +1,29 @@
 import type { CommitteeId } from '#shared/plan/ids.ts'
+import { MAX_TOKEN_NAME_LENGTH } from '#shared/record/programs.ts'
 import type { Role } from '#shared/record/roles.ts'
+import { ApiError } from '../../lib/apiError.ts'
 import type { NewApiToken } from '../../store/people/apiTokens.ts'
 import type { Store } from '../../store/store.ts'
+import { findByName, requireName } from './names.ts'
 
-/** Creates and audits a token that is not yet bound to a plan (RULES H8). */
+/** The normalized name. Throws ApiError if it is unusable, or a person's. */
+async function requireTokenName(store: Store, committee: CommitteeId, given: string): Promise<string> {
+  const name = requireName(given, 'name', MAX_TOKEN_NAME_LENGTH)
+  if (findByName(await store.members.listWithGuests(committee), name)) throw new ApiError('name-taken')
+  return name
+}
+
+/** Creates and audits a token that is not yet bound to a plan (RULES H8). Its name gets a program's mark. */
 export function createApiToken(
   store: Store,
   committee: CommitteeId,
   role: Role,
   at: number,
+  given?: string,
 ): Promise<NewApiToken> {
   return store.transaction(async () => {
-    const created = await store.apiTokens.create(committee, role, at)
+    const checked = given === undefined ? undefined : await requireTokenName(store, committee, given)
+    const created = await store.apiTokens.create(committee, role, at, checked)
     const { id, user, name } = created
     await store.journal.audit({ committee, user }, at, { kind: 'token-made', token: id, name, role })
     return created
@@ -29,7 +41,7 @@ export function revokeApiToken(store: Store, id: string, at: number): Promise<bo
   })
 }
 
-/** For a restore. A script knows no epochs, and would send back all that it took away. Returns how many. */
+/** Returns how many were revoked. A script does not notice a restore, and would resend the edits that it undid. */
 export async function revokeAllApiTokens(store: Store, at: number): Promise<number> {
   const working = await store.apiTokens.list()
   for (const { id } of working) await revokeApiToken(store, id, at)

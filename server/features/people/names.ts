@@ -31,16 +31,16 @@ export const findByName = <Person extends { name: string }>(
   people.find((person) => isSameName(lettersOf(person.name), lettersOf(name)))
 
 /** The normalized name. Throws ApiError if it is unusable. */
-export function requireName(name: string, field = 'name'): string {
+export function requireName(name: string, field = 'name', max = MAX_NAME_LENGTH): string {
   const clean = normalize(name)
   if (clean.length === 0) throw malformed(field, 'Expected a name with a visible character')
-  if (clean.length > MAX_NAME_LENGTH)
+  if (clean.length > max)
     throw new ApiError('malformed', {
-      limit: { field, max: MAX_NAME_LENGTH, unit: 'characters' },
+      limit: { field, max, unit: 'characters' },
       invalid: {
         in: 'body',
         field,
-        reason: `Expected at most ${MAX_NAME_LENGTH} characters once normalized`,
+        reason: `Expected at most ${max} characters once normalized`,
       },
     })
   return clean

@@ -1,4 +1,5 @@
 import { type CommitteeId, type PlanId, UserId } from '#shared/plan/ids.ts'
+import { programName } from '#shared/record/programs.ts'
 import type { Role } from '#shared/record/roles.ts'
 import { prepare } from '../prepare.ts'
 import { Repository } from '../repository.ts'
@@ -27,9 +28,9 @@ export class ApiTokens extends Repository {
   private readonly byHash = prepare(this.db, (hash: string) => this.sessions().where('t.hash', '=', hash))
 
   /** Creates a token that is not yet bound to a plan. */
-  async create(committee: CommitteeId, role: Role, at: number): Promise<NewApiToken> {
+  async create(committee: CommitteeId, role: Role, at: number, given?: string): Promise<NewApiToken> {
     const [id, token, user] = [randomId(), randomId(), UserId.parse(randomId())]
-    const name = `API ${id.slice(0, 6)}`
+    const name = programName(id, given)
     await this.query.insertInto('users').values({ id: user, name, created_at: at }).execute()
     await this.query
       .insertInto('api_tokens')
