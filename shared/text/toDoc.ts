@@ -155,7 +155,7 @@ export function nodesOfBlocks(blocks: readonly Block[]): NodeJson[] {
 const DEFAULTS: Record<string, Record<string, string | number | null>> = ATTRIBUTES
 
 /** A node as the editor's binding writes it: attributes only where they differ from their default. */
-function elementOf(node: NodeJson): Y.XmlElement {
+export function elementOf(node: NodeJson): Y.XmlElement {
   const element = new Y.XmlElement(node.type)
   for (const [name, value] of Object.entries(node.attrs ?? {})) {
     // Yjs types attributes as strings; the binding stores numbers as they are, and so do we.

@@ -1,10 +1,12 @@
 /** Random lists of the writer's operations, applied without an editor and in one. */
+import * as Y from 'yjs'
 import { expect } from 'vitest'
 import { BlockId } from '#shared/plan/ids.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
 import type { TaskRow } from '#shared/reading/table/table.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { applyChange, type Text } from '#shared/writing/change.ts'
+import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { scenario } from '../harness/cases.ts'
@@ -104,7 +106,7 @@ const shapeOf = ({ blocks }: Text): unknown =>
 
 scenario({
   title:
-    'what a list of operations sets reads back, no other entry changes, and an editor comes to the same text',
+    'what a list of operations sets reads back, no other entry changes, and a document and an editor come to the same text',
   test: 24,
   soak: 5_000,
   run: (seed) => {
@@ -137,7 +139,11 @@ scenario({
         sorted(planned.flatMap(([, values]) => values)),
       )
 
+      const plain = new Y.Doc()
+      Y.applyUpdate(plain, Y.encodeStateAsUpdate(doc))
+      applyToDoc(plain, change, newId)
       applyToEditor(editor, change)
+      expect(blocksOfDoc(plain), story).toEqual(blocksOfDoc(doc))
       expect(shapeOf(blocksOfDoc(doc)), story).toEqual(shapeOf(after))
       expect(blocksOfDoc(doc).front).toEqual(after.front)
       editor.commands.undo()

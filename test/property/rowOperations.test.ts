@@ -5,6 +5,7 @@ import { sum } from '#shared/plan/sum.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { applyChange } from '#shared/writing/change.ts'
+import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import type { Operation, RowRef } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
@@ -178,7 +179,11 @@ scenario({
       expect([[...refused], seenIn(after)], story).toEqual([[], meant])
       expectTidy(after, story)
 
+      const plain = new Y.Doc()
+      Y.applyUpdate(plain, Y.encodeStateAsUpdate(doc))
+      applyToDoc(plain, change, testId)
       applyToEditor(editor, change)
+      expect(blocksOfDoc(plain), story).toEqual(blocksOfDoc(doc))
       expect([linesIn(textOfDoc(doc)), seenIn(textOfDoc(doc))], story).toEqual([linesIn(after), meant])
       editor.commands.undo()
       expect(blocksOfDoc(doc), story).toEqual({ front: text.front, blocks: text.blocks })

@@ -3,11 +3,11 @@ import { blockLabels } from '#shared/plan/numbering.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { headOf } from '#shared/plan/sourceOf.ts'
 
-/**
- * The plan with each `start` as a UTF-16 offset in the whole source text (`sourceOf`). A section starts at its
- * number.
- */
-export function withSourceOffsets(plan: Plan, front: Front, blocks: readonly Block[]): Plan {
+/** Where each block's words and number start in the whole source text (`sourceOf`), in UTF-16 units. */
+export function textOffsets(
+  front: Front,
+  blocks: readonly Block[],
+): Map<string, { text: number; number: number }> {
   const labels = blockLabels(front, blocks)
   const starts = new Map<string, { text: number; number: number }>()
   let offset = 0
@@ -18,6 +18,12 @@ export function withSourceOffsets(plan: Plan, front: Front, blocks: readonly Blo
     if (!starts.has(block.id))
       starts.set(block.id, { text, number: text - (labels[index]?.number.length ?? 0) })
   }
+  return starts
+}
+
+/** The plan with each `start` as an offset in the whole source text. A section starts at its number. */
+export function withSourceOffsets(plan: Plan, front: Front, blocks: readonly Block[]): Plan {
+  const starts = textOffsets(front, blocks)
   const shift = <T extends { block: string; start: number }>(reading: T): T => ({
     ...reading,
     start: (starts.get(reading.block)?.text ?? 0) + reading.start,

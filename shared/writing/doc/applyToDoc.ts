@@ -1,0 +1,127 @@
+/** Applies the writer's change to a Yjs document without an editor. Formats, images and comments' anchors stay. */
+import * as Y from 'yjs'
+import type { Block } from '#shared/plan/block.ts'
+import { parseFix } from '#shared/plan/fix.ts'
+import { fixChanges } from '#shared/plan/fixAttributes.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { coveredBy } from '#shared/text/fromDoc.ts'
+import { at, createNode, type Node, withoutSource } from '#shared/text/merge/node.ts'
+import { readElement, readTree, SCHEMA_ATTRIBUTES } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
+import { placeCells } from '#shared/text/placeCells.ts'
+import { BODY, NODES } from '#shared/text/schema.ts'
+import { elementOf as yjsElementOf, nodesOfBlocks } from '#shared/text/toDoc.ts'
+import { writeVerdicts } from '#shared/text/verdicts.ts'
+import type { Attributes, Change, Step } from '../change.ts'
+import { BlockWords, runsOf } from './blockWords.ts'
+import { attach, detach, EditableTree, type Element, elementOf, indexOf, parentOf } from './editableTree.ts'
+
+/** New blocks go through a scratch document, so that they are stored as an import stores them. */
+function elementsOf(blocks: readonly Block[], scratch: Y.Doc): Element[] {
+  const elements = nodesOfBlocks(blocks).map(yjsElementOf)
+  scratch.getXmlFragment(BODY).insert(0, elements)
+  return elements.map((element) => elementOf(withoutSource(readElement(element))))
+}
+
+function setAttributes(block: Element, { fix, months, rows, ...plain }: Attributes): void {
+  const changes: [string, unknown][] = [
+    ...Object.entries({ ...plain, ...(months && { months: months.join() }) }),
+    ...(rows === undefined ? [] : Object.entries({ rowspan: rows > 1 ? rows : null })),
+    ...(fix === undefined ? [] : fixChanges(block.attrs, parseFix(fix))),
+  ]
+  for (const [name, value] of changes)
+    if ((value ?? null) === null || value === SCHEMA_ATTRIBUTES[block.type]?.[name]) delete block.attrs[name]
+    else block.attrs[name] = value
+}
+
+/** A cell that is merged with the rows below moves down to the next. */
+function removeRow(table: Element, index: number): void {
+  const [row, next] = [at(table.children, index), table.children[index + 1]]
+  if (next && row.children.some(({ attrs }) => coveredBy(attrs).rows)) {
+    const cells = placeCells(
+      table.children.map(({ children }) => children.map((cell) => ({ ...coveredBy(cell.attrs), cell }))),
+    )
+    const merged = cells.filter((one) => one.row === index && one.rows)
+    for (const { cell, rows = 1 } of merged) setAttributes(cell, { rows: rows - 1 })
+    const below = [...merged, ...cells.filter((one) => one.row === index + 1)]
+    next.children = []
+    attach(
+      next,
+      0,
+      below.sort((a, b) => a.column - b.column).map(({ cell }) => cell),
+    )
+  }
+  detach(row)
+}
+
+function applySteps(tree: EditableTree, steps: readonly Step[]): void {
+  const scratch = new Y.Doc()
+  const wordsIn = memoizeWeak((block: Element) => new BlockWords(block, tree.newId))
+  const wordsOf = (id: BlockId): BlockWords => wordsIn(tree.block(id))
+  const paragraph = (text: string): Node => ({
+    ...createNode(NODES.paragraph, { id: tree.newId() }),
+    runs: runsOf(text),
+  })
+  const tableOf = (cell: BlockId): Element => parentOf(parentOf(tree.block(cell)))
+  /** The list item with this id, or the row of the cell. */
+  const lineOf = (id: BlockId): Element =>
+    tree.block(id).type === NODES.listItem ? tree.block(id) : parentOf(tree.block(id))
+
+  const apply = (step: Step): void => {
+    switch (step.type) {
+      case 'edit':
+        return wordsOf(step.block).edit(step.from, step.to, step.text)
+      case 'copy':
+        return wordsOf(step.block).splice(step.at, step.at, wordsOf(step.source).slice(step.from, step.to))
+      case 'mark':
+        return wordsOf(step.block).mark(step.from, step.to, step.readAs)
+      case 'set':
+        return setAttributes(tree.block(step.block), step.attributes)
+      case 'insert':
+        return tree.insert(tree.root, tree.topIndex(step.before), elementsOf(step.blocks, scratch))
+      case 'move': {
+        const indexes = step.blocks.map((id) => tree.topIndex(id))
+        const from = Math.min(...indexes)
+        const moved = tree.root.children.splice(from, Math.max(...indexes) + 1 - from)
+        return attach(tree.root, tree.topIndex(step.before), moved)
+      }
+      case 'insertItem': {
+        const above = tree.block(step.block)
+        const item = createNode(NODES.listItem, { id: step.item.id }, [paragraph(step.item.text)])
+        return tree.insert(parentOf(above), indexOf(above) + 1, [elementOf(item)])
+      }
+      case 'moveBeside': {
+        const [own, other] = [lineOf(step.block), lineOf(step.other)]
+        detach(own)
+        return attach(parentOf(other), indexOf(other) + (step.place === 'after' ? 1 : 0), [own])
+      }
+      case 'remove': {
+        const block = tree.block(step.block)
+        // The last item of a list takes that list along.
+        const isLast = block.type === NODES.listItem && parentOf(block).children.length === 1
+        return detach(isLast ? parentOf(block) : block)
+      }
+      case 'insertRow': {
+        const cells = step.cells.map(({ id, text }) =>
+          createNode(NODES.tableCell, { id }, text.split('\n').map(paragraph)),
+        )
+        return tree.insert(tableOf(step.block), step.row, [elementOf(createNode(NODES.tableRow, {}, cells))])
+      }
+      case 'removeRow':
+        return removeRow(tableOf(step.block), step.row)
+    }
+  }
+  for (const step of steps) apply(step)
+}
+
+/** `change` must have been made for the document's current text. It is written in one transaction. */
+export function applyToDoc(doc: Y.Doc, { steps, verdicts }: Change, newId: () => BlockId): void {
+  const { front, body } = readTree(doc)
+  const tree = new EditableTree(body, newId)
+  applySteps(tree, steps)
+  doc.transact(() => {
+    writeTree(doc, { front, body: tree.body() })
+    writeVerdicts(doc, verdicts)
+  })
+}

@@ -1,0 +1,107 @@
+/** The operations as programs send them. The descriptions are the reference, in OpenAPI and for assistants. */
+import { z } from 'zod'
+import { BlockId } from '#shared/plan/ids.ts'
+import { Month, Part } from '#shared/plan/plan.ts'
+
+export const MAX_OPERATIONS = 1_000
+const MAX_WORDS_LENGTH = 2_000
+
+const Line = z
+  .string()
+  .max(MAX_WORDS_LENGTH)
+  .refine((words) => words.isWellFormed() && !/[\p{Cc}\u2028\u2029]/u.test(words), 'Must be one line of text')
+
+const RowKind = z.enum(['goal', 'monthlyItem', 'cost'])
+
+const Row = z
+  .strictObject({
+    block: BlockId.describe('The row’s `block`.'),
+    kind: RowKind,
+    index: z
+      .int()
+      .min(0)
+      .optional()
+      .describe('Among the rows of this kind in the block, from 0. Needed only if there are several.'),
+  })
+  .describe('A goal, an item or a cost.')
+export type Row = z.infer<typeof Row>
+
+const Words = z
+  .strictObject({ block: BlockId, quote: Line.min(1).describe('Words that the block has exactly once.') })
+  .describe('Prose that is no row yet.')
+export type Words = z.infer<typeof Words>
+
+const RowOrWords = z.union([Row, Words])
+
+export const FieldChanges = z
+  .strictObject({
+    what: Line.describe('What is to be done or paid for. It replaces the row’s own words.'),
+    target: Line.describe('Goals only: at least £8,000.'),
+    due: Line.describe('A goal’s deadline or an item’s time: June, 15 June. An item moves to that month.'),
+    frequency: Line.describe('Items only: twice a month.'),
+    status: Line.describe('Items only: TBC marks one as unsettled.'),
+    owners: Line.describe('Goals and items: Priya and Tom.'),
+    budget: Line.describe('One sum with its currency: £500.'),
+  })
+  .partial()
+  .refine((changes) => Object.keys(changes).length > 0, 'Needs at least one field')
+  .describe(
+    'Fields in words, in the plan’s language, as a person would type them. An empty string clears one.',
+  )
+
+const Months = z.array(Month).max(12)
+const keepsSentence = z
+  .boolean()
+  .optional()
+  .describe('Adds the value as a label, and leaves an older one in the sentence. By default it is replaced.')
+
+export const OperationRequest = z.discriminatedUnion('type', [
+  z
+    .strictObject({ type: z.literal('set'), entry: RowOrWords, changes: FieldChanges, keepsSentence })
+    .describe('Sets fields. Prose becomes an item with its first field.'),
+  z
+    .strictObject({
+      type: z.literal('add'),
+      kind: RowKind,
+      changes: FieldChanges,
+      months: Months.optional().describe('An item’s months, unless `changes` has `due`.'),
+      near: BlockId.optional().describe('A block of the section or table that is to have the row.'),
+      id: BlockId.optional().describe('An unused id for its block, if it gets one of its own.'),
+    })
+    .describe('Adds a row. It needs `what`, and a cost also `budget`.'),
+  z.strictObject({ type: z.literal('delete'), entry: RowOrWords }).describe('Deletes a row’s words.'),
+  z
+    .strictObject({ type: z.literal('drop'), entry: RowOrWords })
+    .describe('Keeps a row’s words, and stops counting them.'),
+  z
+    .strictObject({
+      type: z.literal('move'),
+      entry: RowOrWords,
+      months: Months.describe('Empty for no month yet.'),
+      part: Part.nullable().optional().describe('A third of the month.'),
+      keepsSentence,
+    })
+    .describe('Moves an item to other months.'),
+  z
+    .strictObject({ type: z.literal('reorder'), entry: Row, place: z.enum(['before', 'after']), other: Row })
+    .describe('Puts a row beside another of its kind and month.'),
+  z
+    .strictObject({ type: z.literal('kind'), of: RowOrWords, kind: RowKind, months: Months.optional() })
+    .describe('Makes a goal, an item or a cost of a row or of prose.'),
+  z
+    .strictObject({
+      type: z.literal('sum'),
+      sum: z
+        .object({ block: BlockId, start: z.int().min(0) })
+        .describe('A sum of the typed plan’s `costs` or `budget`.'),
+      as: z.enum(['cost', 'stated', 'subtotal', 'leftOut']),
+    })
+    .describe('Says what a sum of money is. `stated` is the total budget.'),
+  z
+    .strictObject({ type: z.literal('costsInclude'), entries: z.boolean() })
+    .describe('Says whether the costs include the budgets of the goals and items.'),
+  z
+    .strictObject({ type: z.literal('budget'), words: Line })
+    .describe('Sets the plan’s total budget: £2,400. An empty string clears it.'),
+])
+export type OperationRequest = z.infer<typeof OperationRequest>
