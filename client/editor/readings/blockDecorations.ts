@@ -1,3 +1,7 @@
+/**
+ * Private API: implements prosemirror-view's `locals`, `localsInner`, `members` and `eq`, and calls `Decoration.copy`
+ * and the `eq` of decorations and their sets.
+ */
 import type { Node } from '@tiptap/pm/model'
 import { Mapping, type ReplaceStep, StepMap } from '@tiptap/pm/transform'
 import { Decoration, DecorationSet, type DecorationSource } from '@tiptap/pm/view'

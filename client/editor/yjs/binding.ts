@@ -1,3 +1,4 @@
+/** Private API: reads `binding` and `undoManager` in y-tiptap's plugin states. */
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import type { EditorState, Transaction } from '@tiptap/pm/state'
 import { type ProsemirrorBinding, ySyncPluginKey, yUndoPluginKey } from '@tiptap/y-tiptap'

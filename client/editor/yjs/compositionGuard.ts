@@ -1,3 +1,7 @@
+/**
+ * Private API: replaces the binding's `mux`, and uses `mapping` and `_forceRerender`. A `compositionupdate` event
+ * must restart ProseMirror's 5 s timeout on Android.
+ */
 import { Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin } from '@tiptap/pm/state'

@@ -1,3 +1,4 @@
+/** Private API: sets the undo manager's `lastChange`, and reads ProseMirror's `composition` meta. */
 import { Extension } from '@tiptap/core'
 import { Plugin, PluginKey } from '@tiptap/pm/state'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'

@@ -1,3 +1,4 @@
+/** Private API: calls prosemirror-view's `domObserver.suppressSelectionUpdates`. */
 import type { EditorView } from '@tiptap/pm/view'
 
 /**

@@ -1,3 +1,4 @@
+/** Private API: depends on `Doc._transaction`, the binding's `mapping` and the order of listeners. */
 import { Extension } from '@tiptap/core'
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { type EditorState, Plugin, TextSelection, type Transaction } from '@tiptap/pm/state'

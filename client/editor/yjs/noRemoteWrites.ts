@@ -1,3 +1,4 @@
+/** Private API: the binding must hold `mux` while it dispatches a change from Yjs. */
 import { Extension } from '@tiptap/core'
 import { type EditorState, Plugin } from '@tiptap/pm/state'
 import { bindingOf, isLocalEdit } from './binding.ts'

@@ -1,3 +1,4 @@
+/** Private API: uses `ySyncPluginKey` as a transaction's origin. */
 import type { Editor } from '@tiptap/core'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import type * as Y from 'yjs'

@@ -1,3 +1,7 @@
+/**
+ * Private API: replaces the undo manager's `undo`, `redo`, `deleteFilter` and `captureTransaction`, swaps its stacks,
+ * and splits items along `redone`.
+ */
 import { Extension } from '@tiptap/core'
 import { Plugin, PluginKey } from '@tiptap/pm/state'
 import * as Y from 'yjs'

@@ -1,3 +1,4 @@
+/** Private API: depends on `Doc._transaction`, the binding's `mapping` and the order of listeners. */
 import type { Node, ResolvedPos } from '@tiptap/pm/model'
 import { type EditorState, type Selection, TextSelection } from '@tiptap/pm/state'
 import { absolutePositionToRelativePosition, relativePositionToAbsolutePosition } from '@tiptap/y-tiptap'

@@ -1,4 +1,7 @@
-/** Finds the steps whose change a colleague made too. A merge keeps one copy, so undoing ours would undo theirs. */
+/**
+ * Finds the steps whose change a colleague made too. A merge keeps one copy, so undoing ours would undo theirs.
+ * Private API: deleted content must still be readable in `afterTransaction`.
+ */
 import * as Y from 'yjs'
 import { DELETED_BY_THEM, type DeletionTest } from '../../sync/merge/origins.ts'
 import { idsOf, itemsOf, structAt, textOf } from './items.ts'

@@ -1,3 +1,7 @@
+/**
+ * Private API: replaces the binding's `_prosemirrorChanged` and `_forceRerender`, and uses `mapping`,
+ * `beforeTransactionSelection` and `updateYFragment`.
+ */
 import { Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin } from '@tiptap/pm/state'

@@ -1,3 +1,4 @@
+/** Private API: uses the binding's `mapping` and `updateYFragment`. */
 import type { Node } from '@tiptap/pm/model'
 import { type ProsemirrorBinding, updateYFragment } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'

@@ -1,3 +1,4 @@
+/** Private API: uses `Awareness.states` and y-tiptap's `lastSelection` field. */
 import { Awareness } from 'y-protocols/awareness'
 
 const ALONE_MS = 3_000

@@ -1,4 +1,9 @@
-/** Keeps a plan's rows few and small, at a constant cost per update (docs/develop/device.md). */
+/**
+ * Keeps a plan's rows few and small, at a constant cost per update (docs/develop/device.md).
+ * After restoring a backup that is older than the previous snapshot, a block that the device moved and the server
+ * deleted or moved is offered as an addition, without the warning for a contested edit.
+ * Private API: sets `Doc.gc`.
+ */
 import * as Y from 'yjs'
 import { newId } from '../../lib/newId.ts'
 import { docOf, mergeAll } from '../yjs/updates.ts'

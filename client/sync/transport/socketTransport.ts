@@ -6,6 +6,7 @@
  * 2. Frames are sent in order and recorded with the tick at which they were encoded.
  * 3. Reconnects use exponential backoff with jitter. The `online` event retries immediately.
  * 4. A dead network can leave a socket open, so `connected` also requires `isOnline` and timely acks.
+ * Private API: replaces entries of y-websocket's `messageHandlers`, and sets `synced`.
  */
 import * as decoding from 'lib0/decoding'
 import { WebsocketProvider } from 'y-websocket'

@@ -1,3 +1,4 @@
+/** Private API: calls the `YEvent` constructor. */
 import * as Y from 'yjs'
 
 /**

@@ -1,3 +1,4 @@
+/** Private API: sets `Transaction._needFormattingCleanup`. */
 import type * as Y from 'yjs'
 
 /**

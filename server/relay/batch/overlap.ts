@@ -1,3 +1,4 @@
+/** Private API: a deleted element's content must be in the delete set too. */
 import { RangeSet } from '../validate/rangeSet.ts'
 import { scanUpdate } from '../validate/scanUpdate.ts'
 

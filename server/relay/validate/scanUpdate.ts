@@ -6,6 +6,7 @@
  * 2. Only the roots `body` and `front` are allowed, without subdocuments or XML hooks.
  * 3. Allocation is bounded by the input size, and recursion by MAX_DEPTH.
  * 4. Client ids must descend and deleted ranges ascend, as Yjs encodes them. This rules out costly duplicates.
+ * Private API: reads the bytes of Yjs's update format v1, as deleteSet.ts does.
  */
 import { BODY, FRONT } from '#shared/text/roots.ts'
 

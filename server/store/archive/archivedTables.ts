@@ -1,4 +1,8 @@
-/** What a committee's archive holds. docs/develop/formats.md says how to change it. */
+/**
+ * What a committee's archive holds (docs/develop/formats.md).
+ * Give a new column a default, so that older archives still parse. For any other change, raise the version and
+ * convert older rows in format.ts. Never regenerate a released file in test/fixtures/archives.
+ */
 import { z } from 'zod'
 import { FileHash } from '#shared/plan/files/file.ts'
 import { CommitteeId, EventId, PlanId, UserId } from '#shared/plan/ids.ts'

@@ -1,6 +1,7 @@
 /**
  * Replaces an entry's sentence. The rules may read the new words as no entry, or as part of a neighbour, so the words
  * of each entry that would not stay as it is are marked.
+ * A suggestion carries no marks, so there the renamed entry itself may go with the old words.
  */
 import { endOfWords, fieldDeletions, fieldsIn } from '#shared/plan/fields.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'

@@ -1,3 +1,7 @@
+/**
+ * A page is editable once it has taken a key, which must reach the server. CPU is all main-thread time during typing
+ * and the second after it, with the panels closed. Keys are 120 ms apart, and words are inserted whole.
+ */
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Editor } from '@tiptap/core'

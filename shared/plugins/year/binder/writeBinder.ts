@@ -1,4 +1,7 @@
-/** 台账: a year's papers, activities and photos in one Word file, for inspections. */
+/**
+ * 台账: a year's papers, activities and photos in one Word file, for inspections.
+ * Each paper numbers its own pages (3-1, 3-2), so a signed sheet can replace a printed one.
+ */
 import type { FileHash } from '#shared/plan/files/file.ts'
 import { mastheadOf } from '#shared/plan/masthead.ts'
 import type { SummaryKind } from '#shared/plan/summaryRef.ts'

@@ -1,3 +1,4 @@
+/** Work for 春节, 元宵, 端午, 中秋 and 重阳 follows its festival into next year, by the Chinese name only. */
 import { dayNumber, findDay, monthIndex, monthOf } from '#shared/plan/calendar/days.ts'
 import { daySpan } from '#shared/plan/calendar/spans.ts'
 import { type LunarDate, lunarDates, lunarFestivalsIn } from '#shared/plan/lunar.ts'

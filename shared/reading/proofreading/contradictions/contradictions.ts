@@ -1,6 +1,7 @@
 /**
  * Finds the sentences that state another value than their entry has, as in 由王芳负责…（负责人：李红）. A paper with an
  * annex would print both. A miss costs more than a false alarm here, because the author dismisses one in a step.
+ * A range that includes the value agrees with it, as do parts or a rate that come to it, and another entry's words.
  */
 import type { Front } from '#shared/plan/block.ts'
 import { planRange } from '#shared/plan/calendar/spans.ts'

@@ -1,4 +1,8 @@
-/** A scheme for one event (活动方案): its title names the work, and labelled lines give its time and its owner. */
+/**
+ * A scheme for one event (活动方案): its title names the work, and labelled lines give its time and its owner.
+ * A title without a noun such as 方案 needs headings for 活动时间 and a place. The writer changes the name, the time and
+ * the owner where they stand, and refuses a name that would lose the item.
+ */
 import type { Block } from '#shared/plan/block.ts'
 import { fieldsIn, isBlank } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'

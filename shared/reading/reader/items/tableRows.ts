@@ -1,4 +1,8 @@
-/** Finds the cells and the time of each row of a schedule table. */
+/**
+ * Finds the cells and the time of each row of a schedule table.
+ * A time cell may have a name beside its date (三月（妇女月）), but an open end or a second step (3月起, 3月筹备，暑假完成) makes it
+ * words.
+ */
 import type { Block, ColumnRole } from '#shared/plan/block.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { thirdIn } from '../phrases/thirds.ts'

@@ -1,4 +1,8 @@
-/** Checks totals against the costs that they cover, and finds the plan's own total among them. */
+/**
+ * Checks totals against the costs that they cover, and finds the plan's own total among them.
+ * A total that differs has their sum as `parts`. If it agrees only with the unclear sums among them, those are
+ * counted.
+ */
 import { ceilingOf, type Period } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
 import { toSimplified } from '../text/toSimplified.ts'

@@ -1,4 +1,10 @@
-/** A year keeps the budgets that its release gave it. See "Kept budgets" in docs/develop/formats.md. */
+/**
+ * A year keeps the budgets that its release gave it. See "Kept budgets" in docs/develop/formats.md.
+ * A round without a `reading` is of 0.5 or earlier if its entries lack a `title`, and keeps the figures of reading 7.
+ * Any other has those of reading 8. A text without entries that was frozen after 0.6 came out keeps reading 8, and
+ * the total of 0.5 is only offered. A later amendment of a year of 0.5 keeps its stated total if today's reader finds
+ * none.
+ */
 import { isReleased } from '#shared/reading/budget/reread.ts'
 import { currencyKey } from '#shared/reading/reader/values/currencies.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
