@@ -23,7 +23,7 @@ const LAYERS: Record<string, string> = {
   'shared/text/merge': 'applying merging matching .',
   'shared/plugins/year': 'export+binder+routes summary nextYear view progress',
 
-  server: '.+bin+build+cli http features relay ops store lib',
+  server: '.+bin+build+cli+library http features relay ops store lib',
 }
 
 /** Each plugin, and those that it may import. The core imports only the files directly in a `plugins` folder. */

@@ -4,7 +4,7 @@
  */
 import { execSync } from 'node:child_process'
 import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 
 /** Output goes to stderr, because scripts read the file name that `npm pack` prints. */
 const run = (command: string): void => void execSync(command, { stdio: ['ignore', 2, 2] })
@@ -21,5 +21,20 @@ for (const file of globSync('lib/{server,shared}/**/*.js')) {
 }
 writeFileSync('lib/package.json', JSON.stringify({ type: 'module', imports: { '#shared/*': './shared/*' } }))
 for (const file of globSync('server/**/*.sql')) cpSync(file, join('lib', file))
+
+// Only the declarations that the library's entry reaches are shipped, so that other files stay private.
+run('tsc -p server/build/tsconfig.types.json')
+const declared = new Set([join('server', 'library', 'index')])
+for (const module of declared) {
+  const types = readFileSync(join('lib/types', `${module}.d.ts`), 'utf8').replaceAll(
+    /(?<=['"])([#.][\w/.-]+)\.ts(?=['"])/g,
+    (_match, path: string) => {
+      declared.add(path.startsWith('#') ? join(path.slice(1)) : join(dirname(module), path))
+      return `${path}.js`
+    },
+  )
+  writeFileSync(join('lib', `${module}.d.ts`), types)
+}
+rmSync('lib/types', { recursive: true })
 
 run('vite build --logLevel warn --outDir ../lib/dist')

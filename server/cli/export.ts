@@ -1,7 +1,4 @@
-import { createHash } from 'node:crypto'
 import { existsSync, realpathSync } from 'node:fs'
-import { basename } from 'node:path'
-import * as Y from 'yjs'
 import {
   DownloadRequest,
   ExportFormat,
@@ -14,11 +11,10 @@ import { FIELD_PLACEMENTS } from '#shared/plan/block.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { MAX_EXPORT_ROWS } from '#shared/plan/limits.ts'
 import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
-import { planName } from '#shared/plan/planName.ts'
 import { GROUPINGS } from '#shared/reading/table/groups.ts'
-import { writeBlocks } from '#shared/text/toDoc.ts'
 import { runExportJob, type StoredPlan } from '../features/export/exportJob.ts'
 import { loadForExport } from '../features/export/loadPlan.ts'
+import { planOfFile } from '../features/export/planOfFile.ts'
 import { OPERATOR_VIEWER } from '../features/export/viewer.ts'
 import type { Config } from '../lib/config.ts'
 import { tr } from '../lib/locale.ts'
@@ -70,15 +66,7 @@ function invalidOption(field: PropertyKey | undefined): string {
 
 async function fromFile(file: string): Promise<StoredPlan> {
   try {
-    const { front, blocks, nodes, files } = await importFile(file)
-    const doc = new Y.Doc()
-    writeBlocks(doc, front, blocks, nodes)
-    // A file has no id; its name and title keep calendar UIDs stable between runs.
-    const hash = createHash('sha256').update(`${basename(file)}\n${planName(front, blocks)}`)
-    const id = PlanId.parse(hash.digest('base64url').slice(0, 22))
-    // A file has no stage either, so it is converted as it is.
-    const edition = { kind: 'unmarked' } as const
-    return { id, updates: [Y.encodeStateAsUpdate(doc)], edition, files, threads: [], names: new Map() }
+    return planOfFile(file, await importFile(file))
   } catch (cause) {
     throw cause instanceof Unreadable ? new CliError(cause.message) : cause
   }

@@ -5,15 +5,18 @@ import { BlockId } from '#shared/plan/ids.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { budgetLines } from '#shared/reading/budget/words.ts'
-import { clutterIn } from '#shared/reading/inputs/clutter.ts'
-import { plansIn } from '#shared/reading/inputs/collection.ts'
 import type { Unreadable as Reason } from '#shared/reading/inputs/decode.ts'
 import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
 import { importLimit } from '#shared/reading/inputs/importLimit.ts'
-import { type Omission, OMISSION_NAMES } from '#shared/reading/inputs/omissions.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
 import type { Source } from '#shared/reading/inputs/textToBlocks.ts'
-import { importPlan } from '#shared/writing/import/importPlan.ts'
+import {
+  LEFT_OUT_NAMES,
+  type LeftOut,
+  plansToImport,
+  type PlansToImport,
+  readAsOnePlan,
+} from '#shared/writing/import/withoutPreview.ts'
 import { gapsOf } from '#shared/reading/reader/gaps/gaps.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
@@ -21,76 +24,13 @@ import { summarise, type Summary } from '#shared/reading/reader/summarise.ts'
 import { targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
 import { errorMessage } from '../lib/errors.ts'
 import { terminalLanguage, tr } from '../lib/locale.ts'
+import { WHY_UNREADABLE } from '../lib/unreadable.ts'
+import { randomId } from '../store/secrets.ts'
 
-/** A file that cannot be read as a plan; the message is one sentence that says why and what to do. */
+/** A file that cannot be read as a plan. The message says why, and what to do. */
 export class Unreadable extends Error {}
 
-/** Why a file cannot be read, as one sentence with what to do. */
-const WHY: Record<Reason, (file: string) => string> = {
-  empty: (file) => tr(`${file} 里没有文字。`, `${file} contains no text.`),
-  'too-large': (file) =>
-    tr(
-      `${file} 太大（超过 10 MB，或解开后太大）。请只保留计划的文字。`,
-      `${file} is too large (over 10 MB, or too large unpacked). Keep only the plan’s text.`,
-    ),
-  'too-long': (file) =>
-    tr(`${file} 超过 5 万段。请只保留计划。`, `${file} has over 50,000 paragraphs. Keep only the plan.`),
-  'old-word': (file) =>
-    tr(
-      `${file} 是无法读取的旧格式 Word、Excel 或 WPS 文件。请另存为 .docx 或 .xlsx。`,
-      `${file} is in an old Word, Excel or WPS format that cannot be read. Save it as .docx or .xlsx.`,
-    ),
-  protected: (file) =>
-    tr(
-      `${file} 有密码。请打开它，去掉密码后另存。`,
-      `${file} is password-protected. Save a copy without the password.`,
-    ),
-  broken: (file) =>
-    tr(
-      `${file} 已损坏，打不开。请用 Office 或 WPS 打开并另存为 .docx 或 .xlsx。`,
-      `${file} is damaged. Open it in Office or WPS and save it as .docx or .xlsx.`,
-    ),
-  pdf: (file) =>
-    tr(
-      `${file} 是 PDF。请打开它，复制文字，存为 .txt；扫描件请先识别文字。`,
-      `${file} is a PDF. Copy its text into a .txt file; a scan needs text recognition first.`,
-    ),
-  ofd: (file) =>
-    tr(
-      `${file} 是 OFD 版式文件。请用 WPS 或 OFD 阅读器打开，复制文字，存为 .txt。`,
-      `${file} is an OFD file. Open it in WPS or an OFD reader, and copy its text into a .txt file.`,
-    ),
-  picture: (file) =>
-    tr(
-      `${file} 只有图片，没有文字。请改用 Word 或 Excel 原稿，或先识别文字，存为 .txt。`,
-      `${file} has only pictures and no text. Use the Word or Excel original, or run text recognition first.`,
-    ),
-  'invalid-csv': (file) =>
-    tr(
-      `${file} 里有未配对的引号。请补上，或另存为 .xlsx。`,
-      `${file} has an unclosed quotation mark. Close it, or save the file as .xlsx.`,
-    ),
-  'too-many-cells': (file) =>
-    tr(
-      `${file} 的表格太大（超过 100 列或 5 万个单元格）。请只保留计划。`,
-      `${file} has over 100 columns or 50,000 cells. Keep only the plan.`,
-    ),
-  'invalid-json': (file) =>
-    tr(
-      `${file} 不是共拟导出的 JSON，或已损坏。请重新导出。`,
-      `${file} is not a Gongni JSON export, or is damaged. Export it again.`,
-    ),
-  'newer-json': (file) =>
-    tr(
-      `${file} 由更新版本的共拟导出。请先升级。`,
-      `${file} was exported by a newer version of Gongni. Upgrade first.`,
-    ),
-  'not-text': (file) =>
-    tr(
-      `${file} 不是文本、Word 或 Excel 文件。请另存为 UTF-8 的 .txt。`,
-      `${file} is not a text, Word or Excel file. Save it as UTF-8 .txt.`,
-    ),
-}
+const unreadable = (file: string, why: Reason): Unreadable => new Unreadable(tr(...WHY_UNREADABLE[why](file)))
 
 /** The bytes of a file. Throws Unreadable. */
 function bytesOf(file: string): Uint8Array {
@@ -98,7 +38,7 @@ function bytesOf(file: string): Uint8Array {
     const stat = statSync(file)
     if (!stat.isFile())
       throw new Unreadable(tr(`${file} 不是文件。请给出一份计划的文本文件。`, `${file} is not a file.`))
-    if (stat.size > importLimit(file)) throw new Unreadable(WHY['too-large'](file))
+    if (stat.size > importLimit(file)) throw unreadable(file, 'too-large')
     return readFileSync(file)
   } catch (cause) {
     if (cause instanceof Unreadable) throw cause
@@ -112,37 +52,45 @@ function bytesOf(file: string): Uint8Array {
   }
 }
 
-export function reportOmission(file: string, { kind, text }: Omission): void {
-  const [chinese, , english] = OMISSION_NAMES[kind]
+export function reportOmission(file: string, { kind, text }: LeftOut): void {
+  const [chinese, , english] = LEFT_OUT_NAMES[kind]
   const excerpt = text === '' ? '' : ` “${text.replace(/\p{Cc}/gu, '')}”`
   console.error(tr(`${file} 未导入：${chinese}${excerpt}`, `${file}: not imported: ${english}${excerpt}`))
 }
 
+async function readSource(file: string): Promise<Source> {
+  const read = await readInput(bytesOf(file), file, TextDecoder)
+  if (!read.ok) throw unreadable(read.at ? `${file} (${read.at})` : file, read.why)
+  return read.document
+}
+
 /** A file's text and tables. Says on stderr what is left out. Throws Unreadable. */
 export async function openFile(file: string): Promise<Source> {
-  const read = await readInput(bytesOf(file), file, TextDecoder)
-  if (!read.ok) throw new Unreadable(WHY[read.why](read.at ? `${file} (${read.at})` : file))
-  for (const omission of read.document.omitted ?? []) reportOmission(file, omission)
-  return read.document
+  const source = await readSource(file)
+  for (const omission of source.omitted ?? []) reportOmission(file, omission)
+  return source
 }
 
 /** Reads a file as one plan. Throws Unreadable. */
 export async function importFile(file: string): Promise<PlanContent> {
-  const source = await openFile(file)
-  const count = plansIn(source).length
-  if (count > 1)
+  const { content, planCount, unused } = readAsOnePlan(await openFile(file))
+  if (planCount > 1)
     console.error(
       tr(
-        `${file} 里有 ${count} 份，这里按一份读出；在网页上导入可以分开。`,
-        `${file} holds ${count} plans, read here as one. Import it in the browser to split them.`,
+        `${file} 里有 ${planCount} 份，这里按一份读出；在网页上导入可以分开。`,
+        `${file} holds ${planCount} plans, read here as one. Import it in the browser to split them.`,
       ),
     )
-  let made = 0
-  // As an import reads it: around the lines that are a web page's.
-  const document = { ...source, passed: clutterIn(source.text) }
-  const { unused, ...content } = importPlan(document, () => BlockId.parse(`b${(made += 1)}`))
-  for (const text of unused) reportOmission(file, { kind: 'annex', text })
+  for (const omission of unused) reportOmission(file, omission)
   return content
+}
+
+/** The plans that an import makes of a file. Says on stderr what is left out. Throws Unreadable. */
+export async function openPlans(file: string, keepsAll = false): Promise<PlansToImport> {
+  const read = plansToImport(await readSource(file), () => BlockId.parse(randomId()), keepsAll)
+  if (read === null) throw unreadable(file, 'empty')
+  for (const omission of read.omitted) reportOmission(file, omission)
+  return read
 }
 
 type Reading = { plan: Plan; summary: Summary; unread: string[] }

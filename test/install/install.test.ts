@@ -7,9 +7,12 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import manifest from '../../package.json' with { type: 'json' }
 import { buildDownloads } from '../../server/plugins/office/download/archives.ts'
 import { Plan } from '#shared/plan/plan.ts'
+import { foreignWordFile } from '../fixtures/importFiles.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { expectDemoToRun } from '../harness/demo.ts'
 import { LinuxDesktop } from '../harness/desktop.ts'
+import { docExample } from '../harness/docExample.ts'
+import { source } from '../harness/programs.ts'
 import { textFor } from '../harness/testServer.ts'
 import { foundCommittee, Server } from '../harness/relayProcess.ts'
 import { hasProgram } from '../system.ts'
@@ -17,6 +20,23 @@ import { downloadJourney } from './downloadJourney.ts'
 import { httpsJourney } from './httpsJourney.ts'
 import { moveJourney } from './moveJourney.ts'
 import { Workspace } from './workspace.ts'
+
+const STRICT = ['--strict', '--exactOptionalPropertyTypes', '--skipLibCheck', 'false', '--module', 'nodenext']
+
+/** An expected error that is missing fails the check, so these show that no type is `any`. */
+const TYPE_CHECKS = `
+import { applyOperations, exportPlan, GongniError, type Operation, Plan, readDocument, readPlan } from 'gongni'
+const plan: Plan = Plan.parse(await readPlan('text'))
+const operation: Operation = { type: 'delete', entry: { block: 'b1', kind: 'goal' } }
+const document = applyOperations(await readDocument('text'), [operation])
+export const faults: GongniError['faults'] = []
+// @ts-expect-error
+plan.goals[0]?.owner
+// @ts-expect-error
+applyOperations(document, [{ type: 'budget' }])
+// @ts-expect-error
+await exportPlan({ plan, omitted: [], planCount: 1 }, 'md')
+`
 
 const workspace = new Workspace()
 beforeAll(async () => {
@@ -59,6 +79,27 @@ describe('packed from a git URL and installed on Node 20 with scripts disabled',
   test('exports a Word file', async () => {
     await gongni('export', 'plan.txt', '--to', 'docx', '-o', 'plan.docx')
     expect((await mammoth.extractRawText({ path: join(office, 'plan.docx') })).value).toContain('教工书画展')
+  })
+
+  test('a strict TypeScript program reads a Word file and changes a field', async () => {
+    writeFileSync(join(office, 'plan.docx'), await foreignWordFile())
+    writeFileSync(join(office, 'example.mts'), docExample('develop/library.md', 'ts'))
+    writeFileSync(join(office, 'types.mts'), TYPE_CHECKS)
+    const tsc = (...args: string[]) =>
+      workspace.run(office, process.execPath, source('node_modules/typescript/bin/tsc'), ...STRICT, ...args)
+    // The package's own types need neither Node's nor any other package that it does not install.
+    await tsc('--noEmit', '--types', '', 'types.mts')
+    await tsc('--types', 'node', '--typeRoots', source('node_modules/@types'), 'example.mts')
+    expect(await workspace.run(office, process.execPath, 'example.mjs')).toBe('Tom')
+    const { value } = await mammoth.convertToHtml({ path: join(office, 'changed.docx') })
+    expect(value).toMatch(/<strong>健康<\/strong>讲座.*Tom.*<img /u)
+  })
+
+  test('its files can still be imported by their paths', async () => {
+    const script = `require.resolve('gongni/package.json')
+      require.resolve('gongni/lib/server/main')
+      import('gongni/lib/shared/plan/plan.js').then(({ Plan }) => console.log(Plan === require('gongni').Plan))`
+    expect(await workspace.run(office, process.execPath, '--eval', script)).toBe('true')
   })
 
   test('runs the demo', async () => {

@@ -2,7 +2,7 @@ import { type DragEvent, useEffect, useEffectEvent, useMemo, useRef, useState } 
 import type { PlanId } from '#shared/plan/ids.ts'
 import { importLimit } from '#shared/reading/inputs/importLimit.ts'
 import { decisionsOf } from '#shared/reading/table/decisions.ts'
-import type { ReadPart, ReadParts } from '#shared/writing/import/readParts.ts'
+import { isSelectedByDefault, type ReadPart, type ReadParts } from '#shared/writing/import/readParts.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { Slot } from '../../plugins/Slot.tsx'
 import { importWords } from './messages.ts'
@@ -12,7 +12,6 @@ import { OriginOffer } from './wordReview/OriginOffer.tsx'
 import { ImportOutcome, ImportOutline, type Outcome } from './ImportOutcome.tsx'
 import { type Imported, type ImportSource, readImport } from './readImport.ts'
 import { RemovedClutter } from './RemovedClutter.tsx'
-import { hasPlanContent } from './importSummary.ts'
 import { joinWords } from '../../lib/joinWords.ts'
 import { navigate } from '../../lib/router.ts'
 import { isRecoveryFile } from '../../sync/holdings/readSavedFile.ts'
@@ -287,7 +286,3 @@ function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, place
 }
 
 const characterCount = ({ parts }: ReadParts): number => parts.reduce((sum, part) => sum + part.characters, 0)
-
-/** In a collection, a part without plan content is usually a preface. */
-const isSelectedByDefault = (part: ReadPart, _index: number, all: readonly ReadPart[]): boolean =>
-  all.length === 1 || hasPlanContent(part)

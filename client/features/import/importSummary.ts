@@ -1,6 +1,5 @@
 import type { Block, Front } from '#shared/plan/block.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import type { ReadPart } from '#shared/writing/import/readParts.ts'
 import { summarise } from '#shared/reading/reader/summarise.ts'
 import { importWords } from './messages.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'
@@ -13,7 +12,3 @@ export function importSummary(
   const { sections, goals, monthly } = summarise(plan, blocks, front)
   return importWords[language].summary(sections, goals, monthly)
 }
-
-/** False for a collection's preface, for example. */
-export const hasPlanContent = ({ plan }: ReadPart): boolean =>
-  plan.sections.length + plan.goals.length + plan.monthly.length > 0

@@ -49,6 +49,14 @@ export function readParts(document: Source, makeId: () => BlockId, withoutClutte
   }
 }
 
+/** False for a collection's preface, for example. */
+export const hasPlanContent = ({ plan }: ReadPart): boolean =>
+  plan.sections.length + plan.goals.length + plan.monthly.length > 0
+
+/** In a collection, a part without plan content is usually a preface. */
+export const isSelectedByDefault = (part: ReadPart, _index: number, all: readonly ReadPart[]): boolean =>
+  all.length === 1 || hasPlanContent(part)
+
 const MAX_NAME_CHARACTERS = 40
 
 /** Names an untitled plan after its first line, such as 篇二. */

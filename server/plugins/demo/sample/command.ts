@@ -1,27 +1,23 @@
-import { BlockId } from '#shared/plan/ids.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
-import { readParts } from '#shared/writing/import/readParts.ts'
 import { createSample, fitsOnePlan, SampleStage } from './sample.ts'
 import { tr } from '../../../lib/locale.ts'
-import { randomId } from '../../../store/secrets.ts'
 import { command, withData, CliError } from '../../../cli/command.ts'
-import { openFile, Unreadable } from '../../../cli/read.ts'
+import { openPlans, Unreadable } from '../../../cli/read.ts'
 import type { ServerPlugin } from '../../types.ts'
 
 /** As an import reads it: without a web page's clutter, and of a collection the first plan. Throws CliError. */
 export async function readOwn(file: string): Promise<PlanContent> {
-  const source = await openFile(file).catch((cause: unknown) => {
+  const { plans } = await openPlans(file).catch((cause: unknown) => {
     throw cause instanceof Unreadable ? new CliError(cause.message) : cause
   })
-  const { parts } = readParts(source, () => BlockId.parse(randomId()), true)
-  const content = parts.find(({ plan }) => plan.sections.length + plan.monthly.length > 0) ?? parts[0]
-  if (!content?.blocks.some(({ text }) => text.trim() !== ''))
+  const content = plans.find(({ plan }) => plan.sections.length + plan.monthly.length > 0) ?? plans[0]
+  if (!content.blocks.some(({ text }) => text.trim() !== ''))
     throw new CliError(tr(`${file} 里没有文字。`, `${file} contains no text.`))
-  if (parts.length > 1)
+  if (plans.length > 1)
     console.error(
       tr(
-        `${file} 里有 ${parts.length} 份，示例只用第一份。`,
-        `${file} holds ${parts.length} plans; the sample uses the first.`,
+        `${file} 里有 ${plans.length} 份，示例只用第一份。`,
+        `${file} holds ${plans.length} plans; the sample uses the first.`,
       ),
     )
   if (!fitsOnePlan(content))
