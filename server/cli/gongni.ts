@@ -30,6 +30,14 @@ const COMMANDS: Record<string, Command> = {
     ),
     load: async () => (await import('./read.ts')).read,
   },
+  import: {
+    usage: ['FILE [--keep-all] [--committee ID] [--data DIR]'],
+    summary: tr(
+      '把计划文件导入为新计划；--keep-all 保留前言和网页上的杂项',
+      'Make a plan from a file; --keep-all keeps a preface and a web page’s menus',
+    ),
+    load: async () => (await import('./import.ts')).importCommand,
+  },
   check: {
     usage: ['PLAN|FILE [--json] [--data DIR]'],
     summary: tr(

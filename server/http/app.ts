@@ -17,6 +17,7 @@ import { eventRoutes } from './routes/events.ts'
 import { exchangeRoutes } from './routes/exchange.ts'
 import { exportRoutes } from './routes/exports.ts'
 import { fileRoutes } from './routes/files.ts'
+import { importRoutes } from './routes/imports.ts'
 import { inboxRoutes } from './routes/inbox.ts'
 import { inviteRoutes } from './routes/invites.ts'
 import { joinRoutes } from './routes/join.ts'
@@ -53,6 +54,7 @@ const API: readonly Routes[] = [
   accessRoutes,
   inboxRoutes,
   planRoutes,
+  importRoutes,
   templateRoutes,
   trashRoutes,
   searchRoutes,

@@ -8,6 +8,7 @@ import { erasureApi } from './routes/erasure.ts'
 import { eventApi } from './routes/events.ts'
 import { exportApi } from './routes/exports.ts'
 import { fileApi } from './routes/files.ts'
+import { importApi } from './routes/imports.ts'
 import { inboxApi } from './routes/inbox.ts'
 import { inviteApi } from './routes/invites.ts'
 import { joinApi } from './routes/join.ts'
@@ -40,6 +41,7 @@ export const ROUTE_TABLE: Record<string, RouteGroup> = {
   events: eventApi,
   exports: exportApi,
   files: fileApi,
+  imports: importApi,
   inbox: inboxApi,
   invites: inviteApi,
   join: joinApi,

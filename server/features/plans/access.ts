@@ -7,10 +7,12 @@ import type { Store } from '../../store/store.ts'
 import type { PlanRecord } from '../../store/text/plans.ts'
 import { actAs, anyRole, type Services } from '../people/authorize.ts'
 
+export type Caller = Pick<Session, 'committee' | 'user' | 'session' | 'role'>
+
 /** For a plan of the caller's committee, or one about to be created. An API token sees those it is bound to. */
 export async function canSeePlan(
   store: Store,
-  { session, user, role }: Session,
+  { session, user, role }: Caller,
   plan: PlanId,
 ): Promise<boolean> {
   if (isTokenSession(session)) return store.apiTokens.isBound(tokenIdOf(session), plan)

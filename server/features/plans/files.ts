@@ -8,13 +8,13 @@ import type { Session } from '../../store/people/sessions.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import type { Store } from '../../store/store.ts'
 import { actAs, type Services } from '../people/authorize.ts'
-import { canSeePlan, requirePlan } from './access.ts'
+import { type Caller, canSeePlan, requirePlan } from './access.ts'
 
 const isErased = async (store: Store, plan: PlanId, hash: FileHash): Promise<boolean> =>
   wasFileErased((await readRecordState(store, plan)).erasures, hash)
 
 /** Links a file only if the caller can already read it, so that knowing a hash grants nothing. */
-async function linkIfVisible(store: Store, caller: Session, plan: PlanId, hash: FileHash): Promise<boolean> {
+async function linkIfVisible(store: Store, caller: Caller, plan: PlanId, hash: FileHash): Promise<boolean> {
   for (const source of await store.files.plansWith(caller.committee, hash)) {
     if (!(await canSeePlan(store, caller, source))) continue
     await store.files.link(plan, hash)
@@ -26,7 +26,7 @@ async function linkIfVisible(store: Store, caller: Session, plan: PlanId, hash: 
 /** Gives a plan created on the server the images in its first update. Runs in the caller's transaction. */
 export async function inheritFiles(
   store: Store,
-  caller: Session,
+  caller: Caller,
   plan: PlanId,
   files: readonly FileHash[],
 ): Promise<void> {

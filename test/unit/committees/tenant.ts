@@ -8,6 +8,7 @@ import { SUBPROTOCOL, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import type { Route } from '#shared/wire/route.ts'
 import { DeviceRow } from '#shared/wire/routes/devices.ts'
 import { fileApi } from '#shared/wire/routes/files.ts'
+import { importApi } from '#shared/wire/routes/imports.ts'
 import { JoinRequestRow } from '#shared/wire/routes/joinRequests.ts'
 import { TemplateRow } from '#shared/wire/routes/templates.ts'
 import { textApi } from '#shared/wire/routes/text.ts'
@@ -39,6 +40,7 @@ export const FIELDS: Record<string, unknown> = {
 
 export const RAW_BODIES = new Map<Route, Uint8Array<ArrayBuffer>>([
   [fileApi.upload, PDF],
+  [importApi.file, Buffer.from('正文')],
   [
     textApi.exchange,
     writeExchange({

@@ -1,0 +1,51 @@
+import { PlanId } from '#shared/plan/ids.ts'
+import { planName } from '#shared/plan/planName.ts'
+import { encodePlan } from '../features/import/importJobs.ts'
+import { storePlan } from '../features/plans/lifecycle.ts'
+import { tr } from '../lib/locale.ts'
+import { randomId } from '../store/secrets.ts'
+import { CliError, command, needData, withData } from './command.ts'
+import { openPlans, Unreadable } from './read.ts'
+import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
+
+/** `import FILE`: makes each of the file's plans, or none, and prints their ids as JSON. The server may be running. */
+export const importCommand = command(
+  { ...COMMITTEE_OPTION, 'keep-all': { type: 'boolean' } },
+  async ({ config, values, positionals }) => {
+    const [file] = positionals
+    if (file === undefined || positionals.length > 1)
+      throw new CliError(tr('请给出一个文件：gongni import FILE', 'Name one file: gongni import FILE'), 2)
+    needData(config)
+    const read = await openPlans(file, values['keep-all']).catch((cause: unknown) => {
+      throw cause instanceof Unreadable ? new CliError(cause.message) : cause
+    })
+    const imports = read.plans.map((part) => {
+      const encoded = encodePlan(part)
+      if (encoded === null)
+        throw new CliError(tr(`${file} 太长。请只保留计划。`, `${file} is too long. Keep only the plan.`))
+      return { id: PlanId.parse(randomId()), title: planName(part.front, part.blocks), encoded }
+    })
+    await withData(config, async (store) => {
+      const committee = await selectCommittee(store, values.committee)
+      const now = Date.now()
+      const insertAll = async (): Promise<void> => {
+        const { user } = await store.invites.createAuthor('Gongni', now)
+        const operator = { committee, user, session: 'operator', role: 'chair' } as const
+        // The home page lists the newest first, so earlier times keep the file's order.
+        for (const [index, { id, encoded }] of imports.entries())
+          await storePlan(store, operator, id, encoded, now - index, encoded.versionName)
+      }
+      await store.transaction(insertAll, { committee })
+    })
+    const plans = imports.map(({ id, title }) => ({ id, title }))
+    if (plans.length > 1)
+      console.error(
+        tr(
+          `${file} 里有 ${plans.length} 份，已分别导入；plan 是第一份。`,
+          `${file} holds ${plans.length} plans. Each was imported; “plan” is the first.`,
+        ),
+      )
+    console.log(JSON.stringify({ plan: plans[0]?.id, plans, omitted: read.omitted }, null, 2))
+    return 0
+  },
+)
