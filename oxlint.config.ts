@@ -33,6 +33,7 @@ const PLUGINS: Record<string, string[]> = {
   robots: ['year'],
   office: [],
   cluster: [],
+  mcp: [],
   demo: ['year'],
 }
 

@@ -2,11 +2,7 @@ import { existsSync } from 'node:fs'
 import { BlockId, PlanId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { readParts } from '#shared/writing/import/readParts.ts'
-import { checkReport, type ReportEntry } from '#shared/reading/proofreading/report.ts'
-import { readPlan } from '#shared/reading/reader/read.ts'
-import { withNotes } from '#shared/text/withNotes.ts'
-import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { isIgnored } from '#shared/text/ignoredFindings.ts'
+import { checkDoc, checkReport, type ReportEntry } from '#shared/reading/proofreading/report.ts'
 import type { Config } from '../lib/config.ts'
 import { terminalLanguage, tr } from '../lib/locale.ts'
 import { docOf } from '../store/text/apply.ts'
@@ -50,13 +46,12 @@ function checkStored(config: Config, id: PlanId, lang: Plan['lang']): Promise<Re
     const stored = await store.plans.find(id)
     if (stored === null) throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
     const doc = docOf(id, updatesOf(await store.texts.stored(id)))
-    const text = blocksOfDoc(doc)
-    const typed = { ...text, plan: readPlan(text.front, text.blocks) }
-    return checkReport(typed, lang, {
-      members: (await store.members.listWithGuests(stored.committee)).map(({ name }) => name),
-      addNotes: (findings) => withNotes(findings, doc, typed),
-      isIgnored: (key) => isIgnored(doc, key),
-    })
+    const members = await store.members.listWithGuests(stored.committee)
+    return checkDoc(
+      doc,
+      lang,
+      members.map(({ name }) => name),
+    )
   })
 }
 

@@ -26,6 +26,7 @@ import { loginRoutes } from './routes/logins.ts'
 import { lostRoutes } from './routes/lost.ts'
 import { memberRoutes } from './routes/members.ts'
 import { openApiRoutes } from './routes/openApi.ts'
+import { operationRoutes } from './routes/operations.ts'
 import { logged, operatorRoutes } from './routes/operators.ts'
 import { planRoutes } from './routes/plans.ts'
 import { publishingRoutes } from './routes/publishing.ts'
@@ -62,6 +63,7 @@ const API: readonly Routes[] = [
   lostRoutes,
   versionRoutes,
   exchangeRoutes,
+  operationRoutes,
   exportRoutes,
   archiveRoutes,
   fileRoutes,
@@ -119,6 +121,8 @@ export function makeApp(deps: Deps<ServerPlugin>, dist: string | null): Hono<Env
   for (const routes of [...API, ...deps.plugins.flatMap((plugin) => plugin.routes ?? [])])
     app.route('/api', routes(deps, guesses))
   app.route('/', publishingRoutes(deps))
+  for (const routes of deps.plugins.flatMap((plugin) => plugin.rootRoutes ?? []))
+    app.route('/', routes(deps, guesses))
   app.all('/api/*', (c) => errorResponse(c, 'not-found'))
 
   app.get('/sync/text/:plan', async (c) => {

@@ -6,6 +6,8 @@ export type ErrorDetails = {
   serverTime?: number
   limit?: ExceededLimit | undefined
   invalid?: InvalidField
+  /** Further fields of the response, which its route describes. */
+  fields?: object
 }
 
 /** An expected refusal. It rolls back the current transaction, and app.ts turns it into a response. */

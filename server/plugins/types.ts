@@ -19,6 +19,8 @@ import type { Store } from '../store/store.ts'
 export type ServerPlugin = EventPlugin & {
   /** Mounted under /api. */
   routes?: readonly Routes[]
+  /** Mounted at the root, for another protocol. They are not in the route table. */
+  rootRoutes?: readonly Routes[]
   /** Of `gongni`, by name. It is given the whole list, which a plugin cannot import. */
   commands?: (plugins: readonly ServerPlugin[]) => Record<string, Command>
   /** Started once the server listens, and closed when it stops. */

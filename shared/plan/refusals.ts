@@ -28,7 +28,7 @@ export const RefusalCode = z.enum([
   'conflicts-undecided', // a vote needs every conflict decided
   'images-missing', // a vote needs every image uploaded
   'images-erased', // the text shows a photo that was erased from its report
-  'text-changed', // the fingerprint is of another text
+  'text-changed', // the fingerprint or the operations are of another text
   'not-on-roster', // not on this round's voting roster
   'already-voted', // a second vote that may not replace the first
   'vote-not-open', // the notice period is still running

@@ -53,34 +53,34 @@ const internal = z.boolean().optional()
 /** Marks a suggestion as typed in 建议模式. `contested`: it replaces text that a colleague changed meanwhile. */
 const FromDraft = z.object({ contested: z.boolean().optional() })
 
+export const CommentFields = z.object({
+  kind: z.literal('comment'),
+  anchor: Anchor,
+  text: OptionalText,
+  mentions,
+  /** Replaces the quote; empty to delete it. It cannot be edited, so what is accepted is what was shown. */
+  suggestion: z
+    .string()
+    .max(MAX_COMMENT_LENGTH)
+    .regex(/^[^\r\n]*$/)
+    .optional(),
+  /** The text that `suggestion` was made on. Without it, the place is found from the anchor. */
+  base: WordingBase.optional(),
+  /** A suggestion that adds, removes, moves or replaces whole blocks. */
+  patch: Change.optional(),
+  word,
+  fromDraft: FromDraft.optional(),
+  /** Keeps the thread among the chair and members. */
+  internal: z.boolean().optional(),
+  /** Whether guests get it. If absent, that depends on the stage at which it arrives. */
+  guests: z.boolean().optional(),
+})
+
 const ThreadEvent = z.discriminatedUnion('kind', [
-  z
-    .object({
-      kind: z.literal('comment'),
-      anchor: Anchor,
-      text: OptionalText,
-      mentions,
-      /** Replaces the quote; empty to delete it. It cannot be edited, so what is accepted is what was shown. */
-      suggestion: z
-        .string()
-        .max(MAX_COMMENT_LENGTH)
-        .regex(/^[^\r\n]*$/)
-        .optional(),
-      /** The text that `suggestion` was made on. Without it, the place is found from the anchor. */
-      base: WordingBase.optional(),
-      /** A suggestion that adds, removes, moves or replaces whole blocks. */
-      patch: Change.optional(),
-      word,
-      fromDraft: FromDraft.optional(),
-      /** Keeps the thread among the chair and members. */
-      internal: z.boolean().optional(),
-      /** Whether guests get it. If absent, that depends on the stage at which it arrives. */
-      guests: z.boolean().optional(),
-    })
-    .refine(({ text, suggestion, patch }) => text !== '' || (suggestion ?? patch) !== undefined, {
-      path: ['text'],
-      error: 'Can be empty only with `suggestion` or `patch`',
-    })
+  CommentFields.refine(({ text, suggestion, patch }) => text !== '' || (suggestion ?? patch) !== undefined, {
+    path: ['text'],
+    error: 'Can be empty only with `suggestion` or `patch`',
+  })
     .refine(({ suggestion, base }) => base === undefined || suggestion !== undefined, {
       path: ['base'],
       error: 'Needs `suggestion`',

@@ -123,6 +123,17 @@ export function heldSpan(doc: Y.Doc, { pieces }: DocPassages, { from, to }: Anch
   return isEmpty ? null : { from: start, to: end }
 }
 
+function isPosition(encoded: string | null): boolean {
+  try {
+    return toBase64(Y.encodeRelativePosition(Y.decodeRelativePosition(fromBase64(encoded ?? '')))) === encoded
+  } catch {
+    return false
+  }
+}
+
+/** Whether `from` and `to` are Yjs relative positions, of whatever document. */
+export const hasPositions = ({ from, to }: Anchor): boolean => isPosition(from) && isPosition(to)
+
 function absolute(doc: Y.Doc, position: string): Y.AbsolutePosition | null {
   try {
     const relative = Y.decodeRelativePosition(fromBase64(position))

@@ -80,6 +80,12 @@ function operation(schemas: Schemas, operationId: string, route: Route): object 
           { description: status === 201 ? 'Created' : 'OK', content: success },
         ]),
       ),
+      ...Object.fromEntries(
+        Object.entries(route.errors ?? {}).map(([status, error]) => [
+          status,
+          { description: 'Refused', content: content(schemas, `${operationId}.${status}`, error, 'output') },
+        ]),
+      ),
       default: { $ref: '#/components/responses/Error' },
     },
   }

@@ -19,6 +19,8 @@ export type Route = {
   /** For a JSON body; JSON_BYTES by default. */
   maxBodyBytes?: number
   response: z.ZodType | RawBody
+  /** Error bodies with more fields than `Refusal`, by status. */
+  errors?: Partial<Record<400 | 409, z.ZodType>>
   /** The success statuses, the usual one first; [200] by default. */
   statuses?: readonly (200 | 201)[]
 }

@@ -17,6 +17,7 @@ import { loginApi } from './routes/logins.ts'
 import { lostApi } from './routes/lost.ts'
 import { memberApi } from './routes/members.ts'
 import { openApi } from './routes/openApi.ts'
+import { operationsApi } from './routes/operations.ts'
 import { planApi } from './routes/plans.ts'
 import { publishingApi } from './routes/publishing.ts'
 import { recoveryApi } from './routes/recovery.ts'
@@ -50,6 +51,7 @@ export const ROUTE_TABLE: Record<string, RouteGroup> = {
   lost: lostApi,
   members: memberApi,
   openApi,
+  operations: operationsApi,
   plans: planApi,
   publishing: publishingApi,
   recovery: recoveryApi,

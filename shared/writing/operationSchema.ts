@@ -55,7 +55,8 @@ const keepsSentence = z
   .optional()
   .describe('Adds the value as a label, and leaves an older one in the sentence. By default it is replaced.')
 
-export const OperationRequest = z.discriminatedUnion('type', [
+/** The operations that change only words, and so can be suggested. */
+export const SuggestibleOperation = z.discriminatedUnion('type', [
   z
     .strictObject({ type: z.literal('set'), entry: RowOrWords, changes: FieldChanges, keepsSentence })
     .describe('Sets fields. Prose becomes an item with its first field.'),
@@ -71,9 +72,6 @@ export const OperationRequest = z.discriminatedUnion('type', [
     .describe('Adds a row. It needs `what`, and a cost also `budget`.'),
   z.strictObject({ type: z.literal('delete'), entry: RowOrWords }).describe('Deletes a row’s words.'),
   z
-    .strictObject({ type: z.literal('drop'), entry: RowOrWords })
-    .describe('Keeps a row’s words, and stops counting them.'),
-  z
     .strictObject({
       type: z.literal('move'),
       entry: RowOrWords,
@@ -85,6 +83,16 @@ export const OperationRequest = z.discriminatedUnion('type', [
   z
     .strictObject({ type: z.literal('reorder'), entry: Row, place: z.enum(['before', 'after']), other: Row })
     .describe('Puts a row beside another of its kind and month.'),
+  z
+    .strictObject({ type: z.literal('budget'), words: Line })
+    .describe('Sets the plan’s total budget: £2,400. An empty string clears it.'),
+])
+
+export const OperationRequest = z.discriminatedUnion('type', [
+  ...SuggestibleOperation.options,
+  z
+    .strictObject({ type: z.literal('drop'), entry: RowOrWords })
+    .describe('Keeps a row’s words, and stops counting them.'),
   z
     .strictObject({ type: z.literal('kind'), of: RowOrWords, kind: RowKind, months: Months.optional() })
     .describe('Makes a goal, an item or a cost of a row or of prose.'),
@@ -100,8 +108,14 @@ export const OperationRequest = z.discriminatedUnion('type', [
   z
     .strictObject({ type: z.literal('costsInclude'), entries: z.boolean() })
     .describe('Says whether the costs include the budgets of the goals and items.'),
-  z
-    .strictObject({ type: z.literal('budget'), words: Line })
-    .describe('Sets the plan’s total budget: £2,400. An empty string clears it.'),
 ])
 export type OperationRequest = z.infer<typeof OperationRequest>
+
+/** The ids of the blocks that an operation refers to. */
+export function blocksNamedBy(request: OperationRequest): BlockId[] {
+  if (request.type === 'add') return request.near === undefined ? [] : [request.near]
+  if (request.type === 'reorder') return [request.entry.block, request.other.block]
+  if (request.type === 'kind') return [request.of.block]
+  if (request.type === 'sum') return [request.sum.block]
+  return 'entry' in request ? [request.entry.block] : []
+}

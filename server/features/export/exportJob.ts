@@ -44,7 +44,7 @@ export type StoredPlan = {
 export type ExportJob = { plan: StoredPlan; request: DownloadRequest; now: number }
 export type ExportResult = ExportedFile | 'year-required' | 'frozen-fields' | 'too-many-rows'
 
-const withPatches = ({ threads, patches }: StoredPlan): Thread[] =>
+export const withPatches = ({ threads, patches }: StoredPlan): Thread[] =>
   threads.map((thread) => {
     const json = patches?.get(thread.id)
     return json ? { ...thread, patch: JSON.parse(new TextDecoder().decode(json)) as Change } : thread

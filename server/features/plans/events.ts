@@ -3,8 +3,8 @@ import { EventId, type PlanId, type UserId } from '#shared/plan/ids.ts'
 import { rejectionOf } from '#shared/record/decide.ts'
 import { isErasure } from '#shared/record/erasable.ts'
 import { erasedFiles } from '#shared/record/erasures.ts'
-import { PlanEventBody } from '#shared/record/events.ts'
-import type { EventKind } from '#shared/record/subjects.ts'
+import { PlanEventBody, type StampedPlanEvent } from '#shared/record/events.ts'
+import type { BodyOf, EventKind, PlanState } from '#shared/record/subjects.ts'
 import { ApiError, malformed, refusedWith } from '../../lib/apiError.ts'
 import { workerModule } from '../../lib/workers/jobs.ts'
 import type { Session } from '../../store/people/sessions.ts'
@@ -24,6 +24,19 @@ const runJob = workerModule<typeof FreezeJob>(new URL('../adoption/freezeJob.ts'
 
 export type NewEvent = { id?: EventId; body: PlanEventBody; byServer?: boolean }
 
+function requireAccepted(
+  { caller, at }: EventContext,
+  state: PlanState,
+  body: PlanEventBody,
+  byServer = false,
+): void {
+  const { user: author, role, guest } = caller
+  const rejection = rejectionOf(state, { author, role, guest, at, body, byServer })
+  if (typeof rejection === 'string')
+    throw refusedWith(rejection, { field: 'body', reason: 'The rules of its kind refuse this event' })
+  if (rejection !== null) throw malformed(rejection.field, rejection.reason)
+}
+
 /**
  * Decides and appends an event inside the caller's transaction, and pushes it after the commit.
  * Idempotent by event id (RULES J3, J4).
@@ -41,18 +54,8 @@ export async function appendEvent(
   }
 
   const before = await readRecordState(store, plan)
-  const rejection = rejectionOf(before, {
-    author,
-    role: caller.role,
-    guest: caller.guest,
-    at,
-    body: proposed,
-    byServer,
-  })
-  if (typeof rejection === 'string')
-    throw refusedWith(rejection, { field: 'body', reason: 'The rules of its kind refuse this event' })
-  if (rejection !== null) throw malformed(rejection.field, rejection.reason)
-  if (!byServer) await requireRecordQuota(context, proposed)
+  requireAccepted(context, before, proposed, byServer)
+  if (!byServer) await requireRecordQuota(context, [proposed])
 
   const hooks = [eventHooks, ...plugins.flatMap((plugin) => plugin.eventHooks ?? [])].flatMap(
     (byKind) => (byKind[proposed.kind] as EventHook<EventKind> | undefined) ?? [],
@@ -77,6 +80,28 @@ export async function appendEvent(
   for (const { effect } of hooks) await effect?.(body, appended)
   for (const { afterEvent } of plugins) await afterEvent?.(body, appended)
   return { event, created: true }
+}
+
+/**
+ * `appendEvent` for many valid comments with new ids. A comment has no hooks and decides no other, so they share one
+ * check of the quota and one notice, and hold the database only briefly.
+ */
+export async function appendComments(
+  context: EventContext,
+  comments: readonly { id: EventId; body: BodyOf<'comment'> }[],
+): Promise<void> {
+  if (comments.length === 0) return
+  const { store, relay, caller, plan, at } = context
+  const before = await readRecordState(store, plan)
+  const bodies = comments.map(({ body }) => body)
+  for (const body of bodies) requireAccepted(context, before, body)
+  await requireRecordQuota(context, bodies)
+  const events = await store.journal.appendAll(
+    planScope(plan),
+    comments.map((comment) => ({ ...comment, author: caller.user, at })),
+  )
+  await advanceRecord(store, plan, before, events, events as StampedPlanEvent[])
+  store.afterCommit(() => relay?.broadcastEvent(plan, events.at(-1)?.seq ?? 0))
 }
 
 async function freezeLatest(

@@ -57,12 +57,22 @@ const usageOf = (author: string, body: object): Usage => ({
   bytes: Buffer.byteLength(JSON.stringify(body)),
 })
 
-/** Throws ApiError unless the event fits the caller's share and that of their group. An erasure always does. */
-export async function requireRecordQuota(context: EventContext, body: PlanEventBody): Promise<void> {
-  if (isErasure(body.kind)) return
+/** Throws ApiError unless the events fit the caller's share and that of their group. An erasure always does. */
+export async function requireRecordQuota(
+  context: EventContext,
+  bodies: readonly PlanEventBody[],
+): Promise<void> {
+  if (bodies.every(({ kind }) => isErasure(kind))) return
   const { store, caller, plan } = context
-  const usage = [...(await store.journal.usage(planScope(plan))), usageOf(caller.user, body)]
-  await requireShares(context, usage, PROCEDURE_KINDS.has(body.kind))
+  const usage = [
+    ...(await store.journal.usage(planScope(plan))),
+    ...bodies.map((body) => usageOf(caller.user, body)),
+  ]
+  await requireShares(
+    context,
+    usage,
+    bodies.every(({ kind }) => PROCEDURE_KINDS.has(kind)),
+  )
 }
 
 /** The same for the list of a plan's lost events, which the chair's Home loads. `offers` include the new ones. */

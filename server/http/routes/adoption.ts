@@ -12,7 +12,7 @@ import { ApiError } from '../../lib/apiError.ts'
 import { withReadQuota } from '../../ops/limits/readQuota.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
-import { requireDiskQuota } from './diskQuota.ts'
+import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
 import { apiRouter } from './router.ts'
 
 /** Frozen texts, seals and amendments. Votes are events of the record. */

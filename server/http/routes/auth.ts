@@ -54,7 +54,7 @@ export function sessionSecrets(deps: Deps, c: Context): string[] {
 }
 
 /** The API token's session, or null without a token. An invalid token throws 'signed-out'. */
-async function tokenOf(deps: Deps, c: Context): Promise<Session | null> {
+export async function tokenOf(deps: Deps, c: Context): Promise<Session | null> {
   const bearer = bearerOf(c)
   const token = bearer === null ? null : await deps.store.apiTokens.find(bearer)
   if (bearer !== null && token === null) throw new ApiError('signed-out')

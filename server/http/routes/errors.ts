@@ -52,9 +52,9 @@ const STATUS: Record<RefusalCode, ContentfulStatusCode> = {
 const DEFAULT_RETRY_MS = 60_000
 
 export function errorResponse(c: Context, code: RefusalCode, details: ErrorDetails = {}): Response {
-  const { reason, limit, invalid, serverTime, retryAfterMs = DEFAULT_RETRY_MS } = details
+  const { reason, limit, invalid, fields, serverTime, retryAfterMs = DEFAULT_RETRY_MS } = details
   if (code === 'too-many') c.header('retry-after', String(Math.ceil(retryAfterMs / 1000)))
   c.set('refusal', code)
   const serverDate = serverTime === undefined ? undefined : localDate(new Date(serverTime))
-  return c.json({ refusal: code, reason, serverDate, limit, invalid }, STATUS[code])
+  return c.json({ refusal: code, reason, serverDate, limit, invalid, ...fields }, STATUS[code])
 }

@@ -7,13 +7,14 @@ import { isInCircle } from '#shared/record/visibility.ts'
 import { eventFor } from '#shared/record/withholding.ts'
 import { eventApi } from '#shared/wire/routes/events.ts'
 import type { Deps } from '../../features/deps.ts'
+import { isQuoted, placeComment, requirePlace } from '../../features/operations/placeComment.ts'
 import { submitEvent } from '../../features/plans/events.ts'
 import { toStream } from '../../lib/toStream.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
-import { requireDiskQuota } from './diskQuota.ts'
+import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
 import { apiRouter } from './router.ts'
 
 const PAGE_SIZE = 500
@@ -54,7 +55,10 @@ export function eventRoutes(deps: Deps): Hono {
   })
 
   handle(eventApi.append, async ({ c, by, plan, body }) => {
-    const proposed = await body()
+    const sent = await body()
+    const proposed = await (isQuoted(sent)
+      ? placeComment(store, by, plan.id, sent)
+      : requirePlace(store, by, plan.id, sent))
     const erases = isErasure(proposed.body.kind)
     // A used-up quota must not keep private words on the server.
     const storage = erases ? null : requireDiskQuota(deps, by)

@@ -24,7 +24,7 @@ import { offeredSchema } from '../../relay/transport/webSocket.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { requireCaller, requirePathPlan } from './auth.ts'
 import { readChunks } from './body.ts'
-import { requireDiskQuota } from './diskQuota.ts'
+import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
 import { apiRouter } from './router.ts'
 
 /** An outdated page asks again at once, and would use up the rate limit that it needs after reloading. */

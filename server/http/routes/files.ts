@@ -18,7 +18,7 @@ import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import { nativeHash } from '../../store/files/files.ts'
 import { attachment } from './attachment.ts'
 import { readChunks } from './body.ts'
-import { requireDiskQuota } from './diskQuota.ts'
+import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
 import { apiRouter } from './router.ts'
 
 /** Charged for a link's row and index entry. */

@@ -10,7 +10,7 @@ import { planRow } from '../../features/plans/planRows.ts'
 import { KeyedMutex } from '../../lib/mutex.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import { readChunks } from './body.ts'
-import { requireDiskQuota } from './diskQuota.ts'
+import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
 import { apiRouter } from './router.ts'
 
 /** Hashes each chunk as it arrives, so that a large file never holds up the event loop. */

@@ -6,7 +6,7 @@ import { takeLost } from '../../features/lost/takeLost.ts'
 import { canSeePlan } from '../../features/plans/access.ts'
 import { planRow } from '../../features/plans/planRows.ts'
 import { ApiError } from '../../lib/apiError.ts'
-import { requireDiskQuota } from './diskQuota.ts'
+import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
 import { apiRouter } from './router.ts'
 
 /** What devices hold and a restore took away. */

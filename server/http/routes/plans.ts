@@ -14,7 +14,7 @@ import { runPlanJob } from '../../features/plans/runPlanJob.ts'
 import { audienceOf } from '../../features/plans/sharing.ts'
 import { ApiError, refusedWith } from '../../lib/apiError.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
-import { requireDiskQuota } from './diskQuota.ts'
+import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
 import { apiRouter } from './router.ts'
 
 /** Listing, creating, reading and deleting plans. */

@@ -14,7 +14,7 @@ import { structureOf } from '../../lib/jsonStructure.ts'
 import { withReadQuota } from '../../ops/limits/readQuota.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import type { Template } from '../../store/templates/templates.ts'
-import { requireDiskQuota } from './diskQuota.ts'
+import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
 import { apiRouter } from './router.ts'
 
 /** Arrays and objects in a template. A paragraph has about four, and a table's cell seven. */

@@ -5,6 +5,7 @@ import { type CommitteeId, EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import type { CommitteeEventBody } from '#shared/record/events.ts'
 import { firstBroken, firstUnexplained, stamp, type Stamped } from '#shared/record/journal.ts'
 import { Recovered } from '#shared/record/recovered.ts'
+import { at as itemAt } from '#shared/text/merge/node.ts'
 import { prepare } from '../prepare.ts'
 import { Repository } from '../repository.ts'
 import { randomId } from '../secrets.ts'
@@ -30,6 +31,8 @@ const JournalRow = z.object({
   hash: z.string(),
 })
 export type JournalRow = z.infer<typeof JournalRow>
+
+type NewRow = { id: EventId; author: UserId; at: number; body: unknown }
 
 const toEvent = (row: { body: string | null }): JournalRow =>
   JournalRow.parse({ ...row, body: JSON.parse(row.body ?? 'null') })
@@ -153,18 +156,29 @@ export class Journal extends Repository {
   }
 
   /** Numbers, hashes and appends an event. Its id must be new in the scope. */
-  async append(
-    scope: string,
-    event: { id: EventId; author: UserId; at: number; body: unknown },
-  ): Promise<JournalRow> {
-    const [previous = null] = (await this.last(scope)).rows
-    const row = JournalRow.parse(stamp(scope, previous, event, randomId(), sha256))
-    const { id, body, payloadHash, ...columns } = row
-    await this.query
-      .insertInto('journal')
-      .values({ ...columns, scope, event: id, body: JSON.stringify(body), payload_hash: payloadHash })
-      .execute()
-    return row
+  async append(scope: string, event: NewRow): Promise<JournalRow> {
+    return itemAt(await this.appendAll(scope, [event]), 0)
+  }
+
+  /** The same for several events, in their order. */
+  async appendAll(scope: string, events: readonly NewRow[]): Promise<JournalRow[]> {
+    const [last = null] = (await this.last(scope)).rows
+    const rows: JournalRow[] = []
+    for (const event of events)
+      rows.push(JournalRow.parse(stamp(scope, rows.at(-1) ?? last, event, randomId(), sha256)))
+    const values = rows.map(({ id, body, payloadHash, ...columns }) => ({
+      ...columns,
+      scope,
+      event: id,
+      body: JSON.stringify(body),
+      payload_hash: payloadHash,
+    }))
+    for (let from = 0; from < values.length; from += BATCH_ROWS)
+      await this.query
+        .insertInto('journal')
+        .values(values.slice(from, from + BATCH_ROWS))
+        .execute()
+    return rows
   }
 
   /** Appends a user's action to their committee's journal. */

@@ -1,13 +1,17 @@
-/** Everything that 检查 shows, as plain sentences for the command line. */
+/** Everything that 检查 shows, as plain sentences for the command line and for assistants. */
+import type * as Y from 'yjs'
 import type { Block, Front } from '#shared/plan/block.ts'
 import { check, type Finding } from '#shared/plan/check.ts'
 import { FINDING_TITLES } from '#shared/plan/checkWords.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { blockLabels } from '#shared/plan/numbering.ts'
 import type { Plan } from '#shared/plan/plan.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { isIgnored as isIgnoredIn } from '#shared/text/ignoredFindings.ts'
+import { withNotes } from '#shared/text/withNotes.ts'
 import { questionsOf } from '../reader/questions.ts'
 import { questionText } from '../reader/questionText.ts'
-import { makeReader } from '../reader/read.ts'
+import { makeReader, readPlan } from '../reader/read.ts'
 import { contradictionsOf } from './contradictions/contradictions.ts'
 import { proofread } from './proofread.ts'
 import { proofMessage } from './words.ts'
@@ -70,4 +74,15 @@ export function checkReport(
   return [...findings, ...proofEntries, ...questions].toSorted(
     (a, b) => (order.get(a.block) ?? 0) - (order.get(b.block) ?? 0),
   )
+}
+
+/** The report on a stored plan, with its draft notes and without the findings that a member dismissed. */
+export function checkDoc(doc: Y.Doc, lang: Plan['lang'], members?: readonly string[]): ReportEntry[] {
+  const text = blocksOfDoc(doc)
+  const typed = { ...text, plan: readPlan(text.front, text.blocks) }
+  return checkReport(typed, lang, {
+    members,
+    addNotes: (findings) => withNotes(findings, doc, typed),
+    isIgnored: (key) => isIgnoredIn(doc, key),
+  })
 }

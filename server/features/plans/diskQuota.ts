@@ -1,4 +1,4 @@
-import type { Deps } from '../../features/deps.ts'
+import type { Deps } from '../deps.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { TokenBucket } from '../../ops/limits/tokenBucket.ts'
 import type { Session } from '../../store/people/sessions.ts'

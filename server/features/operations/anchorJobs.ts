@@ -1,0 +1,52 @@
+/** Worker jobs that find a program's quote in a plan's text. */
+import { CurrentText } from '#shared/documents/review/currentText.ts'
+import type { Fault } from '#shared/plan/refusals.ts'
+import { anchorOnSection, resolveAnchor } from '#shared/text/anchors.ts'
+import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { searchTextOf } from '#shared/text/findQuote.ts'
+import { type Based, withBase } from '#shared/text/merge/applying/wording.ts'
+import { passagesOfDoc } from '#shared/text/passages.ts'
+import { withDigest } from '#shared/text/sectionText.ts'
+import type { QuotedComment } from '#shared/wire/routes/events.ts'
+import { decode, type EncodedText } from '../../store/text/textJobs.ts'
+
+type Input = { text: EncodedText; body: QuotedComment['body'] }
+
+const wrong = (field: string, reason: string): { fault: Fault } => ({
+  fault: { field: `body.anchor.${field}`, reason },
+})
+
+/** The anchor, and a wording's base, that a screen would store for this comment. */
+export function place({ text, body }: Input): { anchor: Anchor } | Based | { fault: Fault } {
+  const { block, quote, from: position, before = '', after = '' } = body.anchor
+  const doc = decode(text)
+  const current = new CurrentText(doc)
+  const lines = [...current.leaves.entries()].filter(([, { id }]) => id === block)
+  const [, first] = lines[0] ?? []
+  if (first === undefined) return wrong('block', 'The text has no block with this id')
+  const isWording = body.suggestion !== undefined
+  if (!isWording && (quote === undefined || position === null))
+    return { anchor: withDigest(anchorOnSection({ block, text: first.text }), doc) }
+  if (!quote) return wrong('quote', 'Needs the words that are meant')
+  const words = before + quote + after
+  const [hit, other] = lines.flatMap(([passage, leaf]) => {
+    const at = leaf.text.indexOf(words)
+    const offsets = at < 0 ? [] : [at, leaf.text.indexOf(words, at + 1)].filter((one) => one >= 0)
+    return offsets.map((offset) => ({ passage, leaf, from: offset + before.length }))
+  })
+  if (hit === undefined)
+    return wrong(
+      'quote',
+      'The block does not have these words on one line. Its number is not among its words',
+    )
+  if (other !== undefined) return wrong('quote', 'The block has these words twice: quote more of it')
+  const anchor = current.anchorAt(hit.passage, hit.from, hit.from + quote.length)
+  if (anchor?.quote !== quote) return wrong('quote', 'Must not start or end with a space')
+  return isWording ? withBase(anchor, hit.leaf, hit.from) : { anchor }
+}
+
+/** Whether an anchor can be placed by its quote alone. */
+export function findsQuote({ text, anchor }: { text: EncodedText; anchor: Anchor }): boolean {
+  const { passages } = passagesOfDoc(decode(text))
+  return resolveAnchor(searchTextOf(passages), anchor, null).kind !== 'orphan'
+}

@@ -1,0 +1,146 @@
+/** Worker jobs that write a program's operations: to the text as it was read, and from there to today's. */
+import * as Y from 'yjs'
+import { CurrentText } from '#shared/documents/review/currentText.ts'
+import { isOversized } from '#shared/documents/review/draft.ts'
+import { hashId } from '#shared/documents/review/stamp.ts'
+import { isTooLarge, suggestionsFor } from '#shared/documents/review/suggest.ts'
+import { hashOf } from '#shared/plan/hash.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import { PlanEventBody } from '#shared/record/events.ts'
+import type { BodyOf } from '#shared/record/subject.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
+import { FRONT } from '#shared/text/schema.ts'
+import type { Clash } from '#shared/wire/routes/operations.ts'
+import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
+import { blocksNamedBy, type OperationRequest } from '#shared/writing/operationSchema.ts'
+import { type OperationFault, writeRequests } from '#shared/writing/request.ts'
+import { decode, type EncodedText } from '../../store/text/textJobs.ts'
+
+export type Request = {
+  /** Identifies the request, so that a repeat makes the same ids. */
+  key: string
+  operations: readonly OperationRequest[]
+  /** The text that the caller read. */
+  base: EncodedText
+  /** Null if that is still the current one. */
+  current: EncodedText | null
+}
+
+export type Wrong = { kind: 'wrong'; faults: OperationFault[] }
+
+/** Writes the operations to `doc`, unless one is wrong. */
+function writeTo(doc: Y.Doc, { key, operations }: Request, isWordsOnly: boolean): Wrong | null {
+  let count = 0
+  const newId = (): BlockId => BlockId.parse(`p${hashId(key, count++).slice(0, 11)}`)
+  const written = writeRequests(blocksOfDoc(doc), operations, newId, { isWordsOnly })
+  if ('faults' in written) return { kind: 'wrong', ...written }
+  applyToDoc(doc, written.change, newId)
+  return null
+}
+
+const hasClient = (doc: Y.Doc, client: number): boolean => Y.getState(doc.store, client) > 0
+
+/** The request's own Yjs client id. A later text has that client only if the request was applied. */
+function clientOf(key: string, base: Y.Doc): number {
+  for (let attempt = 0; ; attempt++) {
+    const client = hashOf(hashId(key, 'client', attempt))
+    if (!hasClient(base, client)) return client
+  }
+}
+
+/** The update that `edit` makes to `doc`, under this client id; null if it changes nothing. */
+function updateOf(doc: Y.Doc, client: number, edit: () => void): Uint8Array | null {
+  let update: Uint8Array | null = null
+  doc.clientID = client
+  doc.once('update', (made: Uint8Array) => (update = made))
+  doc.transact(({ deleteSet }) => {
+    edit()
+    if (deleteSet.clients.size === 0 || hasClient(doc, client)) return
+    // Deletions carry no client id, so a key that is set and deleted at once leaves it in the text.
+    doc.getMap(FRONT).set('request', true)
+    doc.getMap(FRONT).delete('request')
+  })
+  return update
+}
+
+export type Edited =
+  | Wrong
+  | { kind: 'clash'; clashes: Clash[] }
+  | { kind: 'unchanged' }
+  | { kind: 'update'; update: Uint8Array; vector: Uint8Array }
+
+export function edit(request: Request): Edited {
+  const ours = decode(request.base)
+  const current = request.current === null ? ours : decode(request.current)
+  const client = clientOf(request.key, ours)
+  if (hasClient(current, client)) return { kind: 'unchanged' }
+  let stopped: Edited | null = null
+  const update = updateOf(current, client, () => {
+    const base = current === ours ? null : readTree(ours)
+    stopped = writeTo(ours, request, false)
+    if (stopped !== null || base === null) return
+    const { tree, conflicts } = mergeTrees(base, readTree(ours), readTree(current))
+    const clashes = conflicts.map(({ block, field, base: original, theirs, ours: wanted }) => ({
+      block,
+      field,
+      original,
+      current: theirs,
+      wanted,
+    }))
+    if (clashes.length > 0) stopped = { kind: 'clash', clashes }
+    else writeTree(current, tree)
+  })
+  if (stopped !== null) return stopped
+  return update === null
+    ? { kind: 'unchanged' }
+    : { kind: 'update', update, vector: Y.encodeStateVector(current) }
+}
+
+/** The named blocks that differ between two texts. */
+function changedBlocks(base: Y.Doc, current: Y.Doc, { operations }: Request): BlockId[] {
+  const [before, after] = [base, current].map(
+    (doc) =>
+      new Map(blocksOfDoc(doc).blocks.map(({ id, text, months }) => [id, JSON.stringify([text, months])])),
+  )
+  return [...new Set(operations.flatMap(blocksNamedBy))].filter((id) => before?.get(id) !== after?.get(id))
+}
+
+export type Suggestions =
+  | Wrong
+  | { kind: 'moved-on'; blocks: BlockId[] }
+  | { kind: 'too-large' }
+  | { kind: 'comments'; bodies: BodyOf<'comment'>[] }
+
+type Suggesting = Request & {
+  seesHistory: boolean
+  /** The other fields of each comment. */
+  fields: Pick<BodyOf<'comment'>, 'text' | 'internal' | 'guests'>
+}
+
+export function suggest(request: Suggesting): Suggestions {
+  const today = request.current ?? request.base
+  const current = decode(today)
+  // A suggestion quotes its base, so for somebody who may not read earlier texts it is made on today's.
+  if (request.current !== null && !request.seesHistory) {
+    const blocks = changedBlocks(decode(request.base), current, request)
+    if (blocks.length > 0) return { kind: 'moved-on', blocks }
+  }
+  const doc = decode(request.seesHistory ? request.base : today)
+  const base = readTree(doc).body
+  const wrong = writeTo(doc, request, true)
+  if (wrong !== null) return wrong
+  if (isOversized({ id: request.key, base, doc })) return { kind: 'too-large' }
+  const bodies = suggestionsFor(new CurrentText(current), base, readTree(doc).body).map(
+    ({ content, contested }) =>
+      PlanEventBody.parse({
+        kind: 'comment',
+        ...request.fields,
+        ...content,
+        fromDraft: contested ? { contested } : {},
+      }) as BodyOf<'comment'>,
+  )
+  return bodies.some(isTooLarge) ? { kind: 'too-large' } : { kind: 'comments', bodies }
+}

@@ -1,0 +1,63 @@
+/** Programs have no Yjs positions, so they name a place by its block and its words. */
+import { failFast } from '#shared/plan/failFast.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { ProposedEvent } from '#shared/record/events.ts'
+import { hasPositions } from '#shared/text/anchors.ts'
+import { firstFault } from '#shared/wire/firstFault.ts'
+import type { QuotedComment } from '#shared/wire/routes/events.ts'
+import { malformed } from '../../lib/apiError.ts'
+import { workerModule } from '../../lib/workers/jobs.ts'
+import type { Session } from '../../store/people/sessions.ts'
+import { planScope } from '../../store/record/journal.ts'
+import type { Store } from '../../store/store.ts'
+import type * as AnchorJobs from './anchorJobs.ts'
+
+const runJob = workerModule<typeof AnchorJobs>(new URL('./anchorJobs.ts', import.meta.url))
+
+/** For a repeat, whose quote may be gone by now. `appendEvent` answers it by its id, without reading the body. */
+const NO_PLACE = { from: null, to: null, quote: '', before: '', after: '' }
+
+/** Whether an event is a comment that is not complete as it was sent. */
+export const isQuoted = (event: ProposedEvent | QuotedComment): event is QuotedComment =>
+  event.body.kind === 'comment' &&
+  typeof event.body.anchor.from !== 'string' &&
+  !ProposedEvent.safeParse(event).success
+
+/** The comment as a screen would send it, which pages of every release can read. Throws ApiError. */
+export async function placeComment(
+  store: Store,
+  { user }: Session,
+  plan: PlanId,
+  { id, body }: QuotedComment,
+): Promise<ProposedEvent> {
+  if ((await store.journal.find(planScope(plan), id)) !== null)
+    return { id, body: { ...body, anchor: { block: body.anchor.block, ...NO_PLACE } } }
+  const placed = await runJob('place', { plan, user }, async () => ({
+    text: await store.texts.encoded(plan),
+    body,
+  }))
+  if ('fault' in placed) throw malformed(placed.fault.field, placed.fault.reason)
+  const event = { id, body: { ...body, ...placed } }
+  const { data, error } = failFast(ProposedEvent).safeParse(event)
+  if (data !== undefined) return data
+  const { field, reason } = firstFault(error.issues, event)
+  throw malformed(field, reason)
+}
+
+/**
+ * Throws ApiError for a wording that has neither real positions nor a quote from the text, and so could never be
+ * accepted. Made-up positions with a real quote stay valid, because earlier releases left scripts no other way.
+ */
+export async function requirePlace(
+  store: Store,
+  { user }: Session,
+  plan: PlanId,
+  event: ProposedEvent,
+): Promise<ProposedEvent> {
+  const { id, body } = event
+  if (body.kind !== 'comment' || body.suggestion === undefined || hasPositions(body.anchor)) return event
+  if ((await store.journal.find(planScope(plan), id)) !== null) return event
+  const load = async () => ({ text: await store.texts.encoded(plan), anchor: body.anchor })
+  if (await runJob('findsQuote', { plan, user }, load)) return event
+  throw malformed('body.anchor', '`from` and `to` are no Yjs positions, and the text does not have `quote`')
+}

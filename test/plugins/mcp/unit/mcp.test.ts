@@ -1,0 +1,137 @@
+import { expect, test } from 'vitest'
+import { revokeApiToken } from '../../../../server/features/people/apiTokens.ts'
+import type { Role } from '#shared/record/roles.ts'
+import { adopt } from '../../../harness/adoption.ts'
+import { createPlan, programOf, rowWith, storedLines } from '../../../harness/program.ts'
+import { ANCHOR, TestApp } from '../../../harness/testApp.ts'
+import { connect, Table } from '../client.ts'
+
+const TEXT = `## Goals
+1. Recruit 25 volunteers by June (Owner: Tom)
+## Schedule
+March:
+1. Spring walk (Budget: £20)
+2. Quiz on 30 February`
+
+async function setUp() {
+  const app = new TestApp()
+  const chair = await app.chair()
+  const plan = await createPlan(chair, TEXT)
+  const fetch = async (url: string | URL, init?: RequestInit): Promise<Response> =>
+    app.hono.request(url, init, {})
+  const assistant = async (role: Role, isModern?: boolean) => {
+    const program = await programOf(chair, plan, role, `Assistant of a ${role}`)
+    return { program, ...(await connect(app.url, program.token, { fetch, isModern })) }
+  }
+  return { app, chair, plan, assistant }
+}
+
+test.for([
+  ['the current protocol', true],
+  ['the protocol of 2025', false],
+] as const)('an assistant reads the text, the table and the findings over %s', async ([, isModern]) => {
+  const { call, client, program } = await (await setUp()).assistant('reader', isModern)
+  const walk = { ...rowWith((await program.read()).plan, 'walk'), index: 0 }
+  expect(client.getInstructions()).toMatch(/until a member accepts/u)
+  expect(await call('read_text')).toMatchObject({
+    seq: 1,
+    stage: 'draft',
+    blocks: expect.arrayContaining([
+      {
+        block: walk.block,
+        kind: 'monthlyItem',
+        month: 'March:',
+        number: '1.',
+        text: 'Spring walk (Budget: £20)',
+      },
+    ]),
+  })
+  expect(await call('read_table')).toMatchObject({
+    language: 'en',
+    rows: [
+      { target: '25 volunteers', due: 'June', owners: 'Tom', budget: '' },
+      { entry: walk, what: 'Spring walk', due: 'March', owners: '', budget: '£20' },
+      {},
+    ],
+    budget: { stated: null, counted: ['£20'] },
+  })
+  expect(JSON.stringify(await call('read_findings'))).toContain('30 February')
+})
+
+test('even a chair’s token can only comment and suggest, and a repeated call adds nothing', async () => {
+  const { app, plan, assistant } = await setUp()
+  const { call, client, program } = await assistant('chair')
+  const before = await storedLines(app, plan)
+  const { seq, plan: typed } = await program.read()
+  const entry = rowWith(typed, 'walk')
+  const calls = {
+    comment: { block: typed.sections[0]?.block, text: 'Is 25 enough?' },
+    suggest_wording: { block: entry.block, quote: 'Spring', wording: 'Easter' },
+    suggest_fields: {
+      seq,
+      operations: [{ type: 'set', entry, changes: { budget: '£35' } }],
+      comment: 'Prices rose',
+    },
+  }
+  const { tools } = await client.listTools()
+  expect(tools.filter(({ annotations }) => !annotations?.readOnlyHint).map(({ name }) => name)).toEqual(
+    Object.keys(calls),
+  )
+  for (const [name, input] of [...Object.entries(calls), ...Object.entries(calls)]) await call(name, input)
+  await expect(call('suggest_fields', { ...calls.suggest_fields, suggest: false })).rejects.toThrow(
+    /suggest/u,
+  )
+  expect(await storedLines(app, plan)).toEqual(before)
+  expect(await call('read_comments')).toMatchObject({
+    comments: [
+      { author: program.name, quote: 'Goals', text: 'Is 25 enough?', status: 'open' },
+      { quote: 'Spring', suggests: 'Easter' },
+      { text: 'Prices rose', suggests: expect.stringContaining('£35') },
+    ],
+  })
+})
+
+test('a delegate’s token sees no internal comment, and a revoked one nothing', async () => {
+  const { app, chair, plan, assistant } = await setUp()
+  await chair.event(plan, { kind: 'comment', anchor: ANCHOR, text: 'Between us', internal: true })
+  await chair.event(plan, { kind: 'comment', anchor: ANCHOR, text: 'For all', guests: true })
+  const [member, delegate] = [await assistant('member'), await assistant('delegate')]
+  expect(await member.call('read_comments')).toMatchObject({
+    comments: [{ text: 'Between us' }, { text: 'For all' }],
+  })
+  expect(await delegate.call('read_comments')).toMatchObject({
+    comments: [{ author: '王敏', text: 'For all' }],
+  })
+  await revokeApiToken(app.store, delegate.program.id, app.clock)
+  for (const name of ['read_text', 'read_table', 'read_findings', 'read_comments'])
+    await expect(delegate.call(name)).rejects.toThrow(/401|signed-out|[Uu]nauthorized/u)
+})
+
+test('a refusal says why, and an adopted plan’s table can still be read', async () => {
+  const { chair, plan, assistant } = await setUp()
+  const [reader, member] = [await assistant('reader'), await assistant('member')]
+  const entry = rowWith((await member.program.read()).plan, 'walk')
+  const comment = { block: entry.block, text: 'Where to?' }
+  await expect(reader.call('comment', comment)).rejects.toThrow(/may only read/u)
+  await expect(member.call('comment', { ...comment, quote: 'Autumn' })).rejects.toThrow(
+    /does not have these words/u,
+  )
+  const operations = [{ type: 'set', entry, changes: { target: '3' } }]
+  await expect(member.call('suggest_fields', { seq: 1, operations })).rejects.toThrow(
+    /"index":0.*has no `target`/u,
+  )
+  const { rows } = Table.parse(await member.call('read_table'))
+  await adopt(chair, plan)
+  await expect(member.call('comment', comment)).rejects.toThrow(/takes no more comments/u)
+  expect(await member.call('read_table')).toMatchObject({ stage: 'adopted', rows })
+})
+
+test('a browser’s session is no way in, and nothing can be subscribed to', async () => {
+  const { app, chair, assistant } = await setUp()
+  const headers = { cookie: chair.cookie, origin: app.url, 'content-type': 'application/json' }
+  const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'tools/list' })
+  expect((await app.hono.request('/mcp', { method: 'POST', headers, body })).status).toBe(401)
+  const { program, client } = await assistant('member')
+  expect((await app.hono.request('/mcp', { headers: program.headers })).status).toBe(405)
+  await expect(client.listen({ toolsListChanged: true })).rejects.toThrow(/limit/u)
+})
