@@ -64,7 +64,8 @@ function parameters(location: 'path' | 'query', object: z.ZodObject | undefined)
 }
 
 function operation(schemas: Schemas, operationId: string, route: Route): object {
-  const { summary, role, body, statuses = [200] } = route
+  const { summary, role, otherBody, statuses = [200] } = route
+  const body = otherBody && route.body && !isRaw(route.body) ? z.union([route.body, otherBody]) : route.body
   const success = content(schemas, `${operationId}.response`, route.response, 'output')
   return {
     operationId,

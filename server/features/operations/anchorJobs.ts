@@ -18,14 +18,14 @@ const wrong = (field: string, reason: string): { fault: Fault } => ({
 
 /** The anchor, and a wording's base, that a screen would store for this comment. */
 export function place({ text, body }: Input): { anchor: Anchor } | Based | { fault: Fault } {
-  const { block, quote, from: position, before = '', after = '' } = body.anchor
+  const { block, quote, before = '', after = '' } = body.anchor
   const doc = decode(text)
   const current = new CurrentText(doc)
   const lines = [...current.leaves.entries()].filter(([, { id }]) => id === block)
   const [, first] = lines[0] ?? []
   if (first === undefined) return wrong('block', 'The text has no block with this id')
   const isWording = body.suggestion !== undefined
-  if (!isWording && (quote === undefined || position === null))
+  if (!isWording && quote === undefined)
     return { anchor: withDigest(anchorOnSection({ block, text: first.text }), doc) }
   if (!quote) return wrong('quote', 'Needs the words that are meant')
   const words = before + quote + after

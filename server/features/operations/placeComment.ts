@@ -1,4 +1,5 @@
 /** Programs have no Yjs positions, so they name a place by its block and its words. */
+import { z } from 'zod'
 import { failFast } from '#shared/plan/failFast.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { ProposedEvent } from '#shared/record/events.ts'
@@ -17,11 +18,16 @@ const runJob = workerModule<typeof AnchorJobs>(new URL('./anchorJobs.ts', import
 /** For a repeat, whose quote may be gone by now. `appendEvent` answers it by its id, without reading the body. */
 const NO_PLACE = { from: null, to: null, quote: '', before: '', after: '' }
 
-/** Whether an event is a comment that is not complete as it was sent. */
-export const isQuoted = (event: ProposedEvent | QuotedComment): event is QuotedComment =>
-  event.body.kind === 'comment' &&
-  typeof event.body.anchor.from !== 'string' &&
-  !ProposedEvent.safeParse(event).success
+const Unplaced = z.object({
+  body: z.union([
+    z.object({ kind: z.literal('comment'), anchor: z.object({ from: z.undefined().optional() }) }),
+    // Without a wording, nulls mean a whole section.
+    z.object({ kind: z.literal('comment'), anchor: z.object({ from: z.null() }), suggestion: z.string() }),
+  ]),
+})
+
+/** Whether a request is meant as a `QuotedComment`. */
+export const isQuoted = (request: unknown): boolean => Unplaced.safeParse(request).success
 
 /** The comment as a screen would send it, which pages of every release can read. Throws ApiError. */
 export async function placeComment(

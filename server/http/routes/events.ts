@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import type { Hono } from 'hono'
+import { z } from 'zod'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { isErasure } from '#shared/record/erasable.ts'
 import type { RawEvent } from '#shared/record/events.ts'
@@ -15,6 +16,7 @@ import type { Session } from '../../store/people/sessions.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
+import { readJson, validate } from './body.ts'
 import { apiRouter } from './router.ts'
 
 const PAGE_SIZE = 500
@@ -54,11 +56,11 @@ export function eventRoutes(deps: Deps): Hono {
     return c.body(toStream(jsonOf(by, plan.id, after)), 200, { 'content-type': 'application/json' })
   })
 
-  handle(eventApi.append, async ({ c, by, plan, body }) => {
-    const sent = await body()
+  handle(eventApi.append, async ({ c, by, plan }) => {
+    const sent = await readJson(c, z.unknown())
     const proposed = await (isQuoted(sent)
-      ? placeComment(store, by, plan.id, sent)
-      : requirePlace(store, by, plan.id, sent))
+      ? placeComment(store, by, plan.id, validate(eventApi.append.otherBody, sent, 'body'))
+      : requirePlace(store, by, plan.id, validate(eventApi.append.body, sent, 'body')))
     const erases = isErasure(proposed.body.kind)
     // A used-up quota must not keep private words on the server.
     const storage = erases ? null : requireDiskQuota(deps, by)

@@ -152,6 +152,7 @@ test('the routes outside the table are known, and a chair is not an operator', a
       '/',
       '/healthz',
       '/readyz',
+      '/mcp',
       '/metrics',
       '/public/:plan/:secret',
       '/public/:plan/:secret/:hash',

@@ -34,6 +34,8 @@ export const FIELDS: Record<string, unknown> = {
   first: firstOf('正文'),
   content: templateContent('正文'),
   format: 'md',
+  operations: [{ type: 'budget', words: '5000元' }],
+  wait: 0,
   query: MARKER,
   body: { kind: 'comment', anchor: ANCHOR, text: '意见' },
 }
