@@ -5,8 +5,14 @@ import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { homeWords } from './messages/home.ts'
+import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { templateWords } from '../reuse/messages.ts'
+import {
+  ASSOCIATION_NAMES,
+  ASSOCIATION_TEMPLATES,
+  isAssociationName,
+} from '../reuse/templates/associations.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { loadNow } from '../../lib/prefetch.ts'
 import { navigate } from '../../lib/router.ts'
@@ -18,7 +24,7 @@ import { Menu, MenuGroup, MenuItem, MenuSeparator } from '../../ui/Menu.tsx'
 
 const TemplatesDialog = lazyDialog(() => import('../reuse/templates/TemplatesDialog.tsx'))
 
-const BUILT_IN = ['blank', 'school', 'company', 'street', 'congress', 'house'] as const
+const UNION_TEMPLATES = ['school', 'company', 'street', 'congress', 'house'] as const
 
 /** Mounted with the menu, so the list is fetched each time it opens. */
 function SavedTemplates({ onUse, onManage }: { onUse: (id: string) => void; onManage: () => void }) {
@@ -46,6 +52,7 @@ function SavedTemplates({ onUse, onManage }: { onUse: (id: string) => void; onMa
 export function NewPlanMenu({ onError }: { onError: (error: unknown) => void }) {
   const me = useMe()
   const words = useMessages(homeWords)
+  const builtIn = ['blank', ...(useLanguage() === 'en' ? ASSOCIATION_NAMES : []), ...UNION_TEMPLATES] as const
   const [isManaging, setManaging] = useState(false)
   const trigger = useRef<HTMLButtonElement>(null)
   const openSaved = async (id: string): Promise<void> => {
@@ -62,9 +69,9 @@ export function NewPlanMenu({ onError }: { onError: (error: unknown) => void }) 
           </Button>
         }
       >
-        {BUILT_IN.map((name) => (
+        {builtIn.map((name) => (
           <MenuItem key={name} onClick={() => void openTemplate(me, name).catch(onError)}>
-            {words[name]}
+            {isAssociationName(name) ? ASSOCIATION_TEMPLATES[name].label : words[name]}
           </MenuItem>
         ))}
         <SavedTemplates

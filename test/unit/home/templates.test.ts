@@ -46,3 +46,23 @@ describe.each(['zh-Hans', 'zh-Hant', 'en'])('the templates in %s', (language) =>
     },
   )
 })
+
+test.each([
+  ['parents', [60, 12, 3], [1, 3, 6, 9, 9, 10, 12], [150, 600, 40, 200]],
+  ['residents', [25, 2, 10], [2, 3, 5, 7, 9, 10, 11], [60, 80, 50, 400, 80, 350]],
+  ['branch', [40, 6, 2], [1, 2, 3, 4, 6, 9, 10], [120, 900, 250]],
+] as const)(
+  'the template %s reads into its goals and items, and no others',
+  (name, targets, months, budgets) => {
+    const { front, blocks } = readTemplate(name, today)
+    const plan = readPlan(front, blocks)
+    expect([plan.lang, plan.period.from]).toEqual(['en', expect.stringMatching(/^2027-01/u)])
+    // A section of measures would be tracked as work.
+    expect(plan.sections.map(({ kind }) => kind)).not.toContain('measures')
+    expect(plan.goals.map(({ value }) => value)).toEqual(targets)
+    expect(plan.monthly.map((item) => item.months)).toEqual(months.map((month) => [month]))
+    expect(plan.monthly.map(({ owners }) => owners.length)).toEqual(months.map(() => 1))
+    expect(plan.monthly.flatMap(({ amount }) => amount?.value ?? [])).toEqual(budgets)
+    expect(check(plan, front, blocks)).toEqual([])
+  },
+)

@@ -3,6 +3,7 @@ import { readSource } from '#shared/reading/reader/source.ts'
 import { newBlockId } from '../../../editor/schema/ids.ts'
 import { currentLanguage, type Language } from '../../../i18n/language.ts'
 import { planYear } from '../../../lib/planYear.ts'
+import { ASSOCIATION_TEMPLATES, isAssociationName } from './associations.ts'
 import { english } from './en.ts'
 import { simplified } from './zh-Hans.ts'
 import { traditional } from './zh-Hant.ts'
@@ -13,9 +14,8 @@ const TEXTS: Record<Language, TemplateTexts> = { 'zh-Hans': simplified, 'zh-Hant
 /** A template in the screen's language, read into blocks like any other text. */
 export function readTemplate(name: TemplateName, today = new Date()): { front: Front; blocks: Block[] } {
   const year = planYear(today)
-  const text = TEXTS[currentLanguage()][name]
-    .replaceAll('{year}', String(year))
-    .replaceAll('{next}', String(year + 1))
+  const template = isAssociationName(name) ? ASSOCIATION_TEMPLATES[name].text : TEXTS[currentLanguage()][name]
+  const text = template.replaceAll('{year}', String(year)).replaceAll('{next}', String(year + 1))
   const { front, blocks } = readSource(text, newBlockId)
   // A blank plan has a line to write on under its title.
   const line: Block = { id: newBlockId(), kind: 'paragraph', text: '' }

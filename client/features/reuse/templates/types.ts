@@ -1,4 +1,7 @@
-export type TemplateName = 'blank' | 'school' | 'company' | 'house' | 'street' | 'congress' | 'sample'
+import type { AssociationName } from './associations.ts'
+
+type TranslatedName = 'blank' | 'school' | 'company' | 'house' | 'street' | 'congress' | 'sample'
+export type TemplateName = TranslatedName | AssociationName
 
 /** One text for each template; {year} is the year that the plan is for. */
-export type TemplateTexts = Record<TemplateName, string>
+export type TemplateTexts = Record<TranslatedName, string>
