@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { bodyOf, ruleFor } from './adoption/bodies.ts'
 import {
   isAdoptionEvent,
+  type MeetingBody,
   MeetingDetails,
   type MeetingMethod,
   type RoundTerms,
@@ -78,6 +79,13 @@ export const detailsOfTerms = (
   eligible: terms.eligible,
   voters: terms.roster.length > 0 ? terms.roster.flatMap(({ id }) => id ?? []) : null,
 })
+
+/** The state with `body` as its planned meeting, unless the record names one or has a round. */
+export const withBody = <State extends Pick<PlanState, 'meeting' | 'rounds'>>(
+  state: State,
+  body: MeetingBody | undefined,
+): State =>
+  body === undefined || state.rounds.length > 0 ? state : { ...state, meeting: { body, ...state.meeting } }
 
 /** The meeting of a round, by default the open or adopted one. Without a round, the meeting that is planned. */
 export function meetingOf(

@@ -165,6 +165,7 @@ test.each(JOURNEYS)(
     await adoption.openForm()
     await adoption.form.setMethod(/已开会|已開會|Already held/u)
     await adoption.form.setCounts({ [eligible]: 5 })
+    if (locale.startsWith('en')) await adoption.form.setCounts({ Quorum: 3 })
     await adoption.form.setUnanimous()
     const file = await adoption.form.adopt()
     await desk.page.keyboard.press('Escape')

@@ -1,5 +1,5 @@
 import { explainResult } from '#shared/record/adoption/explain.ts'
-import type { Result, Rule } from '#shared/record/adoption/rule.ts'
+import { type Result, type Rule, votesCast } from '#shared/record/adoption/rule.ts'
 import { ballotWords } from './messages/ballot.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -21,13 +21,16 @@ export function Forecast({ rule, result }: Props) {
 }
 
 /** What confirming this count will do. It belongs beside the button, where it cannot scroll out of view. */
-export function Consequence({ result }: { result: Result | null | undefined }) {
+export function Consequence({ rule, result }: { rule: Rule; result: Result | null | undefined }) {
   const words = useMessages(ballotWords)
+  if (!result) return null
+  const passes =
+    rule.passing.base === 'cast'
+      ? words.passesAmongCast(result.yes, votesCast(result))
+      : words.passes(result.yes, result.eligible)
   return (
-    result && (
-      <p className="small strong" role="status">
-        {result.outcome === 'adopted' ? words.willAdopt(result.yes, result.eligible) : words.willFail}
-      </p>
-    )
+    <p className="small strong" role="status">
+      {result.outcome === 'adopted' ? passes + words.isFinal : words.willFail}
+    </p>
   )
 }

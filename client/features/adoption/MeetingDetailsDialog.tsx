@@ -11,8 +11,9 @@ import { FormDialog } from '../../ui/Dialog.tsx'
 import { NumberField } from '../../ui/Field.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
 import { type Changes, plannedDetails, rememberDetails, wordsOfDetails } from './details/changes.ts'
-import { BodyField, MeetingDateField, NameField, PaperFields } from './details/fields.tsx'
+import { BodyField, MeetingDateField, NameField, PaperFields, QuorumField } from './details/fields.tsx'
 import { useEarlierMeeting } from './details/useEarlierMeeting.ts'
+import { usePaperLang } from './details/usePaperLang.ts'
 import { detailWords } from './messages/details.ts'
 import { voteFormWords } from './messages/voteForm.ts'
 import type { PlanProps } from './steps.ts'
@@ -36,8 +37,9 @@ export default function MeetingDetailsDialog({ session, onClose }: PlanProps & {
   const close = kept.closing(onClose)
   const round = currentRound(state.rounds)
   const earlier = useEarlierMeeting(round === null)
+  const lang = usePaperLang()
   const props = {
-    details: { ...(round === null ? plannedDetails(state, earlier) : meetingOf(state)), ...edits },
+    details: { ...(round === null ? plannedDetails(state, earlier, lang) : meetingOf(state)), ...edits },
     onChange: (changes: Changes) => kept.set({ ...edits, ...changes }),
   }
   const run = async (): Promise<void> => {
@@ -61,6 +63,7 @@ export default function MeetingDetailsDialog({ session, onClose }: PlanProps & {
             onChange={(count) => props.onChange({ eligible: Number.isNaN(count) ? null : count })}
           />
         </div>
+        {round === null && <QuorumField {...props} />}
         <DateField
           label={words.noticeDate}
           limits={plannedMeetingDates(today())}

@@ -8,7 +8,7 @@ import { Field, NumberField } from '../../ui/Field.tsx'
 import { Forecast } from './Arithmetic.tsx'
 import { NamesField } from './details/fields.tsx'
 import { voteFormWords } from './messages/voteForm.ts'
-import { previewResult, type TallyDraft, tallyOfDraft, unanimous } from './tallyDraft.ts'
+import { isConsistent, previewResult, type TallyDraft, tallyOfDraft, unanimous } from './tallyDraft.ts'
 
 type DraftProps = { draft: TallyDraft; onChange: (draft: TallyDraft) => void }
 type Props = DraftProps & {
@@ -68,7 +68,7 @@ export function TallyFields(props: Props) {
         {!isEntered && <span className="hint">{eligible > 0 ? words.enterCounts : words.enterEligible}</span>}
       </p>
       {result !== null && <Forecast rule={rule} result={result} />}
-      {result === null && isEntered && (
+      {isEntered && !isConsistent(eligible, tally) && (
         <p className="warning-note small" role="status">
           {sentences['tally-invalid']}
         </p>

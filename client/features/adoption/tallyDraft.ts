@@ -64,15 +64,20 @@ export function tallyOfDraft(draft: TallyDraft, meeting: Minutes): Tally {
 export const heldOn = (planned: string | null | undefined, today: string): string =>
   planned && planned < today ? planned : today
 
-/** Null while the rule is invalid or the numbers do not add up. */
-export function previewResult(
-  rule: Rule,
-  eligible: number,
-  { present, yes, no, abstain, invalid }: Tally,
-): Result | null {
+export function isConsistent(eligible: number, { present, yes, no, abstain, invalid }: Tally): boolean {
   const count = { eligible, present, yes, no, abstain, invalid }
-  const isWhole = Object.values(count).every((number) => Number.isInteger(number) && number >= 0)
-  return isWhole && eligible > 0 && addsUp(count) && Rule.safeParse(rule).success
-    ? evaluate(rule, count)
+  return (
+    Object.values(count).every((number) => Number.isInteger(number) && number >= 0) &&
+    eligible > 0 &&
+    addsUp(count)
+  )
+}
+
+/** Null while the rule is invalid or lacks its quorum, or the numbers do not add up. */
+export function previewResult(rule: Rule, eligible: number, tally: Tally): Result | null {
+  const { present, yes, no, abstain, invalid } = tally
+  const isComplete = Rule.safeParse(rule).success && rule.attendance.people !== null
+  return isComplete && isConsistent(eligible, tally)
+    ? evaluate(rule, { eligible, present, yes, no, abstain, invalid })
     : null
 }

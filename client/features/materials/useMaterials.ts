@@ -8,7 +8,8 @@ import {
   type MaterialsState,
 } from '#shared/documents/papers/materials.ts'
 import type { MaterialsFile } from '#shared/documents/papers/writeMaterials.ts'
-import { meetingOf } from '#shared/record/meeting.ts'
+import { usualBody } from '#shared/record/adoption/bodies.ts'
+import { meetingOf, withBody } from '#shared/record/meeting.ts'
 import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { exportApi } from '#shared/wire/routes/exports.ts'
 import { call } from '../../api/call.ts'
@@ -23,6 +24,7 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 import { type Task, useTask } from '../../ui/useTask.ts'
+import { usePaperLang } from '../adoption/details/usePaperLang.ts'
 import { lastOptions } from '../export/planFile.ts'
 import { useDiscussion } from '../export/useDiscussion.ts'
 import { isOnline } from '../../lib/online.ts'
@@ -55,6 +57,7 @@ export function useMaterials(session: PlanSession): Materials {
   const me = useMe()
   const { plan, journal } = session
   const state = useSyncExternalStore(journal.state.subscribe, journal.state.get)
+  const body = usualBody(usePaperLang())
   const discussion = useDiscussion(journal)
   const task = useTask<Saved>()
   const [photo, setPhoto] = useState<Materials['photo']>(null)
@@ -100,6 +103,7 @@ export function useMaterials(session: PlanSession): Materials {
     const { letterhead, documentNumber } = lastOptions.get(plan) ?? {}
     const request: MaterialsRequest = {
       ...choice,
+      body,
       without,
       with: showsTasks ? ['tasks'] : [],
       letterhead,
@@ -137,7 +141,7 @@ export function useMaterials(session: PlanSession): Materials {
   }, [hasNames, isAsked])
 
   return {
-    state,
+    state: withBody(state, body),
     materials: listFor(Boolean(recorded ?? info.data?.amends)),
     task,
     photo,

@@ -94,7 +94,9 @@ export function publicHtml(
     isOpen ? `<p><a href="/plan/${plan}?step=object">${own.object}</a></p>` : '',
   ]
   const closing =
-    line(own.vote(words.headcount(figures, facts.voters), words.votes(figures))) + line(facts.codeLine)
+    line(own.vote(words.headcount(figures, facts.voters), words.votes(figures))) +
+    line(facts.ownRule) +
+    line(facts.codeLine)
   const body = `<main><div class="notice">${opening.join('')}</div><article>${documentHtml(document)}</article><div class="notice">${closing}</div></main>`
   return htmlPage(document, body, { css: NOTICE_CSS })
 }

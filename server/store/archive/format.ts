@@ -6,7 +6,8 @@ import { ARCHIVED, type Page, TABLE_NAMES } from './archivedTables.ts'
 import { ArchiveError } from './archiveError.ts'
 
 const FORMAT = 'gongni-archive'
-const VERSION = 1
+/** Version 2 differs only in the voting rules that its events may have. */
+const VERSION = 2
 const MAX_LINE_BYTES = 128 * 1024 * 1024
 const LINE_FEED = 0x0a
 
@@ -25,8 +26,12 @@ const encodeRow = (row: SqlRow): SqlRow =>
     ]),
   )
 
-export async function* encodeArchive(header: Header, pages: AsyncIterable<Page>): AsyncGenerator<string> {
-  yield encodeLine({ format: FORMAT, version: VERSION, ...header })
+export async function* encodeArchive(
+  header: Header,
+  version: 1 | 2,
+  pages: AsyncIterable<Page>,
+): AsyncGenerator<string> {
+  yield encodeLine({ format: FORMAT, version, ...header })
   let count = 0
   for await (const { table, rows } of pages) {
     count += rows.length

@@ -6,6 +6,7 @@ import type { FileContents } from '#shared/plan/files/file.ts'
 import { PlanId, UserId } from '#shared/plan/ids.ts'
 import { Fingerprint } from '#shared/record/adoption/events.ts'
 import { fingerprintOf, type FrozenPlan } from '#shared/record/adoption/frozen.ts'
+import { hasLaterTerms } from '#shared/record/adoption/laterTerms.ts'
 import type { Seal } from '#shared/record/adoption/seal.ts'
 import { CORRECTION_KINDS } from '#shared/record/adoption/verifyCorrections.ts'
 import { erasureIn, hasKind } from '#shared/record/entries.ts'
@@ -13,7 +14,7 @@ import type { RawEvent } from '#shared/record/events.ts'
 import { canonical } from '#shared/record/journal.ts'
 
 export const BUNDLE_FORMAT = 'gongni-bundle'
-export const LATEST_VERSION = 3
+export const LATEST_VERSION = 4
 export const MAX_BUNDLE_BYTES = 256 * 1024 * 1024
 
 export const isDocumentName = (name: string): boolean =>
@@ -40,8 +41,10 @@ const needsVersion2 = (event: RawEvent): boolean =>
   [...CORRECTION_KINDS, 'teller-replaced'].some((kind) => hasKind(event.body, kind))
 
 /** The lowest version that can hold these events, so that earlier releases verify all that they can. */
-export const versionFor = (events: readonly RawEvent[]): number =>
-  events.some(({ withheld }) => withheld) ? 3 : events.some(needsVersion2) ? 2 : 1
+export function versionFor(events: readonly RawEvent[]): number {
+  if (events.some(({ body }) => hasLaterTerms(body))) return 4
+  return events.some(({ withheld }) => withheld) ? 3 : events.some(needsVersion2) ? 2 : 1
+}
 
 export type BundleContent = {
   header: BundleHeader

@@ -5,8 +5,10 @@ import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { employerOf, meetingName, signatoryOf } from '#shared/record/adoption/bodies.ts'
 import { codeOf } from '#shared/record/adoption/code.ts'
 import type { Reopening } from '#shared/record/adoption/corrections.ts'
+import { explainMajority, explainQuorum, explainUncounted } from '#shared/record/adoption/explain.ts'
 import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
 import { countOf } from '#shared/record/adoption/rounds.ts'
+import { hasOnlyShares } from '#shared/record/adoption/rule.ts'
 import type { Meeting } from '#shared/record/meeting.ts'
 import { codeLine } from '../export/adoption.ts'
 import type { Report } from '../export/discussion.ts'
@@ -44,6 +46,9 @@ export type Facts = PaperSource & {
   voters: string
   /** Null for a show of hands, or while it is not chosen. */
   method: string | null
+  rule: string
+  /** The rule again, for the papers besides the minutes, if it is the committee's own and not one of shares. */
+  ownRule: string | false
   figures: Figures
   codeLine: string
   /** What was first recorded of the meeting, and why it was changed. */
@@ -84,11 +89,22 @@ function methodOf({ meeting: { method, rule }, lang }: PaperSource): string | nu
   return method !== null && rule.secret ? WORDS[lang].methods.secret : null
 }
 
+function ruleOf({ meeting: { rule, body }, lang }: PaperSource): string {
+  const words = WORDS[lang]
+  const { people } = rule.attendance
+  const quorum =
+    people === undefined
+      ? explainQuorum(rule, lang, 'eligible')
+      : words.people(people ?? SHORT_BLANK, words.voters[body])
+  return words.rule(quorum, explainMajority(rule, lang)) + explainUncounted(rule, lang)
+}
+
 export function factsOf(source: PaperSource): Facts {
   const { lang, locale, meeting, committee, isAmendment } = source
   const words = WORDS[lang]
   const title = source.title?.replace(/\s*[（(](?:(?:修[订訂])?草案|draft)[）)]$/iu, '') ?? BLANK
   const name = fullName(source)
+  const rule = ruleOf(source)
   const date = meeting.date ? formatDate(meeting.date, lang, locale) : words.blankDate
   const weekday = meeting.date ? words.weekday(weekdayOf(parseDate(meeting.date))) : ''
   return {
@@ -102,6 +118,8 @@ export function factsOf(source: PaperSource): Facts {
     time: words.when(date, weekday, meeting.time),
     voters: words.voters[meeting.body],
     method: methodOf(source),
+    rule,
+    ownRule: !hasOnlyShares(meeting.rule) && rule,
     figures: figuresOf(source),
     codeLine: codeLine(codeOf(source.fingerprint), lang),
     corrections: correctionLines(meeting.round ?? {}, lang, locale),

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { EventId } from '#shared/plan/ids.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
+import { MeetingBody } from '#shared/record/adoption/events.ts'
 import { currentRound, type Round, wasAdopted } from '#shared/record/adoption/rounds.ts'
 import { wasConsulted } from '#shared/record/consultation.ts'
 import { isOpinion } from '#shared/record/consultation/progress.ts'
@@ -52,6 +53,7 @@ export const MaterialsRequest = ExportOptions.pick({
     .optional()
     .describe('Added to the zip, which has the task table only on request.'),
   round: EventId.optional(),
+  body: MeetingBody.optional().describe('The kind of meeting, while the plan’s record names none.'),
   /** Of the report and the task table; Word by default. */
   format: ReportFormat.optional(),
   /** Of the binder: only its outline, for a client that puts in the images itself. */

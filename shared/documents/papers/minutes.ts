@@ -2,7 +2,6 @@
 import { laidOut } from '#shared/reading/render/layout.ts'
 import type { RenderedBlock, Table, TextBlock } from '#shared/reading/render/tree.ts'
 import { VoteChoice } from '#shared/record/adoption/events.ts'
-import { explainShare } from '#shared/record/adoption/explain.ts'
 import { CORRECTION_WORDS, reopeningLine } from '#shared/record/adoption/explainCorrections.ts'
 import { resultOf } from '#shared/record/adoption/rounds.ts'
 import { closingNotes } from '../export/adoption.ts'
@@ -124,15 +123,11 @@ function vote(facts: Facts): TextBlock[] {
   const { words, lang, figures, meeting } = facts
   const own = MINUTES_WORDS[lang]
   if (meeting.round?.status === 'withdrawn') return prose(own.withdrawn(meeting.round.end?.reason ?? ''))
-  const { attendance, passing } = meeting.rule
   const list = (name: string, people: readonly string[]): string | false =>
     people.length > 0 && field(facts, name, people.join(words.separator))
   return prose(
     own.held(facts, words.headcount(figures, facts.voters)),
-    own.rule(
-      attendance.numerator > 0 && explainShare(attendance, lang, 'eligible'),
-      explainShare(passing, lang, passing.base),
-    ),
+    facts.rule,
     own.result(words.votes(figures)),
     ...(isNamed(facts) ? VoteChoice.options : []).map((choice) =>
       list(

@@ -48,8 +48,6 @@ export const MINUTES_WORDS = inLanguages({
     vote: '表决情况',
     held: ({ method }: Facts, headcount: string) =>
       `会议${headcount}${method ? `，以${method}方式表决` : ''}。`,
-    rule: (quorum: string | false, majority: string) =>
-      `表决办法：${quorum ? `出席人数${quorum}，` : ''}同意票${majority}为通过。`,
     result: (votes: string) => `表决结果：${votes}。`,
     byTelephone: '（电话表决，主席代录）',
     withdrawn: (reason: string) => `本次表决已撤回，原因：${sentences(reason, '。')}`,
@@ -84,7 +82,6 @@ export const MINUTES_WORDS = inLanguages({
     considered: '與會人員對草案進行了審議。',
     vote: '表決情形',
     held: ({ method }, headcount) => `會議${headcount}${method ? `，以${method}方式表決` : ''}。`,
-    rule: (quorum, majority) => `表決辦法：${quorum ? `出席人數${quorum}，` : ''}同意票${majority}為通過。`,
     result: (votes) => `表決結果：${votes}。`,
     byTelephone: '（電話表決，主席代錄）',
     withdrawn: (reason) => `本次表決已撤回，原因：${sentences(reason, '。')}`,
@@ -119,7 +116,6 @@ export const MINUTES_WORDS = inLanguages({
     considered: 'The meeting considered the draft.',
     vote: 'Vote',
     held: ({ method }, headcount) => `${headcount}${method ? `, deciding by ${method}` : ''}.`,
-    rule: (quorum, majority) => `${quorum ? `A quorum is ${quorum}. ` : ''}Passing takes ${majority}.`,
     result: (votes) => `Result: ${votes}.`,
     byTelephone: ' (by telephone, logged by the chair)',
     withdrawn: (reason) => `The vote was withdrawn: ${sentences(reason, '.')}`,

@@ -92,6 +92,7 @@ export function notice(facts: Facts, today: string): Paper {
       point(0, headings.time, facts.time + (meeting.time || !isAhead ? '' : BLANK)),
       point(1, headings.place, meeting.place || BLANK.repeat(2)),
       point(2, headings.people, own.people(facts)),
+      facts.ownRule,
       observers !== '' && field(facts, words.observers, observers),
       point(3, headings.agenda, ''),
     ),

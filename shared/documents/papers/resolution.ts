@@ -1,7 +1,7 @@
 /** 决议. Before the vote it is the draft resolution, with blanks for the figures. */
 import { paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
-import { theMeeting } from '#shared/record/adoption/bodies.ts'
+import { isCommittee, theMeeting } from '#shared/record/adoption/bodies.ts'
 import { closingNotes } from '../export/adoption.ts'
 import { type Paper, POINTS, prose, signed, title } from './blocks.ts'
 import type { Facts } from './facts.ts'
@@ -11,8 +11,6 @@ import { inLanguages } from './words.ts'
 /** Characters of the 题注 that fit a line. */
 const NOTE_WIDTH = 30
 
-const isCommittee = ({ meeting }: Facts): boolean => meeting.body === 'committee'
-
 const WORDS = inLanguages({
   'zh-Hans': {
     title: ({ plan, isAmendment }: Facts) => [isAmendment ? '关于修订' : '关于', `${plan}的决议`],
@@ -20,7 +18,7 @@ const WORDS = inLanguages({
     met: ({ name, date, meeting: { place } }: Facts, headcount: string) =>
       `${name}于${date}${place && `在${place}`}召开，${headcount}。`,
     considered: (facts: Facts) =>
-      `会议审议了${isCommittee(facts) ? '' : `${facts.committee}提交的`}${facts.draft}。`,
+      `会议审议了${isCommittee(facts.meeting.body) ? '' : `${facts.committee}提交的`}${facts.draft}。`,
     voted: ({ method }: Facts, votes: string) => `经${method ?? ''}表决，${votes}。`,
     decided: ({ plan, isAmendment }: Facts) => `会议决定，通过${isAmendment ? '修订后的' : ''}${plan}。`,
   },
@@ -30,7 +28,7 @@ const WORDS = inLanguages({
     met: ({ name, date, meeting: { place } }, headcount) =>
       `${name}於${date}${place && `在${place}`}召開，${headcount}。`,
     considered: (facts) =>
-      `會議審議了${isCommittee(facts) ? '' : `${facts.committee}提交的`}${facts.draft}。`,
+      `會議審議了${isCommittee(facts.meeting.body) ? '' : `${facts.committee}提交的`}${facts.draft}。`,
     voted: ({ method }, votes) => `經${method ?? ''}表決，${votes}。`,
     decided: ({ plan, isAmendment }) => `會議決定，通過${isAmendment ? '修訂後的' : ''}${plan}。`,
   },
@@ -59,6 +57,7 @@ export function resolution(facts: Facts): Paper {
       ...prose(
         own.met(facts, words.headcount(figures, facts.voters)),
         own.considered(facts) + own.voted(facts, words.votes(figures)),
+        facts.ownRule,
         own.decided(facts),
         meeting.requests,
       ),

@@ -21,6 +21,8 @@ const people = (committee: string, members: string, delegates: string): Record<M
   members,
   teachers: delegates,
   workers: delegates,
+  'committee-meeting': committee,
+  'general-meeting': members,
 })
 
 const chinese = {
@@ -48,6 +50,9 @@ export const WORDS = inLanguages({
     voters: people('委员', '会员', '代表'),
     choices: { yes: '同意', no: '反对', abstain: '弃权' },
     methods: { named: '在线记名投票', secret: '无记名投票' },
+    people: (count: Figure, _voters: string) => `达到${count}人`,
+    rule: (quorum: string | null, majority: string) =>
+      `表决办法：${quorum ? `出席人数${quorum}，` : ''}同意票${majority}为通过。`,
     headcount: ({ eligible, present }: Figures, voters: string) =>
       `应到${voters}${eligible}人，实到${present}人`,
     votes: ({ yes, no, abstain, invalid }: Figures) =>
@@ -64,6 +69,8 @@ export const WORDS = inLanguages({
     voters: people('委員', '會員', '代表'),
     choices: { yes: '同意', no: '反對', abstain: '棄權' },
     methods: { named: '線上記名投票', secret: '無記名投票' },
+    people: (count) => `達到${count}人`,
+    rule: (quorum, majority) => `表決辦法：${quorum ? `出席人數${quorum}，` : ''}同意票${majority}為通過。`,
     headcount: ({ eligible, present }, voters) => `應到${voters}${eligible}人，實到${present}人`,
     votes: ({ yes, no, abstain, invalid }) =>
       `同意${yes}票，反對${no}票，棄權${abstain}票${invalid === 0 ? '' : `，無效${invalid}票`}`,
@@ -87,6 +94,8 @@ export const WORDS = inLanguages({
     voters: people('committee members', 'members', 'delegates'),
     choices: { yes: 'For', no: 'Against', abstain: 'Abstain' },
     methods: { named: 'a named online vote', secret: 'secret ballot' },
+    people: (count, voters) => `${count} ${count === 1 ? 'person' : voters}`,
+    rule: (quorum, majority) => `${quorum ? `A quorum is ${quorum}. ` : ''}Passing takes ${majority}.`,
     headcount: ({ eligible, present }, voters) => `${present} of ${eligible} ${voters} took part`,
     votes: ({ yes, no, abstain, invalid }) =>
       `${yes} for, ${no} against, ${abstain} abstaining${invalid === 0 ? '' : `, ${invalid} invalid`}`,

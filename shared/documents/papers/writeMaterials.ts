@@ -5,6 +5,7 @@ import { paperLang } from '#shared/plan/lang.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { Version } from '#shared/record/adoption/redline.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
+import { withBody } from '#shared/record/meeting.ts'
 import { writeReport } from '../export/consultationReport.ts'
 import { writeDocx } from '../export/docx/writeDocx.ts'
 import { type ExportedFile, exportPlan, type ExportSource } from '../export/exportPlan.ts'
@@ -70,10 +71,11 @@ export async function writeMaterials(
   const { locale } = request
   const lang = paperLang(document.lang, source.committee)
   const names = MATERIAL_NAMES[lang]
+  const record = { ...source, locale, state: withBody(source.state, request.body) }
   // Read before the first await, so that every paper has the same text and code.
   const meetings = new Map<Round | undefined, Facts>()
   const factsFor = (past: Round | undefined): Facts => {
-    const facts = meetings.get(past) ?? factsOf(paperSource({ ...source, locale }, document, past))
+    const facts = meetings.get(past) ?? factsOf(paperSource(record, document, past))
     meetings.set(past, facts)
     return facts
   }

@@ -24,7 +24,7 @@ import {
   wasAdopted,
   withChanges,
 } from './rounds.ts'
-import { addsUp, evaluate } from './rule.ts'
+import { addsUp, evaluate, quorumFault } from './rule.ts'
 
 /** `at` is the server's time. A device passes null, which skips the checks that need a clock. */
 export type Actor = { user: UserId; role: Role; at: number | null }
@@ -43,6 +43,11 @@ function validateTerms(terms: RoundTerms, { user, at }: Actor): Rejection | null
   if (hasDuplicates(accounts) || (roster.length + unlisted > 0 && roster.length + unlisted !== eligible))
     return 'roster-invalid'
   if (hasDuplicates(tellers) || tellers.includes(user)) return 'tellers-required'
+  if (quorumFault(rule, eligible) !== null)
+    return {
+      field: 'body.rule.attendance.people',
+      reason: `Expected a quorum from 1 to the ${eligible} who are eligible`,
+    }
   if (method === 'meeting')
     return closesAt === null
       ? null

@@ -26,7 +26,11 @@ export const VoteChoice = z.enum(['yes', 'no', 'abstain'])
 export type VoteChoice = z.infer<typeof VoteChoice>
 
 /** 委员会, 会员大会, 教代会 and 职代会. */
-export const MeetingBody = z.enum(['committee', 'members', 'teachers', 'workers'])
+export const CHINESE_BODIES = ['committee', 'members', 'teachers', 'workers'] as const
+/** The meetings of an association that follows its own constitution. An English plan is offered these. */
+export const ASSOCIATION_BODIES = ['committee-meeting', 'general-meeting'] as const
+
+export const MeetingBody = z.enum([...CHINESE_BODIES, ...ASSOCIATION_BODIES])
 export type MeetingBody = z.infer<typeof MeetingBody>
 
 /** Already held, named votes in the app, or counted in the room after the text is frozen. */

@@ -1,16 +1,25 @@
 /** A rule and its arithmetic in words, for screens, minutes and the public page. */
 import type { Plan } from '#shared/plan/plan.ts'
-import type { Result, Rule, Threshold } from './rule.ts'
+import { type Result, type Rule, type Threshold, votesCast } from './rule.ts'
 
 type Lang = Plan['lang']
 type Base = Rule['passing']['base']
 type Wording = {
   /** Without a base, the share stands alone. */
   share: (threshold: Threshold, base?: Base) => string
+  /** A quorum in people, which is null until the committee states it. */
+  people: (people: number | null) => string
+  /** Says of a number needed that the rule states it. */
+  stated: string
   /** `attendance` is null if the rule sets no quorum. */
-  rule: (attendance: string | null, passing: string) => string
+  rule: (attendance: string | null, passing: string, base: Base) => string
+  /** What a majority of the votes cast leaves out. */
+  notCast: string
+  /** Follows the count under such a rule. */
+  cast: (votes: number) => string
   attendance: (result: Result, share: string | null, short: number) => string
-  passing: (result: Result, share: string, short: number) => string
+  count: (result: Result) => string
+  passing: (needed: number, share: string, short: number) => string
 }
 
 const DIGITS = '〇一二三四五六七八九十'
@@ -41,40 +50,68 @@ const chineseShare =
 
 const WORDING: Record<Lang, Wording> = {
   'zh-Hans': {
-    share: chineseShare('超过', '达到', '全部', { eligible: '应到人数的', present: '实到人数的' }),
+    share: chineseShare('超过', '达到', '全部', {
+      eligible: '应到人数的',
+      present: '实到人数的',
+      cast: '同意票与反对票之和的',
+    }),
+    people: (people) => (people === null ? '达到规定人数' : `达到${people}人`),
+    stated: '规定人数',
+    notCast: '弃权票和无效票不计入。',
+    cast: (votes) => (votes === 0 ? '无人投同意票或反对票。' : `同意票与反对票共${votes}票。`),
     rule: (attendance, passing) =>
       `${attendance ? `到会的人${attendance}，且` : ''}同意票${passing}，即为通过。`,
     attendance: ({ eligible, present, presentNeeded }, share, short) =>
       `应到${eligible}人，实到${present}人。` +
       `开会需要${presentNeeded}人${share ? `（${share}）` : ''}，${short > 0 ? `还差${short}人` : '人数已够'}。`,
-    passing: ({ yes, no, abstain, invalid, yesNeeded }, share, short) =>
-      `同意${yes}票，反对${no}票，弃权${abstain}票${invalid > 0 ? `，无效${invalid}票` : ''}。` +
+    count: ({ yes, no, abstain, invalid }) =>
+      `同意${yes}票，反对${no}票，弃权${abstain}票${invalid > 0 ? `，无效${invalid}票` : ''}。`,
+    passing: (yesNeeded, share, short) =>
       `通过需要${yesNeeded}票（${share}），${short > 0 ? `还差${short}票` : '票数已够'}。`,
   },
   'zh-Hant': {
-    share: chineseShare('超過', '達到', '全部', { eligible: '應到人數的', present: '實到人數的' }),
+    share: chineseShare('超過', '達到', '全部', {
+      eligible: '應到人數的',
+      present: '實到人數的',
+      cast: '同意票與反對票之和的',
+    }),
+    people: (people) => (people === null ? '達到規定人數' : `達到${people}人`),
+    stated: '規定人數',
+    notCast: '棄權票和無效票不計入。',
+    cast: (votes) => (votes === 0 ? '無人投同意票或反對票。' : `同意票與反對票共${votes}票。`),
     rule: (attendance, passing) =>
       `${attendance ? `到會的人${attendance}，且` : ''}同意票${passing}，即為通過。`,
     attendance: ({ eligible, present, presentNeeded }, share, short) =>
       `應到${eligible}人，實到${present}人。` +
       `開會需要${presentNeeded}人${share ? `（${share}）` : ''}，${short > 0 ? `還差${short}人` : '人數已足'}。`,
-    passing: ({ yes, no, abstain, invalid, yesNeeded }, share, short) =>
-      `同意${yes}票，反對${no}票，棄權${abstain}票${invalid > 0 ? `，無效${invalid}票` : ''}。` +
+    count: ({ yes, no, abstain, invalid }) =>
+      `同意${yes}票，反對${no}票，棄權${abstain}票${invalid > 0 ? `，無效${invalid}票` : ''}。`,
+    passing: (yesNeeded, share, short) =>
       `通過需要${yesNeeded}票（${share}），${short > 0 ? `還差${short}票` : '票數已足'}。`,
   },
   en: {
     share(threshold, base) {
       const fraction = `${threshold.numerator}/${threshold.denominator}`
       const part = `${threshold.strict ? 'more than' : 'at least'} ${ENGLISH_FRACTIONS[fraction] ?? fraction}`
-      return (isAll(threshold) ? 'all' : part) + (base ? ` of those ${base}` : '')
+      const whole = base === 'cast' ? 'the votes cast' : `those ${base}`
+      return (isAll(threshold) ? 'all' : part) + (base ? ` of ${whole}` : '')
     },
-    rule: (attendance, passing) =>
-      `It passes if ${attendance ? `${attendance} attend and ` : ''}${passing} vote for it.`,
+    people: (people) =>
+      people === null ? 'enough people' : people === 1 ? 'one or more' : `at least ${people}`,
+    stated: 'the quorum',
+    rule: (attendance, passing, base) =>
+      `It passes if ${attendance ? `${attendance} attend and ` : ''}${passing} ${base === 'cast' ? 'are' : 'vote'} for it.`,
+    notCast: ' Abstentions and invalid papers are not votes cast.',
+    cast: (votes) =>
+      votes === 0
+        ? 'Nobody voted for or against. '
+        : `${votes} ${votes === 1 ? 'vote was' : 'votes were'} cast. `,
     attendance: ({ eligible, present, presentNeeded }, share, short) =>
       `${present} of ${eligible} present. ` +
       `The meeting needs ${presentNeeded}${share ? ` (${share})` : ''}: ${short > 0 ? `${short} short` : 'enough'}.`,
-    passing: ({ yes, no, abstain, invalid, yesNeeded }, share, short) =>
-      `${yes} for, ${no} against, ${abstain} abstaining${invalid > 0 ? `, ${invalid} invalid` : ''}. ` +
+    count: ({ yes, no, abstain, invalid }) =>
+      `${yes} for, ${no} against, ${abstain} abstaining${invalid > 0 ? `, ${invalid} invalid` : ''}. `,
+    passing: (yesNeeded, share, short) =>
       `Passing takes ${yesNeeded} (${share}): ${short > 0 ? `${short} short` : 'enough'}.`,
   },
 }
@@ -82,16 +119,31 @@ const WORDING: Record<Lang, Wording> = {
 export const explainShare = (threshold: Threshold, lang: Lang, base?: Base): string =>
   WORDING[lang].share(threshold, base)
 
-const quorum = ({ attendance }: Rule, lang: Lang): string | null =>
-  attendance.numerator === 0 ? null : explainShare(attendance, lang)
+/** Null if the rule sets no quorum. With a base, a share names it. */
+export function explainQuorum({ attendance }: Rule, lang: Lang, base?: 'eligible'): string | null {
+  if (attendance.people !== undefined) return WORDING[lang].people(attendance.people)
+  return attendance.numerator === 0 ? null : explainShare(attendance, lang, base)
+}
 
-const majority = ({ passing }: Rule, lang: Lang): string => explainShare(passing, lang, passing.base)
+export const explainMajority = ({ passing }: Rule, lang: Lang): string =>
+  explainShare(passing, lang, passing.base)
+
+/** A sentence to append to a rule that counts only the votes cast. It is empty for other rules. */
+export const explainUncounted = ({ passing }: Rule, lang: Lang): string =>
+  passing.base === 'cast' ? WORDING[lang].notCast : ''
 
 export const explainRule = (rule: Rule, lang: Lang): string =>
-  WORDING[lang].rule(quorum(rule, lang), majority(rule, lang))
+  WORDING[lang].rule(explainQuorum(rule, lang), explainMajority(rule, lang), rule.passing.base) +
+  explainUncounted(rule, lang)
 
 /** One line on attendance and one on the votes. */
-export const explainResult = (rule: Rule, result: Result, lang: Lang): string[] => [
-  WORDING[lang].attendance(result, quorum(rule, lang), result.presentNeeded - result.present),
-  WORDING[lang].passing(result, majority(rule, lang), result.yesNeeded - result.yes),
-]
+export function explainResult(rule: Rule, result: Result, lang: Lang): string[] {
+  const words = WORDING[lang]
+  const quorum = rule.attendance.people === undefined ? explainQuorum(rule, lang) : words.stated
+  return [
+    words.attendance(result, quorum, result.presentNeeded - result.present),
+    words.count(result) +
+      (rule.passing.base === 'cast' ? words.cast(votesCast(result)) : '') +
+      words.passing(result.yesNeeded, explainMajority(rule, lang), result.yesNeeded - result.yes),
+  ]
+}

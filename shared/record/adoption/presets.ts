@@ -1,6 +1,6 @@
 import { canonical } from '../journal.ts'
 import type { MeetingBody } from './events.ts'
-import type { Rule, Threshold } from './rule.ts'
+import { quorumOf, type Rule, type Threshold } from './rule.ts'
 
 const MORE_THAN_HALF: Threshold = { numerator: 1, denominator: 2, strict: true }
 const HALF: Threshold = { numerator: 1, denominator: 2, strict: false }
@@ -16,6 +16,7 @@ export const PRESET_IDS = [
   'congress-shanghai',
   'residents',
   'village-representatives',
+  'votes-cast',
 ] as const
 export type PresetId = (typeof PRESET_IDS)[number]
 
@@ -45,9 +46,15 @@ export const PRESETS: Record<PresetId, { rule: Rule; source: string | null }> = 
     rule: { ...OPEN_VOTE, attendance: TWO_THIRDS, passing: { ...MORE_THAN_HALF, base: 'present' } },
     source: '《村民委员会组织法》（2018年）第二十六条',
   },
+  'votes-cast': {
+    rule: { ...OPEN_VOTE, attendance: quorumOf(null), passing: { ...MORE_THAN_HALF, base: 'cast' } },
+    source: null,
+  },
 }
 
-const shares = ({ attendance, passing }: Rule): string => canonical([attendance, passing])
+/** A quorum in people matches a preset whatever its number. */
+const shares = ({ attendance, passing }: Rule): string =>
+  canonical([{ ...attendance, people: undefined }, passing])
 
 /**
  * The preset that a rule matches, so that an edited rule never cites a source. The regulations on congresses ask for

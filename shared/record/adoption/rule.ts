@@ -16,12 +16,46 @@ const isReachable = ({ numerator, denominator, strict }: Threshold): boolean =>
 
 const Days = z.int().min(0).max(365)
 
+/** The share of eligible voters who must attend, or their number. */
+const Quorum = z
+  .object({
+    ...fraction,
+    people: z
+      .int()
+      .min(1)
+      .max(MAX_VOTERS)
+      .nullable()
+      .optional()
+      .describe(
+        'A quorum in people, or null until it is stated. It replaces the share, which must be 1/1 and strict.',
+      ),
+  })
+  .refine(
+    (quorum) => quorum.people !== undefined || isReachable(quorum),
+    'Expected a share that can be reached',
+  )
+  .refine(
+    ({ people, numerator, denominator, strict }) =>
+      people === undefined || (numerator === 1 && denominator === 1 && strict),
+    'Expected the share 1/1 and strict beside a number of people',
+  )
+
+/**
+ * Earlier releases drop `people` when they parse a rule. They refuse this unreachable share, and so skip the round
+ * and ask for an upgrade instead of counting it by another quorum.
+ */
+export const quorumOf = (people: number | null): z.infer<typeof Quorum> => ({
+  numerator: 1,
+  denominator: 1,
+  strict: true,
+  people,
+})
+
 export const Rule = z.object({
-  /** The share of eligible voters who must attend. */
-  attendance: z.object(fraction).refine(isReachable, 'Expected a share that can be reached'),
-  /** The share of `base` that must vote yes. */
+  attendance: Quorum,
+  /** The share of `base` that must vote yes. The votes `cast` are those for and against. */
   passing: z
-    .object({ ...fraction, base: z.enum(['eligible', 'present']) })
+    .object({ ...fraction, base: z.enum(['eligible', 'present', 'cast']) })
     .refine(
       (passing) => passing.numerator > 0 && isReachable(passing),
       'Expected a share above 0 that can be reached',
@@ -50,11 +84,30 @@ export function needed({ numerator, denominator, strict }: Threshold, base: numb
   return Math.max(1, strict || remainder > 0 ? quotient + 1 : quotient)
 }
 
+/** Whether the rule has only shares of those eligible or present, as all rules had before release 0.7. */
+export const hasOnlyShares = ({ attendance, passing }: Rule): boolean =>
+  attendance.people === undefined && passing.base !== 'cast'
+
+/** Abstentions and invalid ballots are not cast. */
+export const votesCast = ({ yes, no }: Count): number => yes + no
+
+/** A quorum that nobody has stated is never met. */
 export function evaluate({ attendance, passing }: Rule, count: Count): Result {
-  const presentNeeded = needed(attendance, count.eligible)
-  const yesNeeded = needed(passing, count[passing.base])
+  const presentNeeded =
+    attendance.people === undefined ? needed(attendance, count.eligible) : (attendance.people ?? Infinity)
+  const yesNeeded = needed(passing, passing.base === 'cast' ? votesCast(count) : count[passing.base])
   const outcome = count.present < presentNeeded ? 'no-quorum' : count.yes < yesNeeded ? 'rejected' : 'adopted'
   return { ...count, presentNeeded, yesNeeded, outcome }
+}
+
+/** Why a body of this size cannot vote under the rule's quorum, or null. */
+export function quorumFault(
+  { attendance: { people } }: Rule,
+  eligible: number,
+): 'unstated' | 'too-high' | null {
+  if (people === undefined) return null
+  if (people === null || people < 1 || !Number.isInteger(people)) return 'unstated'
+  return people > eligible ? 'too-high' : null
 }
 
 /** Whether everyone present is eligible and counted exactly once. */

@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { changeBody, changedDetails } from '../../../client/features/adoption/details/changes.ts'
+import {
+  changeBody,
+  changedDetails,
+  detailsForNewPlan,
+} from '../../../client/features/adoption/details/changes.ts'
 import {
   changeMethod,
   changeVoters,
@@ -17,10 +21,12 @@ import {
 } from '../../../client/features/adoption/tallyDraft.ts'
 import { randomId } from '../../../server/store/secrets.ts'
 import { EventId, UserId } from '#shared/plan/ids.ts'
+import { ruleFor } from '#shared/record/adoption/bodies.ts'
 import { decideAdoption } from '#shared/record/adoption/decide.ts'
 import { AdoptionEvent, MeetingBody, MeetingMethod } from '#shared/record/adoption/events.ts'
 import { PRESET_IDS, PRESETS } from '#shared/record/adoption/presets.ts'
 import { roundsOf } from '#shared/record/adoption/rounds.ts'
+import { quorumOf } from '#shared/record/adoption/rule.ts'
 import type { Role } from '#shared/record/roles.ts'
 import type { MemberRow } from '#shared/wire/api.ts'
 
@@ -49,6 +55,7 @@ const form = (edits: Partial<MotionDraft> = {}, sources: Partial<DraftSources> =
     isHeld: false,
     fallback: 'held',
     today: '2026-01-08',
+    lang: 'zh-Hans',
     ...sources,
   })
 
@@ -95,12 +102,52 @@ test('no body, method and preset is a dead end: online votes are named, and pape
   for (const body of MeetingBody.options)
     for (const method of MeetingMethod.options)
       for (const rule of [null, ...PRESET_IDS.map((id) => PRESETS[id].rule)]) {
-        const chosen = form({ body, rule, tally: { present: 3, yes: 3, signedBy: ['赵老师'] } })
+        const { attendance } = ruleFor({ body, rule }, method)
+        const stated =
+          attendance.people === null ? { ...PRESETS['votes-cast'].rule, attendance: quorumOf(2) } : rule
+        const chosen = form({ body, rule: stated, tally: { present: 3, yes: 3, signedBy: ['赵老师'] } })
         const event = eventOfDraft({ ...chosen, ...changeMethod(chosen, method) }, everyone, text)
         const actor = { user: chair.id, role: chair.role, at: null }
         expect(decideAdoption([], actor, AdoptionEvent.parse(event))).toBeNull()
         if (method !== 'held') expect(event.rule.secret).toBe(method === 'paper')
       }
+})
+
+describe('an English plan', () => {
+  const lang = 'en'
+  const rule = { ...PRESETS['votes-cast'].rule, attendance: quorumOf(3) }
+
+  test('starts on a committee meeting that counts the votes cast, and gives no result without a quorum', () => {
+    const draft = form({ tally: { present: 3, yes: 3 } }, { lang })
+    const event = eventOfDraft(draft, everyone, text)
+    expect(event).toMatchObject({ body: 'committee-meeting', eligible: 3, rule: PRESETS['votes-cast'].rule })
+    expect(previewResult(event.rule, 3, tallyOfDraft(draft.tally, draft))).toBeNull()
+    expect(eventOfDraft(form(), everyone, text)).toMatchObject({
+      body: 'committee',
+      rule: PRESETS.committee.rule,
+    })
+  })
+
+  test('keeps the meeting that an earlier release stored, with its rule', () => {
+    const draft = form({}, { lang, state: { meeting: { body: 'committee' }, rounds: [] } })
+    expect(eventOfDraft(draft, everyone, text).rule).toEqual(PRESETS.committee.rule)
+  })
+
+  test('takes over a stated quorum, which a Chinese plan does not', () => {
+    const earlier = { body: 'general-meeting', rule } as const
+    expect(detailsForNewPlan(earlier, lang)).toEqual(earlier)
+    expect(detailsForNewPlan(earlier, 'zh-Hant')).toBeUndefined()
+    expect(detailsForNewPlan({ body: 'committee', rule: null }, lang)?.body).toBe('committee-meeting')
+    expect(detailsForNewPlan({ body: 'committee', rule: PRESETS.residents.rule }, lang)?.body).toBe(
+      'committee',
+    )
+  })
+
+  test('asks again for the quorum of another meeting, and needs no tellers once paper ballots are dropped', () => {
+    const draft = form({ rule, name: 'AGM 2026' }, { lang })
+    expect(changeBody(draft, 'general-meeting')).toMatchObject({ rule: null, name: 'AGM 2026' })
+    expect(changeMethod({ ...draft, ...changeMethod(draft, 'paper') }, 'held').rule).toEqual(rule)
+  })
 })
 
 describe('the defaults', () => {

@@ -12,7 +12,12 @@ const table = parse<Record<Share, number>>(
 )
 const lookUp = (share: Share, people: number): number => table[people - 1]?.[share] ?? Infinity
 
-const WORDING: Record<PresetId, [attendance: Share, passing: Share, of: 'all' | 'present']> = {
+const SHARE_PRESETS = PRESET_IDS.filter((id) => id !== 'votes-cast')
+
+const WORDING: Record<
+  Exclude<PresetId, 'votes-cast'>,
+  [attendance: Share, passing: Share, of: 'all' | 'present']
+> = {
   committee: ['moreThanHalf', 'moreThanHalf', 'all'],
   school: ['twoThirds', 'moreThanHalf', 'all'],
   congress: ['twoThirds', 'moreThanHalf', 'all'],
@@ -21,7 +26,7 @@ const WORDING: Record<PresetId, [attendance: Share, passing: Share, of: 'all' | 
   'village-representatives': ['twoThirds', 'moreThanHalf', 'present'],
 }
 
-test.each(PRESET_IDS)('[V1] %s matches the independent table for every count up to 60 members', (id) => {
+test.each(SHARE_PRESETS)('[V1] %s matches the independent table for every count up to 60 members', (id) => {
   const [attendance, passing, of] = WORDING[id]
   const rule = Rule.parse(PRESETS[id].rule)
   const wrong = []

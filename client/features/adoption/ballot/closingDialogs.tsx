@@ -58,7 +58,11 @@ export function AnnounceDialog({ isProjected, ...props }: RoundDialogProps & { i
       help="voting"
       title={steps.announce}
       footer={
-        isProjected ? <p className="small strong">{words.willClose}</p> : <Consequence result={result} />
+        isProjected ? (
+          <p className="small strong">{words.willClose}</p>
+        ) : (
+          <Consequence rule={round.rule} result={result} />
+        )
       }
       action={{ label, run }}
       onClose={onClose}
@@ -111,7 +115,7 @@ export function TallyDialog(props: RoundDialogProps) {
     <FormDialog
       help="voting"
       title={steps.tally}
-      footer={<Consequence result={result} />}
+      footer={<Consequence rule={round.rule} result={result} />}
       action={{ label, run, disabled: result === null }}
       onClose={onClose}
     >
@@ -153,7 +157,7 @@ export function ConfirmTallyDialog(props: RoundDialogProps) {
     <FormDialog
       help="voting"
       title={steps.confirm}
-      footer={<Consequence result={result} />}
+      footer={<Consequence rule={round.rule} result={result} />}
       action={{ label: steps.confirm, run, disabled: isStale }}
       onClose={props.onClose}
     >

@@ -1,4 +1,5 @@
-import { bodyInName, ruleFor } from '#shared/record/adoption/bodies.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { bodyInName, isAssociation, ruleFor, usualBody } from '#shared/record/adoption/bodies.ts'
 import { type MeetingBody, MeetingDetails } from '#shared/record/adoption/events.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
 import { isWithin, plannedMeetingDates } from '#shared/record/dates.ts'
@@ -20,14 +21,24 @@ export function detailsAfter(round: Round): Changes {
   return { ...details, method, rule: isDerived ? null : rule }
 }
 
+/** What a new plan in this language takes over from the meeting that adopted another plan. */
+export function detailsForNewPlan(details: Changes, lang: Plan['lang']): Changes | undefined {
+  if (lang !== 'en' && isAssociation(details.body)) return undefined
+  // A committee that kept the default meeting and rule gets the default of this plan's language.
+  const body = details.body === 'committee' && details.rule === null ? usualBody(lang) : details.body
+  // A roll may not last from one plan to the next.
+  return { ...details, ...(body && { body }), ...(details.voters && { voters: null, eligible: null }) }
+}
+
 /** The typed details. Until they name a body, the plan's last round or an `earlier` meeting fills them in. */
 export function plannedDetails(
   { meeting, rounds }: Pick<PlanState, 'meeting' | 'rounds'>,
   earlier: Changes | undefined,
+  lang: Plan['lang'],
 ): MeetingDetails {
   const last = rounds.at(-1)
   const inherited = last ? detailsAfter(last) : earlier
-  return { ...NO_DETAILS, ...(meeting.body === undefined && inherited), ...meeting }
+  return { ...NO_DETAILS, body: usualBody(lang), ...(meeting.body === undefined && inherited), ...meeting }
 }
 
 /** Another body has its own roll, rule, name and signatory. A typed name stays only if it names that body. */

@@ -1,29 +1,35 @@
 /** The fields of a meeting's details, for every form that asks for some. */
-import { type ComponentProps, useState } from 'react'
-import { paperLang } from '#shared/plan/lang.ts'
+import { type ComponentProps, useRef, useState } from 'react'
 import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
-import type { Plan } from '#shared/plan/plan.ts'
-import { BODY_NAMES, meetingName, signatoryOf } from '#shared/record/adoption/bodies.ts'
-import type { MeetingBody, MeetingDetails } from '#shared/record/adoption/events.ts'
+import {
+  BODY_NAMES,
+  isAssociation,
+  isCommittee,
+  meetingName,
+  ruleFor,
+  signatoryOf,
+} from '#shared/record/adoption/bodies.ts'
+import {
+  ASSOCIATION_BODIES,
+  CHINESE_BODIES,
+  type MeetingBody,
+  type MeetingDetails,
+} from '#shared/record/adoption/events.ts'
+import { MAX_VOTERS, quorumOf } from '#shared/record/adoption/rule.ts'
 import { heldMeetingDates, plannedMeetingDates } from '#shared/record/dates.ts'
 import { useLanguage } from '../../../i18n/language.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { DateField } from '../../../ui/DateField.tsx'
-import { Field, RadioRow, TextArea } from '../../../ui/Field.tsx'
-import { usePlanLang } from '../../../ui/planLang.ts'
+import { Field, NumberField, RadioRow, TextArea } from '../../../ui/Field.tsx'
 import { useMe } from '../../../ui/useMe.ts'
 import { detailWords } from '../messages/details.ts'
 import { splitNames } from '../tallyDraft.ts'
 import { changeBody, type DetailsProps } from './changes.ts'
+import { usePaperLang } from './usePaperLang.ts'
 
 export const MAX_LINE = 200
-
-function usePaperLang(): Plan['lang'] {
-  const language = useLanguage()
-  return paperLang(usePlanLang() ?? language, useMe().committee.name)
-}
 
 /** Names are printed on the papers, so they take their language. */
 export function useMeetingNames(details: MeetingDetails): { name: string; signatory: string } {
@@ -35,17 +41,64 @@ export function useMeetingNames(details: MeetingDetails): { name: string; signat
   }
 }
 
+/** An English plan shows an association's meetings, and the Chinese ones on request. */
 export function BodyField({ details, onChange }: DetailsProps) {
   const words = useMessages(detailWords)
+  const names = BODY_NAMES[useLanguage()]
+  const isEnglish = usePaperLang() === 'en'
+  const [isExpanded, setExpanded] = useState(false)
+  const showsChinese = !isEnglish || isExpanded || !isAssociation(details.body)
+  const showsAssociation = isEnglish || isAssociation(details.body)
+  const bodies = [...(showsAssociation ? ASSOCIATION_BODIES : []), ...(showsChinese ? CHINESE_BODIES : [])]
+  const labels = showsAssociation ? { ...names, committee: words.unionCommittee } : names
+  const question = useRef<HTMLDivElement>(null)
+  const expand = (): void => {
+    setExpanded(true)
+    // The button is about to disappear.
+    question.current?.querySelector<HTMLElement>('input:checked')?.focus()
+  }
   return (
-    <div className="meeting-question">
-      <strong aria-hidden>{words.body}</strong>
+    <div ref={question} className="meeting-question">
+      <div className="row nowrap between">
+        <strong aria-hidden>{words.body}</strong>
+        {!showsChinese && (
+          <Button small variant="link" onClick={expand}>
+            {words.otherBodies}
+          </Button>
+        )}
+      </div>
       <RadioRow<MeetingBody>
         label={words.body}
-        options={BODY_NAMES[useLanguage()]}
+        options={Object.fromEntries(bodies.map((body) => [body, labels[body]]))}
         value={details.body}
-        onChange={(body) => onChange(changeBody(details, body))}
+        onChange={(body) => {
+          // The choices must not move under the pointer.
+          setExpanded(showsChinese)
+          onChange(changeBody(details, body))
+        }}
       />
+    </div>
+  )
+}
+
+/** Shown if the rule states its quorum in people. It starts empty, because only the committee knows it. */
+export function QuorumField({ details, onChange }: DetailsProps) {
+  const words = useMessages(detailWords)
+  const rule = ruleFor(details, details.method === 'named' ? null : details.method)
+  const { people } = rule.attendance
+  if (people === undefined) return null
+  return (
+    <div className="meeting-quorum">
+      <NumberField
+        label={words.quorum}
+        min={1}
+        max={MAX_VOTERS}
+        value={people ?? NaN}
+        onChange={(count) =>
+          onChange({ rule: { ...rule, attendance: quorumOf(Number.isNaN(count) ? null : count) } })
+        }
+      />
+      <p className="hint">{words.quorumHint}</p>
     </div>
   )
 }
@@ -114,9 +167,7 @@ export function PaperFields({ details, onChange }: DetailsProps) {
   const words = useMessages(detailWords)
   const { signatory } = useMeetingNames({ ...details, signatory: '' })
   const { committee } = useMe()
-  const usual = detailWords[usePaperLang()].usualRequests(
-    details.body === 'committee' ? null : committee.name,
-  )
+  const usual = detailWords[usePaperLang()].usualRequests(isCommittee(details.body) ? null : committee.name)
   const line = (key: 'time' | 'place' | 'presider' | 'recorder' | 'contact' | 'signatory', example = '') => (
     <Field
       label={words[key]}

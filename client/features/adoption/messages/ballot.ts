@@ -11,8 +11,10 @@ export const ballotWords = messages({
       withdrawn: '已撤回',
       void: '更正后未达到通过条件，通过无效',
     },
-    willAdopt: (yes: number, eligible: number) =>
-      `${eligible}人中${yes}人同意，达到通过条件。通过后不能撤销，正文只能通过修订来改。`,
+    passes: (yes: number, eligible: number) => `${eligible}人中${yes}人同意，达到通过条件。`,
+    passesAmongCast: (yes: number, cast: number) =>
+      `投同意票或反对票的${cast}人中${yes}人同意，达到通过条件。`,
+    isFinal: '通过后不能撤销，正文只能通过修订来改。',
     willFail: '未达到通过条件，将退回起草。',
     choices: {
       yes: '同意',
@@ -60,8 +62,7 @@ export const ballotWords = messages({
   },
   'zh-Hant': {
     status: { void: '更正後未達通過條件，通過無效' },
-    willAdopt: (yes, eligible) =>
-      `${eligible}人中${yes}人同意，達到通過條件。通過後無法撤銷，內文只能經由修訂更改。`,
+    isFinal: '通過後無法撤銷，內文只能經由修訂更改。',
     willFail: '未達通過條件，將退回起草。',
     pleaseVote: '您尚未投票。',
     byTelephone: '電話投票，主席代為登記',
@@ -82,8 +83,9 @@ export const ballotWords = messages({
       withdrawn: 'Withdrawn',
       void: 'Adoption void: the corrected tally fails the rule',
     },
-    willAdopt: (yes, eligible) =>
-      `This passes with ${yes} of ${eligible} in favour. Adoption is final: only an amendment can change the text.`,
+    passes: (yes, eligible) => `This passes with ${yes} of ${eligible} in favour.`,
+    passesAmongCast: (yes, cast) => `This passes by ${yes} to ${cast - yes}.`,
+    isFinal: ' Adoption is final: only an amendment can change the text.',
     willFail: 'This does not pass. The document returns to draft.',
     choices: {
       yes: 'For',

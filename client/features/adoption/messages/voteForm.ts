@@ -36,6 +36,7 @@ export const voteFormWords = messages({
       `应到 ${eligible} 人，表决名单上只有 ${listed} 人，其余 ${eligible - listed} 人还不能投票，将算作未到会。可先在“成员”页添加他们，或改用纸质表决票。`,
     awaited: (count: number) => `名单上有 ${count} 人尚未加入，加入后才能投票。`,
     tooMany: '表决名单上的人比应到人数多，请核对。',
+    quorumFaults: { unstated: '请填写最少到会人数。', 'too-high': '最少到会人数比应到人数多，请核对。' },
     guests: '这些人是从征求意见的链接进来的。勾选有表决权的人：',
     claims: (names: string) =>
       `${names} 用名单上的姓名，从征求意见的链接进来了。请向本人核实；不是本人的，到“成员”页点“认领有误”。`,
@@ -123,6 +124,10 @@ export const voteFormWords = messages({
       `The roster has ${listed} of the ${eligible} eligible. The other ${eligible - listed} cannot vote yet, and will count as absent. Add them as members first, or use paper ballots.`,
     awaited: (count) => `${count} on the roster must join before they can vote.`,
     tooMany: 'The roster has more people than are eligible.',
+    quorumFaults: {
+      unstated: 'Enter your quorum.',
+      'too-high': 'The quorum is more than the number eligible.',
+    },
     guests: 'These people came by the consultation’s link. Tick those who have a vote:',
     claims: (names) =>
       `${names} came by the consultation’s link under a name on the roster. Check with them. If it was somebody else, undo the claim on the Members page.`,

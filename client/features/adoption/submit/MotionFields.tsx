@@ -12,7 +12,7 @@ import { Button } from '../../../ui/Button.tsx'
 import { DateField } from '../../../ui/DateField.tsx'
 import { Checkbox, NumberField, RadioRow } from '../../../ui/Field.tsx'
 import { useMe } from '../../../ui/useMe.ts'
-import { BodyField, MeetingDateField, NameField, PaperFields } from '../details/fields.tsx'
+import { BodyField, MeetingDateField, NameField, PaperFields, QuorumField } from '../details/fields.tsx'
 import { detailWords } from '../messages/details.ts'
 import { voteFormWords } from '../messages/voteForm.ts'
 import { NoteField, TallyFields } from '../TallyFields.tsx'
@@ -136,6 +136,7 @@ export function MotionQuestions(props: MotionProps) {
           />
         )}
       </div>
+      <QuorumField {...details} />
       {method === 'held' && (
         <TallyFields
           draft={draft.tally}

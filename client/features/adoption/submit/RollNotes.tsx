@@ -1,4 +1,4 @@
-import { rollOf } from '#shared/record/adoption/bodies.ts'
+import { isCommittee, rollOf } from '#shared/record/adoption/bodies.ts'
 import type { MemberRow } from '#shared/wire/api.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../../../api/call.ts'
@@ -37,7 +37,7 @@ export function RollNotes({ draft, members, onChange, reload }: Props) {
     <>
       {warning && <p className="warning-note small">{warning}</p>}
       {awaited > 0 && <p className="hint text-warn">{words.awaited(awaited)}</p>}
-      {draft.body !== 'committee' && guests.length > 0 && (
+      {!isCommittee(draft.body) && guests.length > 0 && (
         <div className="small" role="group" aria-label={words.guests}>
           <p className="text-warn">{words.guests}</p>
           {guests.map((guest) => (

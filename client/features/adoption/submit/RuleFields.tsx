@@ -1,12 +1,13 @@
-import { ruleFor } from '#shared/record/adoption/bodies.ts'
+import { isAssociation, ruleFor } from '#shared/record/adoption/bodies.ts'
 import type { MeetingBody } from '#shared/record/adoption/events.ts'
 import { explainRule, explainShare } from '#shared/record/adoption/explain.ts'
-import { presetOf, PRESETS } from '#shared/record/adoption/presets.ts'
-import type { Rule, Threshold } from '#shared/record/adoption/rule.ts'
+import { type PresetId, presetOf, PRESETS } from '#shared/record/adoption/presets.ts'
+import { quorumOf, type Rule, type Threshold } from '#shared/record/adoption/rule.ts'
 import { useLanguage } from '../../../i18n/language.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Checkbox } from '../../../ui/Field.tsx'
 import { SelectField } from '../../../ui/Select.tsx'
+import { usePaperLang } from '../details/usePaperLang.ts'
 import { ruleWords } from '../messages/rule.ts'
 import type { MotionProps } from './motionDraft.ts'
 
@@ -20,6 +21,7 @@ const both = (numerator: number, denominator: number): Threshold[] =>
 
 const SHARES = [both(1, 3), both(1, 2), both(3, 5), both(2, 3), both(3, 4), both(4, 5), share(1, 1)].flat()
 const QUORUMS = [share(0, 1), ...SHARES]
+const BY_NUMBER = 'people'
 
 const keyOf = ({ numerator, denominator, strict }: Threshold): string =>
   `${numerator}/${denominator} ${strict}`
@@ -27,15 +29,18 @@ const keyOf = ({ numerator, denominator, strict }: Threshold): string =>
 type ShareProps = {
   label: string
   shares: Threshold[]
-  value: Threshold
+  /** Null while a number of people takes the share's place. */
+  value: Threshold | null
   onChange: (share: Threshold) => void
+  /** Offers such a number. */
+  onNumber?: () => void
 }
 
 /** Also lists the current share, which may be any fraction. */
-function ShareField({ label, shares, value, onChange }: ShareProps) {
-  const { noQuorum } = useMessages(ruleWords)
+function ShareField({ label, shares, value, onChange, onNumber }: ShareProps) {
+  const { noQuorum, byNumber } = useMessages(ruleWords)
   const language = useLanguage()
-  const byKey = new Map([value, ...shares].map((one) => [keyOf(one), one]))
+  const byKey = new Map([...(value ? [value] : []), ...shares].map((one) => [keyOf(one), one]))
   const options = [...byKey]
     .toSorted(
       ([, a], [, b]) => a.numerator / a.denominator - b.numerator / b.denominator || +a.strict - +b.strict,
@@ -47,9 +52,13 @@ function ShareField({ label, shares, value, onChange }: ShareProps) {
   return (
     <SelectField<string>
       label={label}
-      options={options}
-      value={keyOf(value)}
-      onChange={(key) => onChange(byKey.get(key) ?? value)}
+      options={onNumber ? [...options, { value: BY_NUMBER, label: byNumber }] : options}
+      value={value ? keyOf(value) : BY_NUMBER}
+      onChange={(key) => {
+        const chosen = byKey.get(key)
+        if (chosen) onChange(chosen)
+        else onNumber?.()
+      }}
     />
   )
 }
@@ -58,6 +67,8 @@ export function RuleSource({ rule, body }: { rule: Rule; body: MeetingBody }) {
   const words = useMessages(ruleWords)
   const preset = presetOf(rule, body)
   const source = preset && PRESETS[preset].source
+  // An association's shares may equal those of a Chinese regulation by chance.
+  if (isAssociation(body)) return <p className="hint">{words.ownRules}</p>
   return <p className="hint">{source ? words.source(source) : words.noSource}</p>
 }
 
@@ -69,25 +80,36 @@ export function RuleFields({ draft, onChange }: Omit<MotionProps, 'members'>) {
   // What the chair chose, before a named vote lifts its secrecy.
   const rule = ruleFor(draft, method === 'named' ? null : method)
   const preset = presetOf(rule, body) ?? presetOf({ ...rule, secret: false }, body) ?? 'custom'
-  const { custom: _custom, ...presets } = words.presets
+  const isEnglish = usePaperLang() === 'en'
+  const { custom, 'votes-cast': votesCast, ...chinese } = words.presets
+  const presets = {
+    ...((isEnglish || preset === 'votes-cast') && { 'votes-cast': votesCast }),
+    ...chinese,
+    ...(preset === 'custom' && { custom }),
+  }
+  const { attendance } = rule
   const change = (fields: Partial<Rule>): void => onChange({ rule: { ...rule, ...fields } })
+  const choose = (id: PresetId): void => {
+    const chosen = PRESETS[id].rule
+    const keepsQuorum = chosen.attendance.people === null && attendance.people !== undefined
+    change({ ...chosen, ...(keepsQuorum && { attendance }), ...(method === 'paper' && { secret: true }) })
+  }
   return (
     <details>
       <summary>{words.rule(explainRule(rule, language))}</summary>
       <SelectField<typeof preset>
         label={words.preset}
-        options={preset === 'custom' ? words.presets : presets}
+        options={presets}
         value={preset}
-        onChange={(id) =>
-          id !== 'custom' && change({ ...PRESETS[id].rule, ...(method === 'paper' && { secret: true }) })
-        }
+        onChange={(id) => id !== 'custom' && choose(id)}
       />
       <div className="columns rule-shares">
         <ShareField
           label={words.attendance}
           shares={QUORUMS}
-          value={rule.attendance}
-          onChange={(attendance) => change({ attendance })}
+          value={attendance.people === undefined ? attendance : null}
+          onChange={(quorum) => change({ attendance: quorum })}
+          onNumber={() => change({ attendance: quorumOf(null) })}
         />
         <ShareField
           label={words.passing}

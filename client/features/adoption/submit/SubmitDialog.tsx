@@ -8,6 +8,7 @@ import {
   useSyncExternalStore,
 } from 'react'
 import { rollOf } from '#shared/record/adoption/bodies.ts'
+import { quorumFault } from '#shared/record/adoption/rule.ts'
 import { freezeBlocker } from '#shared/record/rounds.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { accessApi } from '#shared/wire/routes/access.ts'
@@ -115,13 +116,15 @@ export function SubmitDialog(props: Props) {
   const voters = rollOf(draft, members).length
   const noVoters = members.length === 0 ? words.rosterOffline : words.rosterEmpty
   const rollProblem = voters === 0 ? noVoters : voters > event.eligible && words.tooMany
+  const fault = quorumFault(event.rule, event.eligible)
+  const quorumProblem = fault !== null && words.quorumFaults[fault]
   const problem = blocker
     ? sentences[blocker]
     : isUntitled
       ? words.untitled
       : connected && claims.length > 0
         ? words.unconfirmed
-        : draft.method === 'named' && rollProblem
+        : (draft.method === 'named' && rollProblem) || quorumProblem
   const run = async (): Promise<void> => {
     if (!seen.check()) return
     await finish(() => sendStep(me, session, event))
@@ -134,7 +137,12 @@ export function SubmitDialog(props: Props) {
   const disabled = problem !== false || result === null || seen.change === 'unseen'
   const footer = (
     <>
-      {!disabled && (result ? <Consequence result={result} /> : <p className="hint">{words.freezes}</p>)}
+      {!disabled &&
+        (result ? (
+          <Consequence rule={event.rule} result={result} />
+        ) : (
+          <p className="hint">{words.freezes}</p>
+        ))}
       {problem && (
         <p className="small text-bad" role="alert">
           {problem}

@@ -1,5 +1,6 @@
 import type { UserId } from '#shared/plan/ids.ts'
-import { rollOf, ruleFor } from '#shared/record/adoption/bodies.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { isAssociation, isCommittee, rollOf, ruleFor } from '#shared/record/adoption/bodies.ts'
 import type { MeetingDetails, MeetingMethod, OpeningEvent } from '#shared/record/adoption/events.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
@@ -28,7 +29,7 @@ const MIN_COMMITTEE = 3
 
 /** Whether the roll of a larger body has nobody from outside the committee. */
 export const lacksDelegates = (draft: MotionDraft, members: readonly MemberRow[]): boolean =>
-  draft.body !== 'committee' && rollOf(draft, members).every(({ role }) => mayWrite(role, 'draft'))
+  !isCommittee(draft.body) && rollOf(draft, members).every(({ role }) => mayWrite(role, 'draft'))
 
 /** NaN while the accounts do not tell and the chair has not typed it. */
 export function eligibleOf(draft: MotionDraft, members: readonly MemberRow[]): number {
@@ -74,12 +75,13 @@ export type DraftSources = {
   /** The method if nothing else suggests one. */
   fallback: MeetingMethod
   today: string
+  lang: Plan['lang']
 }
 
 /** Later sources win: an earlier meeting, the details in the record, a refused attempt, this form. */
 export function draftOf(sources: DraftSources): MotionDraft {
-  const { state, earlier, refused, edits, isHeld, isInRoom, fallback, today } = sources
-  const details = plannedDetails(state, earlier)
+  const { state, earlier, refused, edits, isHeld, isInRoom, fallback, today, lang } = sources
+  const details = plannedDetails(state, earlier, lang)
   const planned = isInRoom === true && details.method === 'held' ? null : details.method
   const draft: MotionDraft = {
     ...details,
@@ -96,9 +98,11 @@ export function draftOf(sources: DraftSources): MotionDraft {
     : draft
 }
 
-/** Paper ballots start out secret, also under a rule that the chair chose. */
-export const changeMethod = ({ rule }: MotionDraft, method: MeetingMethod): Partial<MotionDraft> =>
-  method === 'paper' && rule !== null ? { method, rule: { ...rule, secret: true } } : { method }
+/** Paper ballots start out secret, also under a rule that the chair chose. An association's other votes start out open. */
+export function changeMethod({ rule, body }: MotionDraft, method: MeetingMethod): Partial<MotionDraft> {
+  const secret = method === 'paper'
+  return rule !== null && (secret || isAssociation(body)) ? { method, rule: { ...rule, secret } } : { method }
+}
 
 export function eventOfDraft(
   draft: MotionDraft,

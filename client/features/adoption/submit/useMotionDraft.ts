@@ -7,6 +7,7 @@ import type { Journal } from '../../../sync/record/journal.ts'
 import { useDraft } from '../../../ui/useDraft.ts'
 import { useMe } from '../../../ui/useMe.ts'
 import { rememberDetails, wordsOfDetails } from '../details/changes.ts'
+import { usePaperLang } from '../details/usePaperLang.ts'
 import { detailWords } from '../messages/details.ts'
 import { wordsOfTally } from '../tallyDraft.ts'
 import { draftOf, type DraftSources, type MotionDraft } from './motionDraft.ts'
@@ -29,6 +30,7 @@ const unfinished = new WeakMap<Journal, Edits>()
 /** The form's state. However the form is left, the meeting's details go into the record. */
 export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isInRoom }: Options): Form {
   const { user } = useMe()
+  const lang = usePaperLang()
   const [kept] = useState(() => unfinished.get(journal))
   const state = useSyncExternalStore(journal.state.subscribe, journal.state.get)
   const typed = useDraft<Edits>(journal, {
@@ -55,6 +57,7 @@ export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isI
     isInRoom,
     fallback,
     today: today(),
+    lang,
   })
   const isCancelled = useRef(false)
   const leave = useEffectEvent(() => {
