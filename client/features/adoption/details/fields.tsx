@@ -88,7 +88,7 @@ export function QuorumField({ details, onChange }: DetailsProps) {
   const { people } = rule.attendance
   if (people === undefined) return null
   return (
-    <div className="meeting-quorum">
+    <div className="row nowrap">
       <NumberField
         label={words.quorum}
         min={1}
@@ -98,7 +98,7 @@ export function QuorumField({ details, onChange }: DetailsProps) {
           onChange({ rule: { ...rule, attendance: quorumOf(Number.isNaN(count) ? null : count) } })
         }
       />
-      <p className="hint">{words.quorumHint}</p>
+      <p className="hint grow">{words.quorumHint}</p>
     </div>
   )
 }
