@@ -77,8 +77,8 @@ export async function importFile(file: string): Promise<PlanContent> {
   if (planCount > 1)
     console.error(
       tr(
-        `${file} 里有 ${planCount} 份，这里按一份读出；在网页上导入可以分开。`,
-        `${file} holds ${planCount} plans, read here as one. Import it in the browser to split them.`,
+        `${file} 里有 ${planCount} 份，这里按一份读出；用 gongni import 或在网页上导入可以分开。`,
+        `${file} holds ${planCount} plans, read here as one. Import it, in the browser or with gongni import, to split them.`,
       ),
     )
   for (const omission of unused) reportOmission(file, omission)

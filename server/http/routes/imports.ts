@@ -7,8 +7,8 @@ import type { Deps } from '../../features/deps.ts'
 import { importFile, importTarget } from '../../features/import/importFile.ts'
 import { requirePlan } from '../../features/plans/access.ts'
 import { planRow } from '../../features/plans/planRows.ts'
+import { ApiError } from '../../lib/apiError.ts'
 import { KeyedMutex } from '../../lib/mutex.ts'
-import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import { readChunks } from './body.ts'
 import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
 import { apiRouter } from './router.ts'
@@ -33,11 +33,14 @@ export function importRoutes(deps: Deps): Hono {
     const { id } = params()
     await importTarget(deps.store, by, id)
     const options = query()
-    acquireResponseSlot(deps, c, by.user, by.session, id)
-    const result = await uploads.run(by.user, async () => {
+    // A response slot would close the connection while a slow file is still being read.
+    const slot = deps.relay.connectionLimiter.acquire(by.user, by.session, id)
+    if (slot === null) throw new ApiError('too-many')
+    const run = async () => {
       requireDiskQuota(deps, by)
       return importFile(deps, by, id, { ...options, ...(await readUpload(c, importLimit(options.name))) })
-    })
+    }
+    const result = await uploads.run(by.user, run).finally(slot.release)
     if (!result.imported) c.status(200)
     return { plan: await planRow(deps, await requirePlan(deps.store, by, id)), ...result }
   })
