@@ -2,6 +2,7 @@ import type { CommitteeId } from '#shared/plan/ids.ts'
 import { isJoinedChair } from '../features/people/chairs.ts'
 import { FIRST_CHAIR_DAYS, inviteFirstChair } from '../features/people/invitations.ts'
 import { issueLoginLink, RECOVERY_LINK_MS } from '../features/people/logins.ts'
+import { findByFormerName } from '../features/people/renaming.ts'
 import { bilingual, tr } from '../lib/locale.ts'
 import type { Store } from '../store/store.ts'
 import { addressOf, command, needData, withData, CliError } from './command.ts'
@@ -23,7 +24,8 @@ export async function createChairLink(
     return `${label}: ${address}/join#${await inviteFirstChair(store, committee, Date.now())}`
   }
   const named = name === undefined ? chairs : chairs.filter((chair) => chair.name === name)
-  const [chair] = named
+  const renamed = name === undefined ? undefined : await findByFormerName(store, committee, name)
+  const chair = named[0] ?? chairs.find(({ id }) => id === renamed?.id)
   if (chair === undefined || named.length > 1) {
     const names = chairs.map((one) => one.name).join(tr('、', ', '))
     throw new CliError(

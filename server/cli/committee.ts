@@ -5,6 +5,7 @@ import { isJoinedChair } from '../features/people/chairs.ts'
 import { createCommittee } from '../features/people/founding.ts'
 import { appointChair } from '../features/people/membership.ts'
 import { cleanName, findByName, isSameName } from '../features/people/names.ts'
+import { findByFormerName } from '../features/people/renaming.ts'
 import { bilingual, tr } from '../lib/locale.ts'
 import type { Store } from '../store/store.ts'
 import { exportCommittee, importCommittee } from './archive.ts'
@@ -71,7 +72,9 @@ const appoint = command(
     return withData(config, async (store) => {
       const committee = await selectCommittee(store, values.committee)
       const member = await store.transaction(async () => {
-        const found = findByName(await store.members.listWithGuests(committee), wanted)
+        const found =
+          findByName(await store.members.listWithGuests(committee), wanted) ??
+          (values.new ? undefined : await findByFormerName(store, committee, wanted))
         if (found === undefined && !values.new)
           throw noSuchMember(wanted, await store.members.list(committee))
         if (found === undefined || !isJoinedChair(found))

@@ -55,6 +55,18 @@ export async function withFormerNames(
 export const knownMembers = async (store: Store, committee: CommitteeId): Promise<KnownMember[]> =>
   withFormerNames(store, committee, await store.members.list(committee))
 
+/** The one member who used to have this name. A command that names a person keeps working after a renaming. */
+export async function findByFormerName(
+  store: Store,
+  committee: CommitteeId,
+  name: string,
+): Promise<MemberRow | undefined> {
+  const found = (await knownMembers(store, committee)).filter(({ formerNames: names }) =>
+    names?.includes(name),
+  )
+  return found.length === 1 ? found[0] : undefined
+}
+
 export const renameCommittee = (services: Services, by: Session, name: string): Promise<void> =>
   actAs(services, by, mayChangeRole, async (caller, at) => {
     const { committees, journal } = services.store

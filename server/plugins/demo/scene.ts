@@ -9,7 +9,7 @@ import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import type { Deps } from '../../features/deps.ts'
 import { builtIn } from './sample/builtIn.ts'
 import { playScript, sampleYear } from './sample/sample.ts'
-import type { Script } from './sample/script.ts'
+import { IN_ENGLISH, type Script } from './sample/script.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { randomId } from '../../store/secrets.ts'
 import type { Seat } from './device.ts'
@@ -32,27 +32,17 @@ December: Report on the accounts
 
 const english = (year: number): Script => ({
   ...builtIn(year),
-  committee: 'Yunxi School Staff Union (sample)',
-  names: {
-    林晓岚: 'Lin Xiaolan',
-    周明远: 'Zhou Mingyuan',
-    许文静: 'Xu Wenjing',
-    高子衡: 'Gao Ziheng',
-    唐雨桐: 'Tang Yutong',
-    何书宁: 'He Shuning',
-    宋嘉禾: 'Song Jiahe',
-    叶知秋: 'Ye Zhiqiu',
-  },
+  ...IN_ENGLISH,
   content: readSource(englishText(year), () => BlockId.parse(randomId())),
   comments: [
     {
-      by: 'He Shuning',
+      by: '何书宁',
       quote: 'lounges',
       text: 'Please put one on each campus. It is a long walk at noon.',
       answer: 'We will choose one site on each campus.',
     },
     {
-      by: 'Song Jiahe',
+      by: '宋嘉禾',
       quote: 'health checks',
       text: 'Form teachers cannot leave on weekdays. Could there be a weekend session?',
       answer: 'We will book a Saturday morning.',

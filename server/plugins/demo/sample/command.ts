@@ -1,6 +1,6 @@
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
 import { createSample, fitsOnePlan, SampleStage } from './sample.ts'
-import { tr } from '../../../lib/locale.ts'
+import { terminalLanguage, tr } from '../../../lib/locale.ts'
 import { command, withData, CliError } from '../../../cli/command.ts'
 import { openPlans, Unreadable } from '../../../cli/read.ts'
 import type { ServerPlugin } from '../../types.ts'
@@ -47,7 +47,10 @@ export const sample = (plugins: readonly ServerPlugin[]): ReturnType<typeof comm
               `${data} already holds a committee. Name an empty folder with --data.`,
             ),
           )
-        console.log(JSON.stringify(await createSample({ store, plugins, now: Date.now }, stage, own)))
+        const language = terminalLanguage(process.env, process.platform)
+        console.log(
+          JSON.stringify(await createSample({ store, plugins, now: Date.now }, stage, own, language)),
+        )
         console.error(
           tr(
             '示例已生成。对同一文件夹运行 gongni serve，再用 gongni chair-link 登录。',

@@ -18,6 +18,7 @@ import type { Session } from '../../../store/people/sessions.ts'
 import { randomId } from '../../../store/secrets.ts'
 import { createCommittee } from '../../../features/people/founding.ts'
 import { acceptInvite, createInvite } from '../../../features/people/invitations.ts'
+import { renameMember } from '../../../features/people/renaming.ts'
 import { submitEvent } from '../../../features/plans/events.ts'
 import type { EventServices } from '../../../features/plans/hookTypes.ts'
 import { createPlan, type FirstUpdate } from '../../../features/plans/lifecycle.ts'
@@ -26,7 +27,7 @@ import { loadProgress } from '../../year/progress/loadProgress.ts'
 import { draftSummaryDoc } from '../../year/progress/summary.ts'
 import { builtIn } from './builtIn.ts'
 import { ownPlan } from './ownPlan.ts'
-import { CHAIR, GUESTS, type Script } from './script.ts'
+import { CHAIR, GUESTS, IN_ENGLISH, type Script } from './script.ts'
 
 export const SampleStage = z.enum(['draft', 'consultation', 'ballot', 'adopted', 'in-force', 'closed'])
 type SampleStage = z.infer<typeof SampleStage>
@@ -37,7 +38,8 @@ type Sample = {
   script: Script
   doc: Y.Doc
   chair: Session
-  people: Session[]
+  /** By their names in script.ts. */
+  people: Map<string, Session>
   today: Date
   services: Services
   plan: PlanId
@@ -88,7 +90,7 @@ async function consult(sample: Sample, isFinished: boolean): Promise<void> {
   const date = localDate(new Date(end.getTime() - 1))
   await post(sample, chair, { kind: 'consultation-opened', deadline: { date, closesAt: end.getTime() } })
   for (const [index, { by, quote, text, answer }] of sample.script.comments.entries()) {
-    const author = required(people.find(({ name }) => name === by))
+    const author = required(people.get(by))
     const thread = await post(sample, author, { kind: 'comment', anchor: anchorOf(doc, quote), text })
     if (!isFinished && index > 0) continue
     await post(sample, chair, {
@@ -103,7 +105,7 @@ async function consult(sample: Sample, isFinished: boolean): Promise<void> {
 /** An unfinished vote lacks only the chair's, so that a visitor can complete it. */
 async function vote(sample: Sample, isFinished: boolean, meeting: string): Promise<void> {
   const { doc, chair, people, today } = sample
-  const members = people.filter(({ role }) => role === 'member')
+  const members = [...people.values()].filter(({ role }) => role === 'member')
   const roster = [chair, ...members].map(({ user, name }) => ({ id: user, name }))
   const { fingerprint } = freeze(doc)
   const details = {
@@ -154,7 +156,7 @@ async function reportYear(sample: Sample): Promise<string> {
   const { budget, reports } = sample.script.year(progress)
   if (budget !== null) await post(sample, sample.chair, { kind: 'budget-set', amount: budget })
   for (const { by, ...content } of reports) {
-    const author = required(sample.people.find(({ name }) => name === by))
+    const author = required(sample.people.get(by))
     await post(on(sample, content.date), author, {
       kind: 'progress-reported',
       content: { ...content, invented: true },
@@ -197,15 +199,18 @@ export async function playScript(services: Services, stage: SampleStage, script:
   const date = new Date(now())
   const [plan, doc] = [PlanId.parse(randomId()), docOf(script.content)]
   const today = reaches('adopted') ? adoptionDay(script.content, date, reaches('in-force')) : date
-  const nameOf = (name: string): string => script.names?.[name] ?? name
 
-  const signIn = async (secret: string): Promise<Session> =>
-    required(await store.sessions.find(secret, now()))
+  const signIn = async (secret: string, by?: Session): Promise<Session> => {
+    const session = required(await store.sessions.find(secret, now()))
+    const name = script.names?.[session.name] ?? session.name
+    await renameMember(services, by ?? session, session.user, name)
+    return { ...session, name }
+  }
   const { committee, user } = await store.transaction(() =>
-    createCommittee(store, { committee: script.committee, chair: nameOf(CHAIR) }, now()),
+    createCommittee(store, { committee: script.committee, chair: CHAIR }, now()),
   )
   const chair = await signIn(await store.sessions.create(user, committee, now()))
-  const people = [chair]
+  const people = new Map([[CHAIR, chair]])
   const sample = { services, script, plan, doc, chair, people, today }
   await create(sample)
   for (const [hash, file] of script.content.files ?? []) await store.files.add(plan, { ...file, hash })
@@ -216,18 +221,27 @@ export async function playScript(services: Services, stage: SampleStage, script:
       chair,
       InviteBody.parse({ role, days: 1, maxUses: 1, plan }),
     )
-    people.push(await signIn(await acceptInvite(services, token, { name: nameOf(name), former: null })))
+    people.set(name, await signIn(await acceptInvite(services, token, { name, former: null }), chair))
   }
   if (reaches('consultation')) await consult(sample, reaches('ballot'))
   if (reaches('ballot')) await vote(sample, reaches('adopted'), script.meetings.plan)
   const lastDay = reaches('in-force') ? await reportYear(sample) : null
   if (lastDay !== null && reaches('closed')) await closeYear(sample, lastDay)
-  for (const { session } of people) await store.sessions.end(session)
+  for (const { session } of people.values()) await store.sessions.end(session)
   return { committee, plan }
 }
 
-/** Without `own`, the plan is the built-in one. */
-export function createSample(services: Services, stage: SampleStage, own?: PlanContent): Promise<Created> {
+/** Without `own`, the plan is the built-in one. `language` is that of the invented names. */
+export function createSample(
+  services: Services,
+  stage: SampleStage,
+  own?: PlanContent,
+  language: 'zh' | 'en' = 'zh',
+): Promise<Created> {
   const year = sampleYear(stage, new Date(services.now()))
-  return playScript(services, stage, own ? ownPlan(own, stage === 'closed') : builtIn(year))
+  const script = own ? ownPlan(own, stage === 'closed') : builtIn(year)
+  if (language === 'zh') return playScript(services, stage, script)
+  // The user's own plan names its committee.
+  const committee = own ? script.committee : IN_ENGLISH.committee
+  return playScript(services, stage, { ...script, ...IN_ENGLISH, committee })
 }

@@ -14,12 +14,26 @@ export const GUESTS = [
   { name: '叶知秋', role: 'reader' },
 ] as const
 
+export const IN_ENGLISH = {
+  committee: 'Yunxi School Staff Union (sample)',
+  names: {
+    林晓岚: 'Lin Xiaolan',
+    周明远: 'Zhou Mingyuan',
+    许文静: 'Xu Wenjing',
+    高子衡: 'Gao Ziheng',
+    唐雨桐: 'Tang Yutong',
+    何书宁: 'He Shuning',
+    宋嘉禾: 'Song Jiahe',
+    叶知秋: 'Ye Zhiqiu',
+  },
+}
+
 export type SampleReport = ReportContent & { by: string }
 
 /** What happens in a demonstration. */
 export type Script = {
   committee: string
-  /** Replaces the people's names. */
+  /** Renames the people. Texts and commands still find them by their former names, which `by` uses too. */
   names?: Readonly<Record<string, string>>
   content: PlanContent
   meetings: { plan: string; summary: string; place: string }

@@ -1,6 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { createChairLink } from '../../../../server/cli/chairLink.ts'
 import { loadProgress } from '../../../../server/plugins/year/progress/loadProgress.ts'
 import { createSample, SampleStage } from '../../../../server/plugins/demo/sample/sample.ts'
 import { PLUGINS } from '../../../../server/plugins/index.ts'
@@ -9,7 +10,7 @@ import { readSource } from '#shared/reading/reader/source.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { monthlyDigest } from '#shared/plugins/year/progress/digest.ts'
 import { draftSummary } from '#shared/plugins/year/summary/draft.ts'
-import { gongni } from '../../../harness/command.ts'
+import { gongni, gongniWith } from '../../../harness/command.ts'
 import { testId } from '../../../harness/ids.ts'
 import { tempFolder } from '../../../harness/tempFolder.ts'
 import { TestApp } from '../../../harness/testApp.ts'
@@ -60,6 +61,29 @@ test.each([undefined, ownPlan('2025年工会工作计划')])(
     expect(progressTables(progress)[0]?.summary.join()).toContain('虚构')
   },
 )
+
+test('in an English terminal the chair has an English name', async () => {
+  const [file, data] = [join(tempFolder(), 'plan.txt'), join(tempFolder(), 'data')]
+  writeFileSync(file, 'Oakfield PTA plan for 2027\n1. Calendar\nJune: Summer fair. Owner: Tom\n')
+  await gongniWith({ GONGNI_LANG: 'en' }, 'sample', '--from', file, '--data', data)
+  const { out } = await gongni('committee', 'list', '--data', data)
+  expect(out).toContain('Lin Xiaolan')
+  expect(out).not.toMatch(/\p{Script=Han}/u)
+})
+
+test('the released names still find the English sample’s people, as owners and in commands', async () => {
+  const { store, clock } = new TestApp()
+  const services = { store, plugins: PLUGINS, now: () => clock }
+  const { committee, plan } = await createSample(services, 'closed', undefined, 'en')
+  const members = await store.members.list(committee)
+  const names = [await store.committees.nameOf(committee), ...members.map(({ name }) => name)]
+  expect(names.join()).not.toMatch(/\p{Script=Han}/u)
+  expect(await createChairLink(store, '', committee, { name: '林晓岚' })).toContain('Lin Xiaolan')
+  const owner = members.find(({ name }) => name === 'Zhou Mingyuan') ?? expect.fail('no such member')
+  expect(JSON.stringify((await loadProgress(store, plan))?.rows.map(({ owners }) => owners))).toContain(
+    owner.id,
+  )
+})
 
 test('a file that cannot be read creates nothing', async () => {
   const [file, data] = [join(tempFolder(), 'plan.docx'), join(tempFolder(), 'data')]
