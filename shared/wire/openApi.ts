@@ -24,6 +24,13 @@ const SESSIONS = `A browser holds one session per committee, up to 20, in this c
 Cookies ignore the port, so it also gets one named after the installation and port. A request uses the session of the \
 user in its gongni-from header, or else of the plan in its path, or else the newest.`
 
+const ACCESS = `Without an API token, every request except GET needs the server's own Origin header. An operation's \
+roles, all by default, are those that may call it. They still get 403 for what belongs to somebody else, for an event \
+or an earlier text that the role is not allowed, and for what needs a federation.`
+
+const TOKENS = `A token opens only its own plans, with its role, and creates none. An operation that does not list it \
+answers 403, except that POST /plans answers 200 for the id of the token's own plan.`
+
 /** Describes a body, and adds its JSON Schema to `schemas` as `name`. */
 function content(schemas: Schemas, name: string, body: z.ZodType | RawBody, io: Direction): object {
   if (isRaw(body)) return Object.fromEntries(body.mediaTypes.map((type) => [type, {}]))
@@ -106,7 +113,7 @@ export function openApiDocument(cookieName: string): { openapi: string; [field: 
     info: {
       title: 'Gongni API',
       version: '1',
-      description: "Without an API token, every request except GET needs the server's own Origin header.",
+      description: ACCESS,
     },
     servers: [{ url: API_BASE }],
     paths,
@@ -117,7 +124,7 @@ export function openApiDocument(cookieName: string): { openapi: string; [field: 
       },
       securitySchemes: {
         session: { type: 'apiKey', in: 'cookie', name: cookieName, description: SESSIONS },
-        token: { type: 'http', scheme: 'bearer' },
+        token: { type: 'http', scheme: 'bearer', description: TOKENS },
       },
     },
   }

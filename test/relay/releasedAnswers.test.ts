@@ -19,6 +19,8 @@ const CORRECTIONS: Record<string, RegExp> = {
     /\((?:papers|binder) of (?:ballot|amendment)\).*: (?:- .*线上|\+ .*在线)记名投票/u,
   'a summary does not repeat a ticked heading below itself':
     /^a793e3d gongni summary :closedRich \.out: - (?:完成的工作有：去年工作回顾。)?$/u,
+  'no token could ever create a plan or an amendment':
+    /^request POST \/plans(?:\/\{plan\}\/amendment)? \.security\.token: true → missing$/u,
 }
 
 const recorded: Answers = releasedJson('e98e80d', 'answers.json')

@@ -37,7 +37,7 @@ export const adoptionApi = {
     method: 'POST',
     path: '/plans/:plan/amendment',
     summary: 'Start an amendment of an adopted plan; 200 if one is in progress',
-    auth: 'session-or-token',
+    auth: 'session',
     role: mayCreatePlan,
     params: PlanParams,
     response: PlanCreated,
