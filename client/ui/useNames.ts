@@ -12,28 +12,41 @@ import { readMembers } from '../sync/storage/heldFacts.ts'
 import { useMe } from './useMe.ts'
 import { useServerData } from './useServerData.ts'
 
-/** Stores the members' names in the journal, where they stay available offline. */
+/** Stores the names of members and programs in the journal, where they stay available offline. */
 async function fetchNames(journal: Journal): Promise<void> {
   try {
-    const rows = await call(memberApi.names, { params: { plan: journal.plan } })
-    journal.keepMembers(rows.map(({ id, name, circle }) => [id, name, circle]))
+    const rows = await call(memberApi.names, { params: { plan: journal.plan }, query: { programs: '1' } })
+    journal.keepMembers(rows.map(({ id, name, circle, program }) => [id, name, circle, program]))
   } catch (error) {
     if (!(error instanceof NetworkError) && !(error instanceof ApiError)) console.error('names:', error)
   }
 }
 
-/** Fetches the members whenever an open plan connects, because the first form may be opened offline. */
+/**
+ * Fetches the names whenever an open plan connects or gets an event from an unknown author, because the first form
+ * or comment may be opened offline.
+ */
 export function useKeptMembers(session: PlanSession | null): void {
   useEffect(() => {
     if (session === null) return undefined
+    const { journal, facts } = session
+    // A former member's name never arrives, so each author is asked for once.
+    const asked = new Set<UserId>()
     let wasConnected = false
-    const check = (): void => {
-      const { connected } = session.facts.get()
-      if (connected && !wasConnected) void fetchNames(session.journal)
+    const checkConnection = (): void => {
+      const { connected } = facts.get()
+      if (connected && !wasConnected) void fetchNames(journal)
       wasConnected = connected
     }
-    check()
-    return session.facts.subscribe(check)
+    const checkAuthors = (): void => {
+      const { size } = asked
+      const names = journal.names.get()
+      for (const { author } of journal.state.get().entries.values()) if (!names.has(author)) asked.add(author)
+      if (asked.size > size) void fetchNames(journal)
+    }
+    checkConnection()
+    const stops = [facts.subscribe(checkConnection), journal.state.subscribe(checkAuthors)]
+    return () => stops.forEach((stop) => stop())
   }, [session])
 }
 

@@ -55,6 +55,7 @@ export const GLOSSARY: Record<string, string> = {
   打印: '列印',
   運行: '執行',
   程序: '程式',
+  令牌: '權杖',
   磁盤: '磁碟',
   條意見: '則意見',
   條建議: '則建議',

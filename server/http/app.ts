@@ -36,6 +36,7 @@ import { serverRoutes } from './routes/server.ts'
 import { sessionRoutes } from './routes/session.ts'
 import { startRoutes } from './routes/start.ts'
 import { templateRoutes } from './routes/templates.ts'
+import { tokenRoutes } from './routes/tokens.ts'
 import { trashRoutes } from './routes/trash.ts'
 import { versionRoutes } from './routes/versions.ts'
 
@@ -52,6 +53,7 @@ const API: readonly Routes[] = [
   memberRoutes,
   erasureRoutes,
   inviteRoutes,
+  tokenRoutes,
   accessRoutes,
   inboxRoutes,
   planRoutes,

@@ -73,9 +73,9 @@ export const CommitteeEventBody = z.discriminatedUnion('kind', [
   /** The committee came from an archive. `keys` are the public keys that sealed its adopted plans. */
   z.object({ kind: z.literal('imported'), exportedAt: z.int(), keys: z.array(z.string()) }),
   Recovered,
-  /** A token for scripts, made on the command line; the author is the user id that it acts under. */
-  z.object({ kind: z.literal('token-made'), token: z.string(), name, role: Role }),
-  z.object({ kind: z.literal('token-revoked'), token: z.string() }),
+  /** The author is the user id that the API token acts under. `by` is the chair, unless the operator did it. */
+  z.object({ kind: z.literal('token-made'), token: z.string(), name, role: Role, by: UserId.optional() }),
+  z.object({ kind: z.literal('token-revoked'), token: z.string(), by: UserId.optional() }),
 ])
 export type CommitteeEventBody = z.infer<typeof CommitteeEventBody>
 

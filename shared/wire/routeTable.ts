@@ -28,6 +28,7 @@ import { sessionApi } from './routes/session.ts'
 import { startApi } from './routes/start.ts'
 import { templateApi } from './routes/templates.ts'
 import { textApi } from './routes/text.ts'
+import { tokenApi } from './routes/tokens.ts'
 import { trashApi } from './routes/trash.ts'
 import { typedPlanApi } from './routes/typedPlan.ts'
 import { versionApi } from './routes/versions.ts'
@@ -62,6 +63,7 @@ export const ROUTE_TABLE: Record<string, RouteGroup> = {
   start: startApi,
   templates: templateApi,
   text: textApi,
+  tokens: tokenApi,
   trash: trashApi,
   typedPlan: typedPlanApi,
   versions: versionApi,

@@ -21,6 +21,7 @@ import { ShareDialog } from './share.ts'
 import { Shell } from './shell.ts'
 import { Suggesting } from './suggesting.ts'
 import { SyncStatus } from './sync.ts'
+import { TokensDialog } from './tokens.ts'
 import { YearPage } from './year.ts'
 
 /** The page objects of everything but the editor and its tools, which `PlanPage` adds. */
@@ -33,6 +34,7 @@ export class Screens extends Screen {
   readonly home = new HomePage(this.page)
   readonly committee = new CommitteePage(this.page)
   readonly share = new ShareDialog(this.page)
+  readonly tokens = new TokensDialog(this.page)
   readonly sync = new SyncStatus(this.page)
   readonly conflicts = new ConflictDialog(this.page)
   readonly rejectedEdits = new RejectedEditsDialog(this.page)

@@ -1,13 +1,14 @@
 import type { UserId } from '#shared/plan/ids.ts'
 import { splitMentions } from '#shared/record/consultation/mentions.ts'
+import { isProgramName } from '#shared/record/programs.ts'
 import { MAX_MENTIONS } from '#shared/record/threads.ts'
 
 export type Names = ReadonlyMap<UserId, string>
 
-/** The text with the people it mentions, as an event holds them. */
+/** The text with the people it mentions, as an event holds them. A program cannot be mentioned. */
 export function withMentions(text: string, names: Names): { text: string; mentions?: UserId[] } {
   const found = new Set(splitMentions(text, [...names.values()]).map(({ name }) => name))
-  const mentions = [...names].flatMap(([id, name]) => (found.has(name) ? [id] : []))
+  const mentions = [...names].flatMap(([id, name]) => (found.has(name) && !isProgramName(name) ? [id] : []))
   return mentions.length === 0 ? { text } : { text, mentions: mentions.slice(0, MAX_MENTIONS) }
 }
 

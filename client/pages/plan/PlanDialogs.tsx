@@ -23,6 +23,7 @@ const CopyDialog = lazyDialog(() => import('../../features/polish/CopyDialog.tsx
 const PasteDialog = lazyDialog(() => import('../../features/polish/PasteDialog.tsx'))
 const ErasureDialog = lazyDialog(() => import('./ErasureDialog.tsx'))
 const ShareDialog = lazyDialog(() => import('../../features/share/ShareDialog.tsx'))
+const TokensDialog = lazyDialog(() => import('../../features/tokens/TokensDialog.tsx'))
 
 /** The dialogs that the plan's header opens. */
 export function PlanDialogs({ screen }: { screen: PlanScreen }) {
@@ -86,6 +87,7 @@ export function PlanDialogs({ screen }: { screen: PlanScreen }) {
         />
       )}
       {dialog === 'share' && <ShareDialog plan={session.plan} onClose={onClose} />}
+      {dialog === 'tokens' && <TokensDialog session={session} onClose={onClose} />}
     </>
   )
 }

@@ -11,6 +11,7 @@ import { PersonMenu } from '../../features/account/PersonMenu.tsx'
 import { SaveChip } from '../../features/status/SaveChip.tsx'
 import { suggestingWords } from '../../features/suggesting/messages.ts'
 import { useMaySuggest } from '../../features/suggesting/useMaySuggest.ts'
+import { tokenTitle } from '../../features/tokens/title.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { navigate } from '../../lib/router.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -79,6 +80,7 @@ export function PlanHeader({ screen, isAmendment }: Props & { isAmendment: boole
   const words = useMessages(planWords)
   const { find } = useMessages(toolbarWords)
   const { mode } = useMessages(suggestingWords)
+  const tokens = useMessages(tokenTitle)
   const maySuggest = useMaySuggest(session)
   const { user, role, guest } = useMe()
   const isGuest = guest === true
@@ -93,7 +95,7 @@ export function PlanHeader({ screen, isAmendment }: Props & { isAmendment: boole
   const panels = screen.panels.filter((name) =>
     isCompact ? name !== 'table' && (name !== 'comments' || isReading) : name === 'history',
   )
-  const action = (dialog: Exclude<PlanDialog, 'pasteRevision'>) => ({
+  const action = (dialog: Exclude<PlanDialog, 'pasteRevision' | 'tokens'>) => ({
     name: words[dialog],
     run: () => setDialog(dialog),
   })
@@ -116,6 +118,7 @@ export function PlanHeader({ screen, isAmendment }: Props & { isAmendment: boole
     editable && action('copyToPolish'),
     // On a phone, Home's menu for the plan is the place for these until it is adopted.
     ...(isCompact && screen.round === null ? [] : Object.values(screen.reuse.actions)),
+    mayShare && { name: tokens.title, run: () => setDialog('tokens') },
     !isGone && action('erase'),
   ].filter((one) => one !== false)
   return (

@@ -56,7 +56,7 @@ function useQuestionKey(isEnabled: boolean, goToTable: (target: TableTarget) => 
 /** The panels that open beside the table too. */
 const TABLE_PANELS: readonly Panel[] = ['comments', 'check']
 
-export type PlanDialog = 'erase' | 'share' | 'import' | 'export' | 'copyToPolish' | 'pasteRevision'
+export type PlanDialog = 'erase' | 'share' | 'tokens' | 'import' | 'export' | 'copyToPolish' | 'pasteRevision'
 
 /** What the shell knows before the record has loaded. */
 export type ShellState = {

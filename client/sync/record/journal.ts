@@ -39,6 +39,9 @@ export type Host = {
   isPolled?: () => boolean
 }
 
+const memberIds = (names: readonly StoredName[]): UserId[] =>
+  names.flatMap(([id, , , isOutsider]) => (isOutsider ? [] : id))
+
 export type Standing = { role?: Role; guest?: true | undefined }
 
 /**
@@ -188,7 +191,7 @@ export class Journal {
 
   keepMembers(members: readonly StoredName[]): void {
     this.learnNames(members)
-    this.members.set(members.map(([id]) => id))
+    this.members.set(memberIds(members))
     this.store.saveMembers(members).catch(logWarning)
   }
 
@@ -216,8 +219,7 @@ export class Journal {
     if (this.outbox.restore(waiting)) this.syncing.retryLater()
     this.drafts.restore(drafts)
     this.learnNames(names.filter(([id]) => !this.names.get().has(id)))
-    if (this.members.get() === null && names.length > 0)
-      this.members.set(names.flatMap(([id, , , hasLeft]) => (hasLeft ? [] : id)))
+    if (this.members.get() === null && names.length > 0) this.members.set(memberIds(names))
     this.publish()
   }
 

@@ -47,8 +47,13 @@ export const hasWords = ({ text, suggestion }: Draft): boolean => text !== '' ||
 export const editKey = (remark: EventId): string => `edit ${remark}`
 export const answerKey = (thread: EventId): string => `answer ${thread}`
 
-/** A person's name, the narrowest circle that they are in if that is known, and whether they have left. */
-export type StoredName = [id: UserId, name: string, circle?: Circle | undefined, hasLeft?: true]
+/** An author's name, their narrowest circle if that is known, and whether they have left or are a program. */
+export type StoredName = [
+  id: UserId,
+  name: string,
+  circle?: Circle | undefined,
+  isOutsider?: true | undefined,
+]
 
 export type StoredRecord = {
   events: RawEvent[]

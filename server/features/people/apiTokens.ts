@@ -1,4 +1,4 @@
-import type { CommitteeId } from '#shared/plan/ids.ts'
+import type { CommitteeId, UserId } from '#shared/plan/ids.ts'
 import { MAX_TOKEN_NAME_LENGTH } from '#shared/record/programs.ts'
 import type { Role } from '#shared/record/roles.ts'
 import { ApiError } from '../../lib/apiError.ts'
@@ -20,23 +20,30 @@ export function createApiToken(
   role: Role,
   at: number,
   given?: string,
+  by?: UserId,
 ): Promise<NewApiToken> {
   return store.transaction(async () => {
     const checked = given === undefined ? undefined : await requireTokenName(store, committee, given)
     const created = await store.apiTokens.create(committee, role, at, checked)
     const { id, user, name } = created
-    await store.journal.audit({ committee, user }, at, { kind: 'token-made', token: id, name, role })
+    await store.journal.audit({ committee, user }, at, {
+      kind: 'token-made',
+      token: id,
+      name,
+      role,
+      ...(by && { by }),
+    })
     return created
   })
 }
 
 /** Returns false if no active token has this id. */
-export function revokeApiToken(store: Store, id: string, at: number): Promise<boolean> {
+export function revokeApiToken(store: Store, id: string, at: number, by?: UserId): Promise<boolean> {
   return store.transaction(async () => {
     const token = await store.apiTokens.findById(id)
     if (token === null) return false
     await store.apiTokens.revoke(id, at)
-    await store.journal.audit(token, at, { kind: 'token-revoked', token: id })
+    await store.journal.audit(token, at, { kind: 'token-revoked', token: id, ...(by && { by }) })
     return true
   })
 }

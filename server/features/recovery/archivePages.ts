@@ -17,6 +17,7 @@ export type RecoveredCommittee = {
   /** Stands in for authors whom no file names. */
   by: Stamper
   people: ReadonlyMap<UserId, Person>
+  programs: ReadonlyMap<UserId, string>
   plans: ReadonlyMap<PlanId, RecoveredPlan>
   files: ReadonlyMap<FileHash, Buffer>
   events: readonly RawEvent[]
@@ -93,7 +94,7 @@ export async function* archivePages(all: RecoveredCommittee): AsyncGenerator<Pag
     for (const { author } of events) users.add(author)
   }
   const nameOf = (id: UserId): string =>
-    id === by.author ? 'Gongni' : (people.get(id)?.name ?? UNKNOWN_NAME)
+    id === by.author ? 'Gongni' : (people.get(id)?.name ?? all.programs.get(id) ?? UNKNOWN_NAME)
   yield* pagesOf(
     'users',
     [...users].map((id) => ({ id, name: nameOf(id), created_at: by.at })),

@@ -22,7 +22,7 @@ import {
   RecoveryError,
   type RecoveryFile,
 } from './readRecoveryFile.ts'
-import { recoverPeople, withNewestList } from './recoverPeople.ts'
+import { recoverPeople, recoverPrograms, withNewestList } from './recoverPeople.ts'
 import { type RecoveredPlan, recoverPlan } from './recoverPlan.ts'
 
 const NEVER_ON_DEVICES = ['history', 'signing-key', 'committee-journal', 'templates', 'links', 'federation']
@@ -119,7 +119,7 @@ export async function prepareRecovery(inputs: readonly NamedBytes[], at: number)
     unknownRoles: members.filter(({ isRoleUnknown }) => isRoleUnknown).length,
     losses,
   }
-  return { committee, by, people, plans, files, sources, report }
+  return { committee, by, people, programs: recoverPrograms(sources), plans, files, sources, report }
 }
 
 type Commit<T> = {

@@ -1,10 +1,19 @@
 /** Rebuilds the member list from what the devices knew of it. */
 import type { UserId } from '#shared/plan/ids.ts'
 import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { isProgramName } from '#shared/record/programs.ts'
 import type { MemberRow } from '#shared/wire/api.ts'
 import type { RecoveryFile } from './readRecoveryFile.ts'
 
 export type Person = MemberRow & { isRemoved?: true; isRoleUnknown?: true }
+
+const isPerson = ([, name]: [UserId, string]): boolean => !isProgramName(name)
+
+/** The names of API tokens, which are authors and never become members. */
+export const recoverPrograms = (files: readonly RecoveryFile[]): Map<UserId, string> =>
+  new Map(
+    files.flatMap(({ names }) => names.filter((row) => !isPerson(row) && row[1].length <= MAX_NAME_LENGTH)),
+  )
 
 export const withNewestList = (files: readonly RecoveryFile[]): RecoveryFile | undefined =>
   files
@@ -27,8 +36,8 @@ export function recoverPeople(files: readonly RecoveryFile[], at: number): Map<U
   for (const { account } of files) add({ ...account.user, role: account.role, guest: account.guest })
   const events = files.flatMap(({ plans }) => plans.flatMap((plan) => plan.events))
   const active = new Set(events.filter((one) => one.at > (newest?.members?.at ?? 0)).map((one) => one.author))
-  for (const [id, name] of files.flatMap(({ names }) => names))
+  for (const [id, name] of files.flatMap(({ names }) => names.filter(isPerson)))
     if (newest === undefined || active.has(id)) add({ id, name, isRoleUnknown: true })
-  for (const [id, name] of newest?.names ?? []) add({ id, name, isRemoved: true })
+  for (const [id, name] of newest?.names.filter(isPerson) ?? []) add({ id, name, isRemoved: true })
   return people
 }

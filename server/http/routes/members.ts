@@ -12,6 +12,7 @@ import {
 } from '../../features/people/membership.ts'
 import { requireName } from '../../features/people/names.ts'
 import { renameCommittee, renameMember, withFormerNames } from '../../features/people/renaming.ts'
+import { programsIn } from '../../features/plans/planTokens.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { apiRouter } from './router.ts'
 
@@ -30,11 +31,15 @@ export function memberRoutes(deps: Deps): Hono {
     return withFormerNames(store, by.committee, by.guest ? rows.filter(({ id }) => id === by.user) : rows)
   })
 
-  handle(memberApi.names, async ({ by, plan }) => {
-    const named = by.guest ? peopleNamedTo(await readRecordState(store, plan.id), by) : null
-    return (await store.members.listWithGuests(by.committee))
-      .filter(({ id }) => named?.has(id) ?? true)
-      .map((row) => ({ id: row.id, name: row.name, circle: by.guest ? undefined : circleOf(row) }))
+  handle(memberApi.names, async ({ by, plan, query }) => {
+    const state = await readRecordState(store, plan.id)
+    const named = by.guest ? peopleNamedTo(state, by) : null
+    const people = await store.members.listWithGuests(by.committee)
+    const programs = query().programs ? await programsIn(store, state, people) : []
+    return [
+      ...people.map((row) => ({ id: row.id, name: row.name, circle: by.guest ? undefined : circleOf(row) })),
+      ...programs.map((row) => ({ ...row, program: true as const })),
+    ].filter(({ id }) => named?.has(id) ?? true)
   })
 
   handle(memberApi.changeRole, async ({ by, params, body }) => {

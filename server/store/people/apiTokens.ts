@@ -1,6 +1,7 @@
 import { type CommitteeId, type PlanId, UserId } from '#shared/plan/ids.ts'
 import { programName } from '#shared/record/programs.ts'
 import type { Role } from '#shared/record/roles.ts'
+import type { TokenRow } from '#shared/wire/routes/tokens.ts'
 import { prepare } from '../prepare.ts'
 import { Repository } from '../repository.ts'
 import { hashSecret, randomId } from '../secrets.ts'
@@ -75,6 +76,16 @@ export class ApiTokens extends Repository {
         't.created_at as createdAt',
       ])
       .groupBy(['t.id', 'u.name'])
+      .orderBy('t.created_at', 'desc')
+      .execute()
+  }
+
+  /** A plan's active tokens, newest first. */
+  listFor(plan: PlanId): Promise<TokenRow[]> {
+    return this.active()
+      .innerJoin('token_plans as b', 'b.token', 't.id')
+      .select(['t.id', 'u.name', 't.role', 't.created_at as createdAt'])
+      .where('b.plan', '=', plan)
       .orderBy('t.created_at', 'desc')
       .execute()
   }

@@ -35,8 +35,15 @@ export const memberApi = {
     summary: "List the names to show with a plan's record; for a guest, only those in what they can read",
     auth: 'session',
     params: PlanParams,
+    // `programs=1` adds the API tokens that the record names, each with `program`.
+    query: z.object({ programs: z.literal('1').optional() }),
     // `circle` is the narrowest that the person is in. Guests are in none, and are not told.
-    response: z.array(MemberRow.pick({ id: true, name: true }).extend({ circle: Circle.optional() })),
+    response: z.array(
+      MemberRow.pick({ id: true, name: true }).extend({
+        circle: Circle.optional(),
+        program: z.literal(true).optional(),
+      }),
+    ),
   },
   changeRole: {
     method: 'PATCH',

@@ -19,6 +19,11 @@ test.each([
   expect(mention && searchNames(NAMES, mention.query)).toEqual(expected)
 })
 
+test('[H8] a program cannot be mentioned', () => {
+  const programs = new Map([[UserId.parse('p'.repeat(22)), 'Helper (API)']])
+  expect(withMentions('@Helper (API) 请看', programs)).toEqual({ text: '@Helper (API) 请看' })
+})
+
 test('only whole names after @ are mentioned', () => {
   const names = new Map(NAMES.map((name) => [UserId.parse(newId()), name]))
   const { mentions } = withMentions('李文说，请@王强生和＠陳靜看看 @Anna', names)

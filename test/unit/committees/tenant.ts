@@ -12,6 +12,7 @@ import { importApi } from '#shared/wire/routes/imports.ts'
 import { JoinRequestRow } from '#shared/wire/routes/joinRequests.ts'
 import { TemplateRow } from '#shared/wire/routes/templates.ts'
 import { textApi } from '#shared/wire/routes/text.ts'
+import { TokenRow } from '#shared/wire/routes/tokens.ts'
 import { adopt } from '../../harness/adoption.ts'
 import { PDF } from '../../harness/images.ts'
 import { PHOTO } from '../../harness/scheme.ts'
@@ -80,6 +81,7 @@ export async function createTenant(app: TestApp, marker: string): Promise<Tenant
   await chair.send('DELETE', `/plans/${trashed}`)
   const { round } = await adopt(chair, adopted)
   const template = await chair.send('POST', '/templates', { name: marker, content: templateContent(text) })
+  const token = await chair.send('POST', `/plans/${draft}/tokens`, { name: `${marker}助手`, role: 'reader' })
   const { invite } = await app.invite(chair, 'reader')
   const consulted = await chair.plan(text)
   await chair.event(consulted, { kind: 'stage', stage: 'consultation' })
@@ -94,6 +96,7 @@ export async function createTenant(app: TestApp, marker: string): Promise<Tenant
       device: device?.id,
       invite: invite.id,
       request: request?.id,
+      tokenId: token.as(TokenRow).id,
       round,
       item,
       template: template.as(TemplateRow).id,

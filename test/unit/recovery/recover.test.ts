@@ -13,12 +13,13 @@ import { loadProgress } from '../../../server/plugins/year/progress/loadProgress
 import type { PlanId } from '#shared/plan/ids.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { PlanCreated } from '#shared/wire/api.ts'
+import { TokenMade } from '#shared/wire/routes/tokens.ts'
 import { adopt, correct, openBallot, post, withdraw } from '../../harness/adoption.ts'
 import { bundleOf } from '../../harness/bundle.ts'
 import { base64Of, fileOf, type Held, holdings } from '../../harness/recovery.ts'
 import { runCommand } from '../../harness/runCommand.ts'
 import { tempFolder } from '../../harness/tempFolder.ts'
-import { ANCHOR, TestApp, Visitor } from '../../harness/testApp.ts'
+import { ANCHOR, newId, TestApp, Visitor } from '../../harness/testApp.ts'
 import { recoveredFrom, upload } from './firstRun.ts'
 
 const device = async (person: Visitor): Promise<Held> =>
@@ -45,6 +46,33 @@ test('[O9] the longest record is taken, with withheld bodies from another device
   expect((await back.me()).user).toEqual((await chair.me()).user)
   expect((await back.send('GET', '/members')).body).toEqual((await chair.send('GET', '/members')).body)
   expect((await back.send('GET', '/recovery')).body).toMatchObject({ by: '王敏' })
+})
+
+test('[O9][H8] a program keeps its name as an author, and becomes no member', async () => {
+  const old = new TestApp()
+  const { chair, plan } = await old.committee()
+  const { token, name } = (
+    await chair.send('POST', `/plans/${plan}/tokens`, { name: '助手', role: 'member' })
+  ).as(TokenMade)
+  const held = await device(chair)
+  old.clock += 10
+  const headers = { authorization: `Bearer ${token}` }
+  await chair.send(
+    'POST',
+    `/plans/${plan}/events`,
+    { id: newId(), body: internal('程序的意见') },
+    { headers },
+  )
+  const { author } = (await recordOf(old, plan))[0] ?? expect.fail('no comment')
+  const later = await device(chair)
+  later.header = { ...held.header, names: [...held.header.names, [author, name]] }
+  const { chair: back } = await recovered(later)
+  expect((await back.send('GET', '/members')).body).toEqual((await chair.send('GET', '/members')).body)
+  expect((await back.send('GET', `/plans/${plan}/names?programs=1`)).body).toContainEqual({
+    id: author,
+    name,
+    program: true,
+  })
 })
 
 test('a body that no device was given is reported, is no erasure, and does not stop a later bundle', async () => {

@@ -1,9 +1,11 @@
 import { useRef } from 'react'
+import type { UserId } from '#shared/plan/ids.ts'
 import { mayCorrect, mayReport } from '#shared/record/progress.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { usePaged } from '../../../../ui/usePaged.tsx'
 import { dotted, useWords } from '../useWords.ts'
 import { useMe } from '../../../../ui/useMe.ts'
+import { useUserNames } from '../../../../ui/useNames.ts'
 import { Button } from '../../../../ui/Button.tsx'
 import { ConfirmButton } from '../../../../ui/ConfirmDialog.tsx'
 import { EraseButton } from '../../../../features/erasure/EraseButton.tsx'
@@ -28,7 +30,13 @@ export function ReportList({ view, reports, namesWork = true, editing, onOpen }:
   const { words } = useWords()
   const container = useRef<HTMLDivElement>(null)
   const { shown, moreButton } = usePaged(reports.toReversed(), PAGE_SIZE)
-  const nameOf = (user?: string) => view.roster.find(({ id }) => id === user)?.name ?? ''
+  // A program is on no roster.
+  const names = useUserNames(
+    view.journal,
+    reports.map(({ author }) => author),
+  )
+  const nameOf = (user?: UserId) =>
+    view.roster.find(({ id }) => id === user)?.name ?? (user && names.get(user)) ?? ''
   return (
     <div ref={container} tabIndex={-1}>
       {reports.length === 0 && <p className="soft">{words.noReports}</p>}

@@ -1,0 +1,100 @@
+import { type SyntheticEvent, useEffect, useRef, useState } from 'react'
+import { checkDeadline } from '#shared/record/consultation.ts'
+import { mayComment, maySeeHistory } from '#shared/record/permissions.ts'
+import { MAX_TOKEN_NAME_LENGTH } from '#shared/record/programs.ts'
+import { tokenApi, type TokenMade, type TokenRole } from '#shared/wire/routes/tokens.ts'
+import { call } from '../../api/call.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import type { PlanSession } from '../../sync/planSession.ts'
+import { useRecord } from '../../sync/record/useRecord.ts'
+import { useStage } from '../../sync/session/useStage.ts'
+import { Button } from '../../ui/Button.tsx'
+import { CopyButton } from '../../ui/CopyButton.tsx'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { Field, RadioRow } from '../../ui/Field.tsx'
+import { useNow } from '../../ui/useNow.ts'
+import { useTask } from '../../ui/useTask.ts'
+import { tokenWords } from './messages.ts'
+
+const LEAST_FIRST: readonly TokenRole[] = ['reader', 'delegate', 'member']
+
+/** The roles whose suggestions the server would take now, least first. */
+function useSuggestingRoles(session: PlanSession): TokenRole[] {
+  const { stage } = useStage(session)
+  const consultation = useRecord(session.journal, 'consultation').state
+  const at = useNow()
+  return LEAST_FIRST.filter(
+    (role) => mayComment(role, stage) && checkDeadline({ stage, consultation }, { role, at }) === null,
+  )
+}
+
+/** Asks for a name and a role, and says what that role discloses and allows before the token is made. */
+export function TokenForm({ session, onMade }: { session: PlanSession; onMade: (made: TokenMade) => void }) {
+  const words = useMessages(tokenWords)
+  const suggesting = useSuggestingRoles(session)
+  const [name, setName] = useState('')
+  const [role, setRole] = useState<TokenRole>(suggesting[0] ?? 'reader')
+  const task = useTask()
+  const submit = (event: SyntheticEvent): void => {
+    event.preventDefault()
+    task.run(async () =>
+      onMade(await call(tokenApi.create, { params: { plan: session.plan }, body: { name, role } })),
+    )
+  }
+  return (
+    <form className="stack" onSubmit={submit} onChange={task.clearError}>
+      <div className="stack gap-1">
+        <Field
+          label={words.name}
+          required
+          autoComplete="off"
+          maxLength={MAX_TOKEN_NAME_LENGTH}
+          value={name}
+          onChange={setName}
+        />
+        <small className="soft">{words.nameHint}</small>
+      </div>
+      <RadioRow label={words.role} options={words.roles} value={role} onChange={setRole} />
+      <div className="stack gap-2" aria-live="polite">
+        <p>
+          <strong>{words.readsLabel}</strong>
+          {words.reads}
+          {maySeeHistory(role) ? words.readsAll : words.readsOpen}
+        </p>
+        <p>
+          <strong>{words.doesLabel}</strong>
+          {words.does[role]}
+        </p>
+        {role !== 'reader' && !suggesting.includes(role) && (
+          <p className="text-warn">{words.cannotSuggest}</p>
+        )}
+      </div>
+      <p className="note tone-warn">{words.holders}</p>
+      <ErrorNote error={task.error} />
+      <div className="row">
+        <Button type="submit" variant="primary" aria-busy={task.isRunning}>
+          {words.make}
+        </Button>
+      </div>
+    </form>
+  )
+}
+
+/** A new token's secret. It takes the focus, because it is shown only once. */
+export function TokenSecret({ made }: { made: TokenMade }) {
+  const words = useMessages(tokenWords)
+  const card = useRef<HTMLElement>(null)
+  useEffect(() => card.current?.querySelector('button')?.focus(), [])
+  return (
+    <section ref={card} className="stack gap-2 box padded" aria-label={words.made(made.name)}>
+      <p className="strong" role="status">
+        {words.made(made.name)}
+      </p>
+      <p>{words.onlyOnce}</p>
+      <Field label={words.secret} readOnly value={made.token} onFocus={(event) => event.target.select()} />
+      <div className="row">
+        <CopyButton variant="primary" text={made.token} />
+      </div>
+    </section>
+  )
+}
