@@ -16,7 +16,7 @@ export function terminalLanguage(
 }
 
 /** Picks a message's translation. Call it when printing, not at import: `.env` may set the language. */
-export const tr = (zh: string, en: string): string =>
+export const tr = <Text extends string>(zh: Text, en: Text): Text =>
   terminalLanguage(process.env, process.platform) === 'en' ? en : zh
 
 /** For lines that scripts match by their English words, which must be present in every locale. */

@@ -80,6 +80,11 @@ export function TokenForm({ session, onMade }: { session: PlanSession; onMade: (
   )
 }
 
+/** A value to copy, which a click selects. */
+export function ShownValue({ label, value }: { label: string; value: string }) {
+  return <Field label={label} readOnly value={value} onFocus={(event) => event.target.select()} />
+}
+
 /** A new token's secret. It takes the focus, because it is shown only once. */
 export function TokenSecret({ made }: { made: TokenMade }) {
   const words = useMessages(tokenWords)
@@ -91,7 +96,7 @@ export function TokenSecret({ made }: { made: TokenMade }) {
         {words.made(made.name)}
       </p>
       <p>{words.onlyOnce}</p>
-      <Field label={words.secret} readOnly value={made.token} onFocus={(event) => event.target.select()} />
+      <ShownValue label={words.secret} value={made.token} />
       <div className="row">
         <CopyButton variant="primary" text={made.token} />
       </div>

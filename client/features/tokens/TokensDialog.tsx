@@ -10,24 +10,20 @@ import { Button } from '../../ui/Button.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
-import { Field } from '../../ui/Field.tsx'
 import { Loading } from '../../ui/Loading.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { tokenWords } from './messages.ts'
 import { tokenTitle } from './title.ts'
-import { TokenForm, TokenSecret } from './TokenForm.tsx'
+import { ShownValue, TokenForm, TokenSecret } from './TokenForm.tsx'
 
 function Addresses({ url, isOpen }: { url: string; isOpen: boolean }) {
   const words = useMessages(tokenWords)
-  const field = (label: string, value: string) => (
-    <Field label={label} readOnly value={value} onFocus={(event) => event.target.select()} />
-  )
   return (
     <details open={isOpen}>
       <summary>{words.addresses}</summary>
       <div className="stack gap-2">
-        {field(words.apiAddress, url + API_BASE)}
-        {field(words.assistantAddress, `${url}/mcp`)}
+        <ShownValue label={words.apiAddress} value={url + API_BASE} />
+        <ShownValue label={words.assistantAddress} value={`${url}/mcp`} />
         <p>
           {words.header} <code>Authorization: Bearer TOKEN</code>
         </p>

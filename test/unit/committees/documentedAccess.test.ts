@@ -48,6 +48,8 @@ async function createCallers() {
   const app = new TestApp()
   const tenant = await createTenant(app, MARKER)
   const { chair, plans, ids } = tenant
+  // An import fills a plan that has only a title.
+  plans.push(await chair.plan('工会2026年工作计划'))
   await addAffiliate(tenant)
   await chair.send('PUT', '/affiliation', await federate(await addCommittee(app, '区总工会')))
   const { committee } = await chair.me()

@@ -1,6 +1,6 @@
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
 import { createSample, fitsOnePlan, SampleStage } from './sample.ts'
-import { terminalLanguage, tr } from '../../../lib/locale.ts'
+import { tr } from '../../../lib/locale.ts'
 import { command, withData, CliError } from '../../../cli/command.ts'
 import { openPlans, Unreadable } from '../../../cli/read.ts'
 import type { ServerPlugin } from '../../types.ts'
@@ -47,9 +47,8 @@ export const sample = (plugins: readonly ServerPlugin[]): ReturnType<typeof comm
               `${data} already holds a committee. Name an empty folder with --data.`,
             ),
           )
-        const language = terminalLanguage(process.env, process.platform)
         console.log(
-          JSON.stringify(await createSample({ store, plugins, now: Date.now }, stage, own, language)),
+          JSON.stringify(await createSample({ store, plugins, now: Date.now }, stage, own, tr('zh', 'en'))),
         )
         console.error(
           tr(
