@@ -15,7 +15,7 @@ const OPTIONS = { code: { type: 'string' }, key: { type: 'string' }, text: { typ
 type Options = Expected & { text?: boolean | undefined }
 type Outcome = { ok: boolean; lines: string[] }
 
-const language = (): 'zh-Hans' | 'en' => tr('zh-Hans', 'en') as 'zh-Hans' | 'en'
+const language = (): 'zh-Hans' | 'en' => tr('zh-Hans', 'en')
 
 function readBytes(path: string): Uint8Array {
   try {
