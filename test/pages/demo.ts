@@ -7,11 +7,12 @@ class DemoDevice extends Screen {
   readonly app = new Screen(this.root.frameLocator('iframe').locator('body'))
   readonly editor = new Screen(this.app.root.locator('.tiptap'))
   readonly panel = new Screen(this.app.root.locator('.plan-panel'))
+  readonly total = new Screen(this.app.root.locator('.task-total'))
   readonly conflict = new Screen(this.app.root.locator('.review-card'))
 
-  /** A row of the task table in the panel. */
-  row(text: string): Locator {
-    return this.panel.root.locator('.task-row', { hasText: text })
+  /** The budget of the task table's row with these words. */
+  budgetCell(text: string): Locator {
+    return this.app.root.locator('.task-row', { hasText: text }).locator('[data-cell="budget"]')
   }
 
   /** Replaces a goal's figure from the keyboard. `reading` is its underlined words up to the figure's end. */
@@ -32,7 +33,8 @@ class DemoDevice extends Screen {
 export class DemoPage extends Screen {
   readonly prompt = new Screen(this.root.getByRole('status'))
   readonly left = new DemoDevice(this.root.locator('.demo-device').first())
-  readonly right = new DemoDevice(this.root.locator('.demo-device').last())
+  readonly right = new DemoDevice(this.root.locator('.demo-device').nth(1))
+  readonly paper = new Screen(this.root.locator('#paper'))
 
   constructor(page: Page) {
     super(page.locator('body'))

@@ -23,8 +23,8 @@ export const onlyAt =
   (request, env) =>
     new URL(request.url).origin === origin() ? fetch(request, env) : new Response(null, { status: 421 })
 
-/** Who uses a device, and what it shows at first. */
-export type Seat = { name: string; session: string; panel: string; language: Language; block: string }
+/** Who uses a device. `block` is the goal that the steps change. */
+export type Seat = { name: string; session: string; language: Language; block: string }
 
 export class Device {
   origin = ''
@@ -58,8 +58,8 @@ export class Device {
   }
 
   private script(): Response {
-    const { panel = '', language, block = '' } = this.seat ?? {}
-    const settings = { page: this.page, panel, block, language: language === 'en' ? 'en' : 'zh-Hans' }
+    const { language, block = '' } = this.seat ?? {}
+    const settings = { page: this.page, block, language: language === 'en' ? 'en' : 'zh-Hans' }
     return new Response(`(${frameScript.toString()})(${JSON.stringify(settings)})`, {
       headers: { 'content-type': 'text/javascript; charset=utf-8', 'cache-control': 'no-store' },
     })

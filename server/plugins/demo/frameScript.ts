@@ -1,11 +1,19 @@
 /** What the demo adds to the app's page in each frame. */
 
+/** `comments` is the text with that panel open. */
+export type View = 'text' | 'comments' | 'table'
 /** From the demo's page to a frame. */
-export type FrameCommand = { isOnline: boolean } | { figure: string } | 'review' | 'end'
-/** From a frame to the demo's page: the figure that this member sees. */
-export type FrameReport = { figure: string }
+export type FrameCommand =
+  | { isOnline: boolean }
+  | { view: View }
+  | { budget: string }
+  | { figure: string }
+  | 'review'
+  | 'end'
+/** From a frame to the demo's page: the figure that this member sees, and the view that was last arranged. */
+export type FrameReport = { figure: string; view: View | undefined }
 
-type Settings = { page: string; language: string; panel: string; block: string }
+type Settings = { page: string; language: string; block: string }
 type TextBlock = { attrs: { id?: string }; textContent: string }
 /** The part of TipTap's editor that is used here. */
 type Editor = {
@@ -21,11 +29,13 @@ export const FRAME_STYLE = `@media (768px <= width < 1200px) {
   #root .plan-panel { grid-area: 6 / 1 / 7 / -1; width: 100%; height: 36dvh; border: 0; border-top: var(--border); box-shadow: none }
   #root .plan-panel .task-columns { position: static }
 }
-/* Rows of estimated height would move the row that was scrolled to. */
-#root .task-row { content-visibility: visible }`
+/* Above the paper there is room only for the text. */
+@media (height < 400px) {
+  #root :is(.plan-stage, .plan-tools) { display: none }
+}`
 
 /** Runs in the browser before the app. It is sent as its own source, so it may use nothing outside itself. */
-export function frameScript({ page, language, panel, block }: Settings): void {
+export function frameScript({ page, language, block }: Settings): void {
   // A service worker would outlive the demo, and asking for lasting storage prompts in Firefox.
   if ('serviceWorker' in navigator) navigator.serviceWorker.register = () => new Promise(() => undefined)
   if ('storage' in navigator) navigator.storage.persist = () => Promise.resolve(true)
@@ -61,10 +71,31 @@ export function frameScript({ page, language, panel, block }: Settings): void {
     return found
   }
 
+  const root = document.documentElement
+  const find = (selector: string): HTMLElement | null => root.querySelector(selector)
+
+  /** Types into the goal's budget cell, and leaves time to see that before it saves. */
+  const typeBudget = async (budget: string): Promise<void> => {
+    const TYPING_PAUSE_MS = 500
+    const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, TYPING_PAUSE_MS))
+    if (find('.task-editor[data-open="true"]') === null)
+      find(`[data-row^="${block} "] [data-cell="budget"]`)?.click()
+    await pause()
+    const input = find(`[data-row^="${block} "] [data-cell="budget"] .task-editor > input`)
+    if (!(input instanceof HTMLInputElement)) return
+    input.setRangeText(budget, 0, input.value.length)
+    input.dispatchEvent(new Event('input', { bubbles: true }))
+    await pause()
+    if (input.isConnected) input.form?.requestSubmit()
+  }
+
+  let wanted: View | undefined
   addEventListener('message', ({ origin, data }: MessageEvent<FrameCommand>) => {
     if (origin !== page) return
     if (data === 'end') erase()
-    else if (data === 'review') document.querySelector<HTMLElement>('.conflict-marker')?.click()
+    else if (data === 'review') find('.conflict-marker')?.click()
+    else if ('view' in data) wanted = data.view
+    else if ('budget' in data) void typeBudget(data.budget)
     else if ('isOnline' in data) {
       if (isOnline === data.isOnline) return
       isOnline = data.isOnline
@@ -75,18 +106,29 @@ export function frameScript({ page, language, panel, block }: Settings): void {
     }
   })
 
-  let isArranged = false
+  /** Takes one step towards a view, and says whether that is shown. Tabs and panels load after they are opened. */
+  const arrange = (view: View): boolean => {
+    const textPath = location.pathname.replace(/\/table$/u, '')
+    const path = view === 'table' ? `${textPath}/table` : textPath
+    const opener = find('[data-opens="comments"]')
+    const goal = find(view === 'table' ? `[data-row^="${block} "]` : `[data-id="${block}"]`)
+    if (opener === null) return false
+    if (location.pathname !== path) find(`a[href="${path}"]`)?.click()
+    else if (view === 'comments' && opener.ariaExpanded !== 'true') opener.click()
+    else if (goal !== null) {
+      // The table's total is above its first row, and must stay in view.
+      if (view === 'table') find('.task-total')?.scrollIntoView({ block: 'center' })
+      else goal.scrollIntoView({ block: 'center' })
+      return true
+    }
+    return false
+  }
+
+  let shown: View | undefined
   setInterval(() => {
     const figure = findFigure()?.figure
-    const opener = document.querySelector<HTMLElement>(`[data-opens="${panel}"]`)
-    if (figure === undefined || opener === null) return
-    if (isArranged) return parent.postMessage({ figure } satisfies FrameReport, page)
-    if (opener.ariaExpanded !== 'true') return opener.click()
-    // The table's code loads after its panel opens.
-    const row = document.querySelector(`[data-row^="${block} "]`)
-    if (panel === 'table' && row === null) return
-    document.querySelector(`[data-id="${block}"]`)?.scrollIntoView({ block: 'center' })
-    row?.scrollIntoView({ block: 'center' })
-    isArranged = true
+    if (figure === undefined) return
+    if (wanted !== undefined && wanted !== shown && arrange(wanted)) shown = wanted
+    parent.postMessage({ figure, view: shown } satisfies FrameReport, page)
   }, 200)
 }

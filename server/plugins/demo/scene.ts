@@ -3,9 +3,14 @@ import { simpleDiffString } from 'lib0/diff'
 import * as Y from 'yjs'
 import { BlockId, type PlanId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { readPlan } from '#shared/reading/reader/read.ts'
+import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
+import { renderPlan } from '#shared/reading/paper/render.ts'
+import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import type { RenderedDocument } from '#shared/reading/render/tree.ts'
+import { applyChange } from '#shared/writing/change.ts'
+import type { Operation } from '#shared/writing/operations.ts'
+import { write } from '#shared/writing/write.ts'
 import type { Deps } from '../../features/deps.ts'
 import { builtIn } from './sample/builtIn.ts'
 import { playScript, sampleYear } from './sample/sample.ts'
@@ -13,7 +18,7 @@ import { IN_ENGLISH, type Script } from './sample/script.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { randomId } from '../../store/secrets.ts'
 import type { Seat } from './device.ts'
-import type { Language } from './words.ts'
+import { type Language, WORDS } from './words.ts'
 
 const englishText = (year: number): string => `Yunxi School Staff Union Work Plan ${year}
 1. Purpose
@@ -50,26 +55,47 @@ const english = (year: number): Script => ({
   ],
 })
 
-export type Scene = { language: Language; plan: PlanId; seats: Seat[]; figure: number }
+/** Gives the goals their budgets, as the table would, and prints the table after the text. */
+function withBudgets({ front, blocks }: PlanContent, budgets: readonly string[]): PlanContent {
+  const text = { front: { ...front, fields: 'annex' as const }, blocks }
+  const reading = makeReader()(text.front, blocks)
+  const operations = reading.plan.goals.map(({ block }, index): Operation => ({
+    type: 'set',
+    entry: { block, kind: 'goal', index: 0 },
+    changes: { budget: budgets[index] ?? '' },
+  }))
+  const { change } = write({ ...text, ...reading }, operations, () => BlockId.parse(randomId()))
+  const written = applyChange(text, change)
+  return { front: written.front, blocks: [...written.blocks] }
+}
+
+/** Differs when any budget does. */
+const budgetsOf = ({ goals, monthly }: Plan): string =>
+  [...goals, ...monthly].flatMap(({ amount }) => amount?.value ?? []).join()
+
+/** `figure` is the last goal's target, and `budgets` are those that the plan began with. */
+export type Scene = { language: Language; plan: PlanId; seats: Seat[]; figure: number; budgets: string }
 
 /** Founds a committee in consultation, and signs in its chair and its first member. */
 export async function createScene({ store, plugins, now }: Deps, language: Language): Promise<Scene> {
   const script = (language === 'en' ? english : builtIn)(sampleYear('consultation', new Date(now())))
-  const { committee, plan } = await playScript({ store, plugins, now }, 'consultation', script)
-  const goal = readPlan(script.content.front, script.content.blocks).goals.at(-1)
+  const content = withBudgets(script.content, WORDS[language].budgets)
+  const { committee, plan } = await playScript({ store, plugins, now }, 'consultation', {
+    ...script,
+    content,
+  })
+  const typed = readPlan(content.front, content.blocks)
+  const goal = typed.goals.at(-1)
   if (typeof goal?.value !== 'number') throw new Error('the sample has no goal with a figure')
   const people = await store.members.list(committee)
   const seats: Seat[] = []
-  for (const [role, panel] of [
-    ['chair', 'comments'],
-    ['member', 'table'],
-  ] as const) {
+  for (const role of ['chair', 'member']) {
     const person = people.find((one) => one.role === role)
     if (person === undefined) throw new Error(`the sample has no ${role}`)
     const session = await store.sessions.create(person.id, committee, now())
-    seats.push({ name: person.name, session, panel, language, block: goal.block })
+    seats.push({ name: person.name, session, language, block: goal.block })
   }
-  return { language, plan, seats, figure: goal.value }
+  return { language, plan, seats, figure: goal.value, budgets: budgetsOf(typed) }
 }
 
 /** What Yjs alone makes of concurrent edits of one text, each written as its smallest change, as editor bindings do. */
@@ -91,10 +117,16 @@ export function mergeWithPlainYjs(base: string, versions: readonly string[]): st
 }
 
 export type Clash = { theirsBy: string; theirs: string; oursBy: string; ours: string; plain: string }
-export type Progress = { months: Plan['monthly']; clash: Clash | null; isResolved: boolean }
+export type Progress = {
+  paper: RenderedDocument
+  hasNewBudget: boolean
+  months: Plan['monthly']
+  clash: Clash | null
+  isResolved: boolean
+}
 
-export async function readProgress({ store }: Deps, plan: PlanId): Promise<Progress> {
-  const { front, blocks } = await store.texts.read(plan, undefined, blocksOfDoc)
+export async function readProgress({ store }: Deps, { plan, budgets }: Scene): Promise<Progress> {
+  const { document: paper, plan: typed } = await store.texts.read(plan, undefined, (doc) => renderPlan(doc))
   const { conflicts, decidedConflicts } = await readRecordState(store, plan)
   const open = [...conflicts.values()].find(({ kind }) => kind === 'text')
   const clash = open && {
@@ -104,8 +136,14 @@ export async function readProgress({ store }: Deps, plan: PlanId): Promise<Progr
     ours: open.ours,
     plain: mergeWithPlainYjs(open.base, [open.theirs, open.ours]),
   }
-  const { goals, monthly } = readPlan(front, blocks)
+  const { goals, monthly } = typed
   // The goals, with their deadlines, are in view already.
   const months = monthly.filter(({ block }) => !goals.some((goal) => goal.block === block))
-  return { months, clash: clash ?? null, isResolved: decidedConflicts.size > 0 }
+  return {
+    paper,
+    hasNewBudget: budgetsOf(typed) !== budgets,
+    months,
+    clash: clash ?? null,
+    isResolved: decidedConflicts.size > 0,
+  }
 }

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import manifest from '../../../../package.json' with { type: 'json' }
 import { launch, newContext, prepareContext } from '../../../harness/browser.ts'
 import { startDemo } from '../../../harness/demo.ts'
+import { program } from '../../../harness/programs.ts'
 import { Server } from '../../../harness/relayProcess.ts'
 import { tempFolder } from '../../../harness/tempFolder.ts'
 import { isReachable } from '../../../pages/controls.ts'
@@ -55,9 +56,12 @@ test('npm run demo leads to a named conflict and its resolution, and leaves no d
   const screen = new DemoPage(await context.newPage())
   const { page, prompt, left, right } = screen
   await page.goto(demo.url)
+  await right.budgetCell('at least 20 families').dblclick()
+  await page.keyboard.type('£750')
+  await page.keyboard.press('Enter')
+  await screen.paper.shows('3,050')
+  await screen.click('Next')
   await left.panel.shows('Could there be a weekend session?')
-  await right.panel.shows('Gao Ziheng')
-  await expect.poll(() => isReachable(right.row('at least 20 families'))).toBe(true)
   await screen.shows('Riverside walk')
   const origins = page
     .mainFrame()
@@ -96,6 +100,37 @@ test('npm run demo leads to a named conflict and its resolution, and leaves no d
   for (const frame of page.mainFrame().childFrames())
     await expect.poll(() => frame.evaluate(stored)).toEqual([])
   expect(await context.cookies()).toEqual([])
+})
+
+test('on a laptop’s screen, a cell changes the text, the total and the paper in view, in both languages', async () => {
+  const demo = await startDemo(
+    [process.execPath, program('server/cli/gongni.ts'), 'demo', '--lang', 'zh'],
+    {},
+  )
+  // A browser's own bars leave about this much of 1366 × 768.
+  const context = await browser.newContext({ viewport: { width: 1366, height: 650 } })
+  onTestFinished(() => context.close())
+  await prepareContext(context)
+  const screen = new DemoPage(await context.newPage())
+  const { left, right, paper } = screen
+  await screen.page.goto(demo.url)
+  for (const { act, goal, written, cell, total, next } of [
+    { act: '替我做', goal: '20户', written: '6000元', cell: '6,000', total: '29,000', next: 'English' },
+    { act: 'Do it for me', goal: '20 families', written: '£600', cell: '600', total: '2,900', next: '中文' },
+  ]) {
+    await screen.click(act)
+    for (const shown of [
+      paper.text(cell),
+      paper.text(total),
+      right.budgetCell(goal).getByText(cell),
+      left.editor.text(written).last(),
+      right.total.text(total),
+    ]) {
+      await shown.waitFor()
+      await expect.poll(() => isReachable(shown)).toBe(true)
+    }
+    await screen.click(next)
+  }
 })
 
 test('an empty server names the product and says which link to open, without showing it', async () => {
