@@ -1,6 +1,8 @@
 import { z } from 'zod'
 import { BlockId } from '#shared/plan/ids.ts'
 
+export const MAX_ANCHORED_ITEMS = 20
+
 /** A comment's position in the text, with the quote and its context as a fallback. */
 export const Anchor = z.object({
   block: BlockId.describe(
@@ -24,5 +26,12 @@ export const Anchor = z.object({
   above: z.string().max(64).optional(),
   /** Of a whole section's text when the comment was made (sectionText.ts). */
   digest: z.string().max(16).optional(),
+  month: z
+    .object({
+      months: z.array(z.int().min(1).max(12)).min(1).max(12),
+      items: z.array(BlockId).max(MAX_ANCHORED_ITEMS),
+    })
+    .optional()
+    .describe('For a month of the schedule: its months and first items. `quote` is then its heading.'),
 })
 export type Anchor = z.infer<typeof Anchor>

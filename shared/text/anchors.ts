@@ -32,6 +32,8 @@ import { type DocPassages, type Passage, type SpotSpan, type Spot, wordsOfSpan }
 export type ResolvedAnchor =
   | { kind: 'range'; block: BlockId; from: Spot; to: Spot; changed: boolean }
   | { kind: 'section'; block: BlockId; passage: number }
+  /** From the passage of a month's first item to that of its last (monthSections.ts). */
+  | { kind: 'month'; block: BlockId; passage: number; last: number }
   | { kind: 'orphan'; quote: string }
 
 /** Longest quote, UTF-16 units; a longer selection is commented on by its beginning (shared/record/events.ts). */

@@ -78,6 +78,11 @@ function anchorOnSelection(state: EditorState, { doc }: Commenting): Anchor | nu
   return same === null || span === null ? null : anchorOn(same, span)
 }
 
+function blockAtCursor({ doc, selection }: EditorState): string | undefined {
+  const id: unknown = doc.maybeChild(selection.$from.index(0))?.attrs['id']
+  return typeof id === 'string' ? id : undefined
+}
+
 function headingAtCursor({ doc, selection }: EditorState): string | undefined {
   const id: unknown = doc.children
     .slice(0, selection.$from.index(0) + 1)
@@ -114,6 +119,7 @@ function offerSelection(view: EditorView, commenting: Commenting): () => void {
       atPress = null
       return state && anchorOnSelection(state, commenting)
     },
+    block: () => blockAtCursor(view.state),
     heading: () => headingAtCursor(view.state),
   }
   commenting.selection.set(selected)

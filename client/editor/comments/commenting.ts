@@ -27,6 +27,8 @@ export const isBlank = ({ text, suggestion, anchor }: Draft): boolean =>
 export type TextSelection = {
   /** An anchor on the selected words, if any. */
   words: () => Anchor | null
+  /** The id of the top-level block with the cursor. */
+  block: () => string | undefined
   /** The id of the nearest section heading at or above the cursor. */
   heading: () => string | undefined
 }

@@ -2,6 +2,7 @@ import type * as Y from 'yjs'
 import { heldSpan, placeOfBlocks, type ResolvedAnchor, resolveAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { type SearchText, searchTextOf } from '#shared/text/findQuote.ts'
+import { monthResolver } from '#shared/text/monthSections.ts'
 import type { DocPassages, Passage } from '#shared/text/passages.ts'
 import { type EditorPassages, samePassages } from './passages.ts'
 
@@ -12,7 +13,8 @@ type Entry = { place: ResolvedAnchor; passages: readonly Passage[] }
 
 function isCurrent({ place, passages }: Entry, { quote }: Anchor, now: readonly Passage[]): boolean {
   if (passages === now) return true
-  if (place.kind === 'orphan') return false
+  // An item can change its month and keep its words.
+  if (place.kind === 'orphan' || place.kind === 'month') return false
   // Its heading may have been cut, and pasted since.
   if (place.kind === 'section' && passages[place.passage]?.text !== quote) return false
   const [first, last] =
@@ -31,6 +33,7 @@ export class PlaceCache {
   resolve(doc: Y.Doc, text: EditorPassages, anchors: readonly Anchored[]): Map<string, ResolvedAnchor> {
     const { passages } = text
     let index: { source: DocPassages | null; search: SearchText } | undefined
+    const placeOfMonth = monthResolver(doc, passages)
     const placeOf = (anchor: Anchor, moved: readonly string[] = []): ResolvedAnchor => {
       const cached = this.entries.get(anchor)
       if (cached !== undefined && isCurrent(cached, anchor, passages)) {
@@ -40,6 +43,7 @@ export class PlaceCache {
       index ??= { source: samePassages(doc, text), search: searchTextOf(passages) }
       const found =
         placeOfBlocks(passages, moved) ??
+        placeOfMonth(anchor) ??
         resolveAnchor(index.search, anchor, index.source && heldSpan(doc, index.source, anchor))
       const place = cached && JSON.stringify(cached.place) === JSON.stringify(found) ? cached.place : found
       if (index.source !== null) this.entries.set(anchor, { place, passages })

@@ -120,7 +120,8 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
       <ThreadCard
         thread={thread}
         place={place}
-        heading={part ? part.heading || words.whole : null}
+        // A month's card quotes the month, which sets it apart from the cards of its items.
+        heading={part && part.kind !== 'month' ? part.heading || words.whole : null}
         commenting={commenting}
         names={names}
         rights={rights}

@@ -7,7 +7,7 @@ import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { shownWording } from '#shared/text/suggestion.ts'
 import { basedOn } from '#shared/text/merge/applying/wording.ts'
-import { anchorOnBlock, beginOnSection } from '../../editor/comments/beginComment.ts'
+import { anchorOnPart, beginOnSection } from '../../editor/comments/beginComment.ts'
 import { type Commenting, NEW } from '../../editor/comments/commenting.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Checkbox } from '../../ui/Field.tsx'
@@ -64,15 +64,19 @@ type NewCommentProps = { commenting: Commenting; text: TypedText; rights: Rights
 
 type PlaceFieldProps = Omit<NewCommentProps, 'rights'> & { anchor: Anchor; place: ResolvedAnchor | undefined }
 
-/** Says what the comment is about, and offers the whole text and each section instead. */
+/** Says what the comment is about, and offers the whole text, each section and each month instead. */
 function PlaceField({ commenting, text, anchor, place }: PlaceFieldProps) {
   const words = useMessages(commentWords)
   const lang = usePlanLang()
   const { whole, sections } = groupsOf(text)
   const parts = [
-    ...(whole ? [{ value: whole.block, label: words.whole }] : []),
-    ...sections.map(({ block, heading }) => ({ value: block, label: heading, lang })),
+    ...(whole ? [{ value: whole.key, label: words.whole }] : []),
+    ...sections.map(({ key, heading }) => ({ value: key, label: heading, lang })),
   ]
+  const choose = (key: string): void => {
+    const chosen = [whole, ...sections].find((group) => group?.key === key)
+    if (chosen !== undefined) beginOnSection(commenting, chosen)
+  }
   const part = groupTargetedAt(text, place)
   const isOnWords = anchor.from !== null
   const own = isOnWords ? { value: NEW, label: words.quoted } : { value: NEW, label: anchor.quote, lang }
@@ -82,8 +86,8 @@ function PlaceField({ commenting, text, anchor, place }: PlaceFieldProps) {
       <SelectField
         label={words.chooseSection}
         options={part ? parts : [own, ...parts]}
-        value={part?.block ?? NEW}
-        onChange={(chosen) => chosen !== NEW && beginOnSection(commenting, chosen)}
+        value={part?.key ?? NEW}
+        onChange={choose}
       />
       {isGone && (
         <p className="warning-note" role="alert">
@@ -145,7 +149,7 @@ export function NewComment({ commenting, text, rights }: NewCommentProps) {
               journal.propose({
                 kind: 'comment',
                 // A colleague may have renamed, changed or moved the section meanwhile.
-                anchor: (part && anchorOnBlock(commenting.doc, part.block)) ?? anchor,
+                anchor: (part && anchorOnPart(commenting.doc, part)) ?? anchor,
                 ...content,
                 ...audienceFields(audience),
                 ...(suggestion !== undefined && { suggestion, ...basedOn(commenting.doc, anchor) }),

@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { MessageSquarePlus } from 'lucide-react'
 import { useRef, useSyncExternalStore } from 'react'
-import type { BlockId, EventId } from '#shared/plan/ids.ts'
+import type { EventId } from '#shared/plan/ids.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { beginOnSection } from '../../editor/comments/beginComment.ts'
@@ -14,7 +14,8 @@ import { type Group, groupAt, groupsOf, type TypedText } from './threadGroups.ts
 import { useHeadingPositions } from './useHeadingPositions.ts'
 import './sectionButtons.css'
 
-type Heading = { block: BlockId; group: Group; open: EventId[] }
+/** `key` is a heading's block, or the key of a month. */
+type Heading = { key: string; group: Group; open: EventId[] }
 
 /** The headings with their open threads. The title has those that are in no section. */
 function headingsOf(
@@ -28,12 +29,12 @@ function headingsOf(
       threads.filter(({ resolved }) => !resolved),
       places,
     ).anchored,
-    ({ id }) => groupAt(text, places.get(id))?.block,
+    ({ id }) => groupAt(text, places.get(id))?.key,
   )
   return [
-    ...(whole && title ? [{ block: title, group: whole }] : []),
-    ...sections.map((group) => ({ block: group.block, group })),
-  ].map((one) => ({ ...one, open: open.get(one.group.block)?.map(({ id }) => id) ?? [] }))
+    ...(whole && title ? [{ key: title, group: whole }] : []),
+    ...sections.map((group) => ({ key: group.key, group })),
+  ].map((one) => ({ ...one, open: open.get(one.group.key)?.map(({ id }) => id) ?? [] }))
 }
 
 type SectionButtonsProps = {
@@ -56,22 +57,27 @@ export function SectionButtons({ editor, commenting, mayBegin }: SectionButtonsP
   const headings = (typed ? headingsOf(typed, threads, places) : []).filter(
     ({ open }) => mayBegin || open.length > 0,
   )
-  useHeadingPositions(editor, layer, headings.map(({ block }) => block).join())
+  // A month's heading is a new element when its words change.
+  useHeadingPositions(
+    editor,
+    layer,
+    headings.map(({ key, group }) => (group.kind === 'month' ? key + group.heading : key)).join(),
+  )
   return (
     <div ref={layer} className="section-buttons">
-      {headings.map(({ block, group, open }) => {
+      {headings.map(({ key, group, open }) => {
         const [first] = open
         const name = group.kind === 'whole' ? words.whole : group.heading
         return (
           <button
-            key={block}
+            key={key}
             type="button"
             className="section-button"
-            data-heading={block}
+            data-heading={key}
             aria-label={(mayBegin ? words.commentOn : words.commentsOn)(name, open.length)}
             title={mayBegin ? words.begin : words.list}
             onClick={() => {
-              if (mayBegin) beginOnSection(commenting, group.block)
+              if (mayBegin) beginOnSection(commenting, group)
               else if (first !== undefined) commenting.open(first)
             }}
           >

@@ -31,7 +31,7 @@ function GroupHeading({ group, onGo }: { group: Group } & Pick<ThreadListProps, 
   return (
     <h3 className="thread-group">
       <Button variant="bare" className="clamp" onClick={() => onGo(block)}>
-        {kind === 'section' ? <span lang={lang}>{heading || '…'}</span> : words[kind]}
+        {kind === 'section' || kind === 'month' ? <span lang={lang}>{heading || '…'}</span> : words[kind]}
       </Button>
     </h3>
   )

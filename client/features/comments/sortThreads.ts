@@ -7,6 +7,8 @@ export type SortedThreads = { anchored: Thread[]; gone: Thread[] }
 
 const sortKey = (place: ResolvedAnchor | undefined): [number, number] => {
   if (place?.kind === 'range') return [place.from.passage, place.from.offset]
+  // A month's heading stands above its first item.
+  if (place?.kind === 'month') return [place.passage, -2]
   // A comment on a section sorts before comments on its heading's text.
   return place?.kind === 'section' ? [place.passage, -1] : [Number.MAX_SAFE_INTEGER, 0]
 }

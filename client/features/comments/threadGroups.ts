@@ -1,48 +1,74 @@
 import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { BlockLabel } from '#shared/plan/numbering.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
+import { monthSections } from '#shared/text/monthSections.ts'
 
 /** A part of the text that threads are listed under. `opening` is what stands above the first section. */
 export type Group = {
-  kind: 'whole' | 'opening' | 'section'
+  kind: 'whole' | 'opening' | 'section' | 'month'
+  /** Tells it from the other groups, but the opening shares that of the whole text. */
+  key: string
   /** Its first block. */
   block: BlockId
-  /** A section's heading, with its number. */
+  /** A section's heading with its number, or a month's. */
   heading: string
   /** Its place among the groups. */
   order: number
 }
 
-export type TypedText = { plan: Pick<Plan, 'sections'>; blocks: readonly Block[] }
+export type TypedText = {
+  plan: Pick<Plan, 'sections'>
+  blocks: readonly Block[]
+  labels: readonly BlockLabel[]
+}
 
 type Groups = {
   /** Undefined for a text that starts with a section, whose first block stands for that section. */
   whole: Group | undefined
   title: BlockId | undefined
+  /** The sections and months, in the text's order. */
   sections: Group[]
   byBlock: ReadonlyMap<BlockId, Group>
 }
 
-/** Each block belongs to the nearest heading above it, of any level. */
-export const groupsOf = memoizeWeak(({ plan, blocks }: TypedText): Groups => {
-  const sections = plan.sections.map(({ block, heading }, order): Group => ({
-    kind: 'section',
+/** A month's first item may also stand for the whole text, so a month needs a key of its own. */
+export const monthKey = (firstItem: string): string => `month ${firstItem}`
+
+/** An item belongs to its month's heading, and any other block to the nearest section heading above it. */
+export const groupsOf = memoizeWeak(({ plan, blocks, labels }: TypedText): Groups => {
+  const positions = new Map(blocks.map(({ id }, index) => [id, index]))
+  const groupOf = (kind: Group['kind'], key: string, block: BlockId, heading: string): Group => ({
+    kind,
+    key,
     block,
     heading,
-    order,
-  }))
-  const starts = new Map(sections.map((group) => [group.block, group]))
+    order: positions.get(block) ?? 0,
+  })
+  const starts = new Map(
+    plan.sections.map(({ block, heading }) => [block, groupOf('section', block, block, heading)]),
+  )
+  const months = new Map(
+    monthSections(blocks, labels).flatMap(({ heading, items }) => {
+      const group = groupOf('month', monthKey(items[0].id), items[0].id, heading)
+      return items.map(({ id }) => [id, group] as const)
+    }),
+  )
+  const sections = [...starts.values(), ...new Set(months.values())].toSorted((a, b) => a.order - b.order)
   const top = blocks[0]?.id
   const whole: Group | undefined =
-    top === undefined || starts.has(top) ? undefined : { kind: 'whole', block: top, heading: '', order: -2 }
+    top === undefined || starts.has(top)
+      ? undefined
+      : { kind: 'whole', key: top, block: top, heading: '', order: -2 }
   let current: Group | undefined =
     whole && sections.length > 0 ? { ...whole, kind: 'opening', order: -1 } : whole
   const byBlock = new Map<BlockId, Group>()
   for (const { id } of blocks) {
     current = starts.get(id) ?? current
-    if (current !== undefined) byBlock.set(id, current)
+    const group = months.get(id) ?? current
+    if (group !== undefined) byBlock.set(id, group)
   }
   return { whole, title: blocks.find(({ level }) => level === 0)?.id, sections, byBlock }
 })
@@ -57,5 +83,6 @@ export function groupAt(text: TypedText, place: ResolvedAnchor | undefined): Gro
 /** The group that a thread at this place is about as a whole. Undefined for a thread on words or on another block. */
 export function groupTargetedAt(text: TypedText, place: ResolvedAnchor | undefined): Group | undefined {
   const group = groupAt(text, place)
-  return place?.kind === 'section' && place.block === group?.block ? group : undefined
+  const kind = group?.kind === 'month' ? 'month' : 'section'
+  return place?.kind === kind && place.block === group?.block ? group : undefined
 }

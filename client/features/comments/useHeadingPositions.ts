@@ -2,8 +2,17 @@ import type { Editor } from '@tiptap/core'
 import type { Transaction } from '@tiptap/pm/state'
 import { type RefObject, useEffect } from 'react'
 import { typedBlock } from '../../editor/readings/typedPlan.ts'
+import { monthKey } from './threadGroups.ts'
 
-const HEADINGS = ':scope > :is(h1, h2, h3, h4, h5)'
+const HEADINGS = ':scope > :is(h1, h2, h3, h4, h5, .month-heading)'
+
+/** The `data-heading` of a heading's button. A month's heading has no id, so it goes by the item below it. */
+function keyOf(heading: Element): string {
+  let block: Element | null = heading
+  while (block !== null && !block.hasAttribute('data-id')) block = block.nextElementSibling
+  const id = block?.getAttribute('data-id') ?? ''
+  return block === heading ? id : monthKey(id)
+}
 
 /** The middle of a heading's first line in the viewport. */
 function middleOf(heading: Element): number {
@@ -68,7 +77,7 @@ class HeadingPositions {
   }
 
   private buttonOf(heading: Element): HTMLElement | undefined {
-    return this.buttons.get(heading.getAttribute('data-id') ?? '')
+    return this.buttons.get(keyOf(heading))
   }
 
   private observe(): void {

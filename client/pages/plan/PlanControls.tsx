@@ -164,7 +164,10 @@ export function TextTools({ screen }: Props) {
     )
   return (
     <>
-      <BlockHandle editor={editor} onComment={(heading) => beginOnSection(commenting, heading)} />
+      <BlockHandle
+        editor={editor}
+        onComment={(block) => beginOnSection(commenting, { kind: 'section', block })}
+      />
       {sectionButtons}
       <Toolbar editor={editor} journal={screen.session.journal}>
         <CommentButton editor={editor} commenting={commenting} />

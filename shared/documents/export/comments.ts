@@ -4,6 +4,7 @@ import type { Remark, Thread } from '#shared/record/threads.ts'
 import { contextOf, heldSpan, placeOfBlocks, resolveAnchor } from '#shared/text/anchors.ts'
 import { searchTextOf } from '#shared/text/findQuote.ts'
 import { movedBy } from '#shared/text/merge/applying/patchText.ts'
+import { monthResolver } from '#shared/text/monthSections.ts'
 import { passagesOfDoc, type Spot } from '#shared/text/passages.ts'
 
 /** `paragraph` counts the paragraphs that share the block's id, as those of a cell do. */
@@ -45,6 +46,7 @@ export function withContexts<T extends Pick<Thread, 'anchor' | 'suggestion' | 'b
 export function locateThreads(doc: Y.Doc, threads: readonly Thread[], byline: Byline): ExportThread[] {
   const source = passagesOfDoc(doc)
   const search = searchTextOf(source.passages)
+  const placeOfMonth = monthResolver(doc, source.passages)
   const counts = new Map<BlockId, number>()
   const paragraphs = source.passages.map(({ block }) => {
     const paragraph = counts.get(block) ?? 0
@@ -60,11 +62,13 @@ export function locateThreads(doc: Y.Doc, threads: readonly Thread[], byline: By
     if (anchor === null) return null
     const place =
       placeOfBlocks(source.passages, movedBy(patch)) ??
+      placeOfMonth(anchor) ??
       resolveAnchor(search, anchor, heldSpan(doc, source, anchor))
     if (place.kind === 'orphan') return null
     if (place.kind === 'range') return range(place.from, place.to)
     const { passage } = place
-    return range({ passage, offset: 0 }, { passage, offset: source.passages[passage]?.text.length ?? 0 })
+    const last = place.kind === 'month' ? place.last : passage
+    return range({ passage, offset: 0 }, { passage: last, offset: source.passages[last]?.text.length ?? 0 })
   }
   return threads.map((thread) => ({
     id: thread.id,

@@ -79,7 +79,13 @@ export function marginThreads(
         ? null
         : threadText(thread, REPORT_WORDS[lang], suggestedValues(doc, thread, lang)),
   }))
-  return locateThreads(doc, worded, byline)
+  return locateThreads(doc, worded, byline).map((located, index) => {
+    const anchor = threads[index]?.anchor
+    const [first, ...replies] = located.comments
+    if (!anchor?.month || located.range === null || first === undefined) return located
+    // The range has only the month's items, so the comment names the month.
+    return { ...located, comments: [{ ...first, text: `${anchor.quote}\n${first.text}` }, ...replies] }
+  })
 }
 
 /** Everybody whom the threads name, for finding @mentions. */
@@ -147,7 +153,7 @@ export function buildReport(
     const block = located[index]?.range?.from.block ?? thread.anchor?.block
     const { order = Number.MAX_SAFE_INTEGER, section: heading = '' } = (block && places.get(block)) ?? {}
     // A comment on the whole text is anchored on the first block.
-    const isGeneral = order === 0 && heading === '' && thread.anchor?.from === null
+    const isGeneral = order === 0 && heading === '' && thread.anchor?.from === null && !thread.anchor.month
     const section = isGeneral ? words.whole : heading
     const values = suggestedValues(doc, thread, document.lang)
     const quote = isGeneral ? '' : excerpt((values?.isComplete && values.entry) || quoteOf(thread))

@@ -8,6 +8,7 @@ import { heldSpan, resolveAnchor, type ResolvedAnchor } from '#shared/text/ancho
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { searchTextOf } from '#shared/text/findQuote.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { monthResolver, monthText, monthWith } from '#shared/text/monthSections.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { digestOf, sectionText } from '#shared/text/sectionText.ts'
 
@@ -34,30 +35,31 @@ export function unchangedPassages(
 ): UnchangedPassage[] {
   const source = passagesOfDoc(doc)
   const search = searchTextOf(source.passages)
+  const placeOfMonth = monthResolver(doc, source.passages)
   let blocks: readonly Block[] | undefined
   const isUnchanged = (
     place: Exclude<ResolvedAnchor, { kind: 'orphan' }>,
     anchor: Anchor,
     comment: string,
   ): boolean => {
-    if (place.kind === 'section') {
-      const section = sectionText((blocks ??= blocksOfDoc(doc).blocks), place.block)
-      const wanted = CORRECTED_FIGURE.exec(narrow(comment))?.[1]
-      return (
-        digestOf(section) === anchor.digest || (wanted !== undefined && !figuresIn(section).includes(wanted))
-      )
-    }
-    return !place.changed
+    if (place.kind === 'range') return !place.changed
+    const month = place.kind === 'month' && monthWith(doc, place.block)
+    const section = month ? monthText(month) : sectionText((blocks ??= blocksOfDoc(doc).blocks), place.block)
+    const wanted = CORRECTED_FIGURE.exec(narrow(comment))?.[1]
+    return (
+      digestOf(section) === anchor.digest || (wanted !== undefined && !figuresIn(section).includes(wanted))
+    )
   }
   return threads.flatMap(({ id, anchor, text, suggestion, patch, accepted }): UnchangedPassage[] => {
     const decision = answers.get(id)?.decision ?? 'rejected'
     // An applied patch may add blocks beside its passage.
     if (decision === 'rejected' || anchor === null || (patch && accepted)) return []
-    const place = resolveAnchor(search, anchor, heldSpan(doc, source, anchor))
+    const place = placeOfMonth(anchor) ?? resolveAnchor(search, anchor, heldSpan(doc, source, anchor))
     const comment = text || suggestion || ''
     if (place.kind === 'orphan' || !isUnchanged(place, anchor, comment)) return []
     const isPartly = decision === 'partly-accepted'
-    const scope = place.kind === 'range' ? 'words' : place.passage === 0 ? 'all' : 'section'
+    const isAll = place.kind === 'section' && place.passage === 0
+    const scope = place.kind === 'range' ? 'words' : isAll ? 'all' : 'section'
     return [{ thread: id, block: place.block, isPartly, scope, comment, quote: anchor.quote }]
   })
 }
