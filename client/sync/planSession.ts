@@ -4,7 +4,7 @@
  *
  * 1. `session` is null until the local copy or the first sync has loaded. Editing an empty document would duplicate the
  *    initial content on merge.
- * 2. Rejected work is never resent and a read-only session sends no edits, so refusals cannot loop (RULES L3).
+ * 2. Set-aside work is never resent and a read-only session sends no edits, so refusals cannot loop (RULES L3).
  * 3. Leaving with unsaved work shows a warning (RULES L6).
  */
 import type { Awareness } from 'y-protocols/awareness'
@@ -16,10 +16,10 @@ import type { ChoiceResult } from '#shared/text/merge/applying/resolve.ts'
 import type { AccessMessage } from '#shared/wire/messages.ts'
 import type { ApiError, NetworkError, StorageError } from '../api/errors.ts'
 import type { PlanFiles } from './files/planFiles.ts'
-import type { RejectionReason, ResetReason } from './storage/rejectedRecord.ts'
+import type { SetAsideReason, ResetReason } from './storage/setAsideRecord.ts'
 import type { Journal } from './record/journal.ts'
 import type { ChoiceOptions } from './merge/conflicts.ts'
-import type { RejectedEdit } from './merge/rejected.ts'
+import type { SetAsideEdit } from './merge/setAsideEdits.ts'
 import type { MergeSummary } from './storage/mergeReport.ts'
 import type { Observable } from '../lib/observable.ts'
 
@@ -44,12 +44,12 @@ export type SyncState = {
   refused: RefusalCode | null
 }
 
-/** Rejected edits kept on this device (未能提交的修改). */
-export type RejectedWork = {
+/** Set-aside edits kept on this device (未能提交的修改). */
+export type SetAsideWork = {
   id: string
   at: number
-  reason: RejectionReason
-  edits: readonly RejectedEdit[]
+  reason: SetAsideReason
+  edits: readonly SetAsideEdit[]
 }
 
 /** An open plan: document, presence and sync state. */
@@ -70,13 +70,13 @@ export type PlanSession = {
   /** What the last merge of this device's edits did, until it is dismissed. */
   mergeSummary: Observable<MergeSummary | null>
   dismissMergeSummary: () => void
-  rejectedEdits: Observable<readonly RejectedWork[]>
+  setAsideEdits: Observable<readonly SetAsideWork[]>
   /** Why the text was reset to the relay's, until dismissed. */
   resynced: Observable<ResetReason | null>
   dismissResync: () => void
   /** Writes one edit of a record into the text. */
-  applyRejected: (id: string, key: string, options?: ChoiceOptions) => Promise<ChoiceResult>
-  dropRejected: (id: string) => Promise<void>
+  applySetAside: (id: string, key: string, options?: ChoiceOptions) => Promise<ChoiceResult>
+  dropSetAside: (id: string) => Promise<void>
   workWithoutStorage: OpenedPlan['workWithoutStorage']
   /** Subscribes to new journal events. */
   onRecord: (listener: (seq: number, event?: unknown) => void) => () => void

@@ -90,7 +90,7 @@ function forgetTransactions(): void {
     one.transactions = one.transactions.filter((tx) => Reflect.get(tx, '_state') !== 'finished')
 }
 
-const STORE_EVENTS = { changed: Boolean, superseded: Boolean, rejected: () => [] }
+const STORE_EVENTS = { changed: Boolean, superseded: Boolean, aside: () => [] }
 
 /** Stores every update as a connected device does. The slowest write includes the slowest compaction. */
 async function receiveAll({ me }: Person, plan: PlanId, updates: readonly Uint8Array[]): Promise<Figures> {
@@ -144,7 +144,7 @@ async function openReplica({ me }: Person, plan: PlanId) {
       unreachable: fail,
       differs: fail,
       settingAside: fail,
-      rejectedChanged: Boolean,
+      setAsideChanged: Boolean,
     },
   })
   const sync = (): Promise<void> => {

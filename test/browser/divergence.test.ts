@@ -44,7 +44,7 @@ test('[W17][T16] a corrupted local copy is detected, reported in each language a
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const stored = await textFor(chair, plan)
   const laptop = await newDevice(member)
-  const { page, editor, sync, rejectedEdits } = laptop
+  const { page, editor, sync, setAsideEdits } = laptop
   await page.clock.install()
   await laptop.openPlan(plan)
   await laptop.goto('/api/me')
@@ -69,10 +69,10 @@ test('[W17][T16] a corrupted local copy is detected, reported in each language a
   await sync.warning('The text on this device differed from the server’s').waitFor()
   await page.setViewportSize({ width: 390, height: 844 })
   await expectAccessible(laptop, { inBothSchemes: true })
-  await rejectedEdits.trigger.click()
-  await rejectedEdits.shows('教工书法展')
-  await expectAccessible(rejectedEdits, { inBothSchemes: true })
-  await rejectedEdits.escape()
+  await setAsideEdits.trigger.click()
+  await setAsideEdits.shows('教工书法展')
+  await expectAccessible(setAsideEdits, { inBothSchemes: true })
+  await setAsideEdits.escape()
 
   await sync.dismissWarning()
   await laptop.alert().waitFor({ state: 'detached' })

@@ -117,7 +117,7 @@ test('[O9] the data folder is deleted, and the chair recovers the committee from
     await new RecoveryPages(device.page).shows('2026年工会工作计划')
     await device.openPlan(draft)
     await expect.poll(() => device.editor.lines()).toEqual(lines)
-    await expect.poll(() => device.rejectedEdits.trigger.count()).toBe(0)
+    await expect.poll(() => device.setAsideEdits.trigger.count()).toBe(0)
   }
   expect(await withStore(server, (store) => store.verify())).not.toHaveProperty('corruption')
 })

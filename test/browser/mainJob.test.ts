@@ -105,7 +105,7 @@ test('on plain http a plan is imported, co-written, edited offline, discussed, a
   for (const watcher of watchers) {
     await watcher.shell.stageBar.text(/通过/u).first().waitFor({ state: 'attached' })
     await watcher.status('saved').waitFor({ state: 'attached' })
-    await expect.poll(() => watcher.rejectedEdits.trigger.count()).toBe(0)
+    await expect.poll(() => watcher.setAsideEdits.trigger.count()).toBe(0)
     await leave(watcher)
   }
   expect(sent).not.toEqual([])

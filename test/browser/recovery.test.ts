@@ -77,7 +77,7 @@ test('[O3] after a backup is restored, a page sets its newer edits aside instead
   onTestFinished(() => server.remove())
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const laptop = await (await newDevice(member)).openPlan(plan)
-  const { rejectedEdits } = laptop
+  const { setAsideEdits } = laptop
   const backup = join(server.data, 'backup')
   const before = await textFor(chair, plan)
   expect((await gongni('backup', backup, '--data', server.data)).code).toBe(0)
@@ -90,14 +90,14 @@ test('[O3] after a backup is restored, a page sets its newer edits aside instead
   expect((await gongni('restore', backup, '--data', server.data)).code).toBe(0)
   await server.start()
   await laptop.reconnect()
-  await rejectedEdits.counting(1).waitFor()
+  await setAsideEdits.counting(1).waitFor()
   await expect.poll(() => laptop.editor.content()).not.toContain('教工书画展两场')
   expect(await textFor(chair, plan)).toBe(before)
   await laptop.sync.warning('服务器恢复过数据').waitFor()
-  await rejectedEdits.trigger.click()
-  await rejectedEdits.shows('教工书画展两场')
-  await expect.poll(() => rejectedEdits.labels.allTextContents()).toEqual(['当前正文', '本机'])
-  await rejectedEdits.escape()
+  await setAsideEdits.trigger.click()
+  await setAsideEdits.shows('教工书画展两场')
+  await expect.poll(() => setAsideEdits.labels.allTextContents()).toEqual(['当前正文', '本机'])
+  await setAsideEdits.escape()
 
   await laptop.append('教工书画展', '照常')
   await expect.poll(() => textFor(chair, plan)).toContain('教工书画展照常')

@@ -107,9 +107,9 @@ test.each(['the store works again', 'she does without it'])(
     await plan.shows('正文已换成恢复出的那一份')
     await expect.poll(() => plan.editor.lines()).toEqual(['第一段。', '第二段。'])
     expect(await storedText(plan.id)).not.toContain('备份之后写的话')
-    await plan.rejectedEdits.counting(1).click()
-    await plan.rejectedEdits.shows('备份之后写的话')
-    await plan.rejectedEdits.click('丢弃')
+    await plan.setAsideEdits.counting(1).click()
+    await plan.setAsideEdits.shows('备份之后写的话')
+    await plan.setAsideEdits.click('丢弃')
     await plan.confirmation.submit()
     await plan.status('saved').waitFor({ state: 'attached' })
   },

@@ -102,7 +102,7 @@ test('after a restore the table shows the restored text, keeps the later edit as
   await plan.backend.restore(backup)
   await plan.tab.setOffline(false)
   await expect.poll(() => plan.table.total.textContent()).toContain('10,500元')
-  await plan.rejectedEdits.counting(1).waitFor()
+  await plan.setAsideEdits.counting(1).waitFor()
   await plan.table.row('春游').set('owners', '李明')
   await expect.poll(() => storedText(plan.id)).toContain('春游（负责人：李明）')
 })

@@ -27,7 +27,7 @@ export class ConflictDialog extends Dialog {
 }
 
 /** 未能提交的修改: edits that the server refused, and that are kept on the device. */
-export class RejectedEditsDialog extends Dialog {
+export class SetAsideDialog extends Dialog {
   readonly trigger = this.page.locator('.save-chip-aside')
   readonly labels = this.root.locator('dt')
 

@@ -2,7 +2,7 @@ import { AccountMenu } from './account.ts'
 import { Adoption } from './adoption.ts'
 import { CommentsPanel } from './comments.ts'
 import { CommitteePage } from './committee.ts'
-import { ConflictDialog, RejectedEditsDialog } from './conflicts.ts'
+import { ConflictDialog, SetAsideDialog } from './conflicts.ts'
 import { Consultation } from './consultation.ts'
 import { Confirmation, Dialog } from './dialogs.ts'
 import { Editor } from './editor.ts'
@@ -37,7 +37,7 @@ export class Screens extends Screen {
   readonly tokens = new TokensDialog(this.page)
   readonly sync = new SyncStatus(this.page)
   readonly conflicts = new ConflictDialog(this.page)
-  readonly rejectedEdits = new RejectedEditsDialog(this.page)
+  readonly setAsideEdits = new SetAsideDialog(this.page)
   readonly comments = new CommentsPanel(this.page)
   readonly history = new HistoryPanel(this.page)
   readonly consultation = new Consultation(this.page)

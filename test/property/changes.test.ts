@@ -1,7 +1,7 @@
 /** Each source of a change meets a text in which colleagues have edited, moved, pasted, split, joined and deleted. */
 import * as Y from 'yjs'
 import { compareTexts } from '../../client/features/history/compareTexts.ts'
-import { rejectedEdits } from '../../client/sync/merge/rejected.ts'
+import { setAsideEdits } from '../../client/sync/merge/setAsideEdits.ts'
 import { docOf } from '../../client/sync/yjs/updates.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
@@ -151,7 +151,7 @@ property({
     const received = docOf(Y.encodeStateAsUpdate(base.doc), { gc: false })
     Y.applyUpdate(received, Y.encodeStateAsUpdate(mine.doc))
     const record = { id: 'r', at: 0, reason: 'restored', base: null, keys: [], done: [] } as const
-    const edits = rejectedEdits({ ...record, mine: Y.encodeStateAsUpdate(received) }, current.doc)
+    const edits = setAsideEdits({ ...record, mine: Y.encodeStateAsUpdate(received) }, current.doc)
     const { conflicts } = threeWay(base.doc, mine.doc, current.doc)
     const all = applyChanges(
       edits.map(({ patch }) => patch),

@@ -4,18 +4,18 @@ import { useMessages } from '../../i18n/messages.ts'
 import { reviewWords } from './messages/review.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { ConflictList, type ConflictListProps } from './ConflictList.tsx'
-import { RejectedList } from './RejectedList.tsx'
+import { SetAsideList } from './SetAsideList.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 
 type ReviewDialogProps = {
   session: PlanSession
-  /** The conflicts to show. Without it, the dialog shows this device's rejected edits. */
+  /** The conflicts to show. Without it, the dialog shows this device's set-aside edits. */
   list?: Omit<ConflictListProps, 'onDecided'>
   finalFocus?: () => HTMLElement | null
   onClose: () => void
 }
 
-/** Edits that are not in the text, to compare and choose: conflicts, or edits that the server rejected. */
+/** Edits that are not in the text, to compare and choose: conflicts, or edits that were set aside. */
 export default function ReviewDialog({ session, list, finalFocus, onClose }: ReviewDialogProps) {
   const words = useMessages(reviewWords)
 
@@ -28,16 +28,16 @@ export default function ReviewDialog({ session, list, finalFocus, onClose }: Rev
       size="large"
       className="review"
       closeButton="top"
-      title={list === undefined ? words.rejectedTitle : title}
+      title={list === undefined ? words.setAsideTitle : title}
       description={
-        list === undefined ? words.rejectedIntro : list.editable ? words.intro : words.readOnlyIntro
+        list === undefined ? words.setAsideIntro : list.editable ? words.intro : words.readOnlyIntro
       }
       initialFocus={popup}
       finalFocus={finalFocus ?? true}
       onClose={onClose}
     >
       {list === undefined ? (
-        <RejectedList session={session} container={popup} />
+        <SetAsideList session={session} container={popup} />
       ) : (
         <ConflictList
           {...list}

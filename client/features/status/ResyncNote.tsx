@@ -11,7 +11,7 @@ export function ResyncNote({ session, editor }: { session: PlanSession; editor: 
   const words = useMessages(syncWords)
   const common = useMessages(commonWords)
   const resynced = useSyncExternalStore(session.resynced.subscribe, session.resynced.get)
-  const aside = useSyncExternalStore(session.rejectedEdits.subscribe, session.rejectedEdits.get)
+  const aside = useSyncExternalStore(session.setAsideEdits.subscribe, session.setAsideEdits.get)
   if (resynced === null) return null
   const count = aside.reduce((sum, one) => sum + one.edits.length, 0)
   // Its button goes with it; the focus goes back to the text.

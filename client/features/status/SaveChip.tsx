@@ -17,7 +17,7 @@ export function SaveChip({ session }: { session: PlanSession }) {
   const work = useHeldWork(session)
   const volatile = useVolatileEvents(session.journal)
   const rest = hasWork(heldBack(work)) ? ` ${held.alsoHere(describeWork(heldBack(work)))}` : ''
-  const aside = useSyncExternalStore(session.rejectedEdits.subscribe, session.rejectedEdits.get)
+  const aside = useSyncExternalStore(session.setAsideEdits.subscribe, session.setAsideEdits.get)
   const [open, setOpen] = useState(false)
   const count = aside.reduce((sum, one) => sum + one.edits.length, 0)
   // Nothing left to decide on closes the list.

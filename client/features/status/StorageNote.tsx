@@ -31,7 +31,7 @@ const requestPersistence = async (): Promise<boolean> => (await navigator.storag
 export function StorageNote({ session, title }: { session: PlanSession; title: string }) {
   const words = useMessages(storageWords)
   const author = useMe().user.id
-  const { access, facts, journal, rejectedEdits } = session
+  const { access, facts, journal, setAsideEdits } = session
   const hasVolatileEvents = useVolatileEvents(journal) > 0
   const risk = useSyncExternalStore(facts.subscribe, () => riskOf(facts.get(), hasVolatileEvents))
   const [isPersistent, setPersistent] = useState<boolean | null>(null)
@@ -46,7 +46,7 @@ export function StorageNote({ session, title }: { session: PlanSession; title: s
   const getText = (): string => {
     const { front, blocks } = blocksOfDoc(session.doc)
     const others = [
-      ...rejectedEdits.get().flatMap(({ edits }) => edits.map(({ ours }) => ours)),
+      ...setAsideEdits.get().flatMap(({ edits }) => edits.map(({ ours }) => ours)),
       ...journal.waiting.get().flatMap((event) => wordsOfEvent({ ...event, author, at: 0 })),
     ].filter((line) => line.trim() !== '')
     return [sourceOf(front, blocks), ...(others.length > 0 ? ['', words.otherWords, ...others] : [])].join(

@@ -9,7 +9,7 @@ import { Anchor } from '#shared/text/anchorSchema.ts'
 import { HeldPlan } from '#shared/wire/recoveryFile.ts'
 import type { StoredDraft } from '../record/draftStore.ts'
 import type { Draft } from '../record/recordStore.ts'
-import type { RejectedRecord } from '../storage/rejectedRecord.ts'
+import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
 
 const MAX_PIECES = 10_000
 
@@ -35,7 +35,7 @@ export const SavedPlan = HeldPlan.extend({
       base: Update.nullable(),
       mine: Update,
       done: z.array(z.string()),
-    } satisfies Shape<Omit<RejectedRecord, 'keys'>>),
+    } satisfies Shape<Omit<SetAsideRecord, 'keys'>>),
   ),
   drafts: listOf(
     z.object({

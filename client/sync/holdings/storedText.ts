@@ -6,7 +6,7 @@ import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
 import { creationOf } from '../storage/deviceIndex.ts'
 import { commitEarly, resultOf } from '../storage/idb.ts'
 import { type MergeReport, readReport } from '../storage/mergeReport.ts'
-import type { RejectedRecord } from '../storage/rejectedRecord.ts'
+import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
 import {
   isPending,
   type Meta,
@@ -19,14 +19,14 @@ import { docOf, mergeAll } from '../yjs/updates.ts'
 import type { SavedPlan } from './savedPlan.ts'
 import type { Work } from './work.ts'
 
-export type StoredText = { rows: UpdateRow[]; meta: Meta; aside: RejectedRecord[]; report: MergeReport }
+export type StoredText = { rows: UpdateRow[]; meta: Meta; aside: SetAsideRecord[]; report: MergeReport }
 
 async function readAll(tx: IDBTransaction): Promise<StoredText> {
   const [rows, meta, report, aside] = await Promise.all([
     readRows(tx),
     readMeta(tx),
     readReport(tx),
-    resultOf(tx.objectStore('aside').getAll() as IDBRequest<RejectedRecord[]>),
+    resultOf(tx.objectStore('aside').getAll() as IDBRequest<SetAsideRecord[]>),
   ])
   return { rows, meta, report, aside }
 }

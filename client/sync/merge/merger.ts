@@ -66,7 +66,7 @@ export async function mergeInTurn(replica: Replica, fetched: Fetched): Promise<O
 function merge(replica: Replica, fetched: Fetched): Received {
   const { doc, copy, mayWrite } = replica
   const rows = copy.rows()
-  // A backlog that is about to be rejected is to be set aside as it was written.
+  // A backlog that the server will refuse must be set aside as it was written.
   if (!mayWrite && !isOnRelay(rows, fetched)) return 'withheld'
   const base = mayWrite ? findBase(doc, rows, fetched) : null
   if (base === null) return replica.applyFetched(fetched)

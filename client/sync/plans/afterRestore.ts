@@ -40,7 +40,7 @@ export async function listNewer(user: UserId): Promise<Newer[]> {
       absence !== undefined || work.setAside > 0 ? await readText(user, plan) : {}
     let edits = 0
     for (const record of aside.filter(({ reason }) => reason === 'restored'))
-      edits += (await loadEngine()).rejectedEdits(record, doc ?? new Y.Doc()).length
+      edits += (await loadEngine()).setAsideEdits(record, doc ?? new Y.Doc()).length
     const events = kept.get(plan)?.filter(({ isQuiet }) => !isQuiet) ?? []
     if (absence !== undefined || edits + events.length > 0)
       list.push({ plan, title, absence, hasText: doc !== null, edits, events })

@@ -8,7 +8,7 @@ import { savedDoc } from '../holdings/readSavedFile.ts'
 import type { SavedPlan } from '../holdings/savedPlan.ts'
 import { readText, withText } from '../holdings/storedText.ts'
 import { saveCreation } from '../storage/deviceIndex.ts'
-import type { RejectedRecord } from '../storage/rejectedRecord.ts'
+import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
 import { isPending, type Meta, type UpdateRow } from '../storage/rows.ts'
 import { changedBlockIds } from '../yjs/changedBlocks.ts'
 import { contains } from '../yjs/updates.ts'
@@ -57,7 +57,7 @@ async function adoptCopy(
     if (presence === 'visible' ? rows.some(isPending) : rows.length > 0) {
       const mine = fromBase64(unsynced ?? text)
       const record = { id: newId(), at: Date.now(), base: unsynced ? base : null, mine, keys: [], done: [] }
-      tx.objectStore('aside').put({ ...record, reason: 'conflict' } satisfies RejectedRecord)
+      tx.objectStore('aside').put({ ...record, reason: 'conflict' } satisfies SetAsideRecord)
       return
     }
     tx.objectStore('rows').clear()
@@ -79,10 +79,10 @@ export async function textPieces(me: Me, saved: SavedPlan, presence: Presence): 
   const { id: plan, text, unsynced, setAside = [] } = saved
   const { doc, meta } = await readText(me.user.id, plan)
   const isHere = (state: string): boolean => doc !== null && contains(Y.snapshot(doc), fromBase64(state))
-  const offer = (record: RejectedRecord): Promise<unknown> =>
+  const offer = (record: SetAsideRecord): Promise<unknown> =>
     withText(me.user.id, plan, 'readwrite', (_, tx) => tx.objectStore('aside').put(record))
   const pieces = setAside.map(({ base, mine, ...rest }): Piece => {
-    const record: RejectedRecord = {
+    const record: SetAsideRecord = {
       ...rest,
       base: base === null ? null : fromBase64(base),
       mine: fromBase64(mine),

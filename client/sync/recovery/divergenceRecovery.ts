@@ -1,4 +1,4 @@
-import type { ResetReason } from '../storage/rejectedRecord.ts'
+import type { ResetReason } from '../storage/setAsideRecord.ts'
 import { createObservable } from '../../lib/observable.ts'
 
 /** Minimum interval between resets. */

@@ -21,7 +21,7 @@ import type { LocalCopy } from '../storage/localCopy.ts'
 import type { LocalStore } from '../storage/localStore.ts'
 import { type MergeReport, joinReports } from '../storage/mergeReport.ts'
 import { planChannelName } from '../storage/names.ts'
-import type { RejectionReason } from '../storage/rejectedRecord.ts'
+import type { SetAsideReason } from '../storage/setAsideRecord.ts'
 import {
   isPending,
   type Meta,
@@ -50,8 +50,8 @@ export type ReplicaEvents = Pick<TransportEvents, 'changed' | 'access' | 'record
   /** This tab or another merged the backlog with colleagues' edits. */
   merged: (report: MergeReport) => void
   /** Another tab is setting the copy aside. */
-  settingAside: (reason: RejectionReason) => void
-  rejectedChanged: () => void
+  settingAside: (reason: SetAsideReason) => void
+  setAsideChanged: () => void
 }
 
 export type ReplicaOptions = {
@@ -261,7 +261,7 @@ export class Replica {
   private readonly onTabChange = (change: TabChange): void => {
     const { events } = this.options
     if (change.kind === 'settingAside') events.settingAside(change.reason)
-    else if (change.kind === 'rejectedChanged') events.rejectedChanged()
+    else if (change.kind === 'rejectedChanged') events.setAsideChanged()
     else if (change.kind === 'acknowledged') this.acknowledge(change.keys)
     else {
       if (change.report) this.saveReport(joinReports(change.report, this.copy.report))

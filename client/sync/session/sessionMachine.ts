@@ -4,8 +4,8 @@ import { loadEngine } from '../merge/loadEngine.ts'
 import { hasIndexedDb, type Idb } from '../storage/idb.ts'
 import { LocalCopy } from '../storage/localCopy.ts'
 import { LocalStore } from '../storage/localStore.ts'
-import type { RejectionReason } from '../storage/rejectedRecord.ts'
-import type { RejectedEditStore } from './rejectedEditStore.ts'
+import type { SetAsideReason } from '../storage/setAsideRecord.ts'
+import type { SetAsideStore } from './setAsideStore.ts'
 import type { Replica, ReplicaOptions } from './replica.ts'
 
 /**
@@ -28,7 +28,7 @@ export type SessionState =
   | { kind: 'fetching'; replica: Replica }
   | { kind: 'open'; replica: Replica }
   /** The replica is stopped. `isBlocked` once the store has failed to take its work. */
-  | { kind: 'settingAside'; replica: Replica; reason: RejectionReason; isBlocked: boolean }
+  | { kind: 'settingAside'; replica: Replica; reason: SetAsideReason; isBlocked: boolean }
   | { kind: 'closed' }
 
 /** The replica that may connect to the relay. */
@@ -60,14 +60,14 @@ export class SessionMachine {
   /** Whether the replicas have no store, because the browser has none or the user chose to go on without it. */
   isInMemory = !hasIndexedDb()
   private readonly db: Idb
-  private readonly rejected: RejectedEditStore
+  private readonly aside: SetAsideStore
   private readonly host: Host
   /** The load or the setting aside that is under way. It makes no transition once it is cancelled. */
   private task = { controller: new AbortController(), done: Promise.resolve() }
 
-  constructor(db: Idb, rejected: RejectedEditStore, host: Host) {
+  constructor(db: Idb, aside: SetAsideStore, host: Host) {
     this.db = db
-    this.rejected = rejected
+    this.aside = aside
     this.host = host
   }
 
@@ -86,7 +86,7 @@ export class SessionMachine {
   }
 
   /** Stops the replica, keeps its unacknowledged work (after a reset, all of it) and opens the plan again. */
-  setAside(reason: RejectionReason, { isAnnounced = false } = {}): void {
+  setAside(reason: SetAsideReason, { isAnnounced = false } = {}): void {
     const replica = liveReplica(this.state)
     if (replica === null) return
     if (!isAnnounced) replica.tabs?.tell({ kind: 'settingAside', reason })
@@ -141,13 +141,13 @@ export class SessionMachine {
   }
 
   private async load(signal: AbortSignal): Promise<void> {
-    const { store, rejected } = await LocalStore.load(this.db, {
+    const { store, aside } = await LocalStore.load(this.db, {
       changed: this.host.storeChanged,
       superseded: () => this.setAside('conflict', { isAnnounced: true }),
-      rejected: () => this.rejected.records,
+      aside: () => this.aside.records,
     })
     if (signal.aborted) return store.stop()
-    this.rejected.load(rejected)
+    this.aside.load(aside)
     this.begin(store.copy, store)
   }
 
@@ -156,17 +156,17 @@ export class SessionMachine {
     this.enter({ kind: replica.isEmpty() ? 'fetching' : 'open', replica })
   }
 
-  private beginSettingAside(replica: Replica, reason: RejectionReason): void {
+  private beginSettingAside(replica: Replica, reason: SetAsideReason): void {
     this.run((signal) => this.keepWork(replica, reason, signal))
     this.enter({ kind: 'settingAside', replica, reason, isBlocked: false })
   }
 
-  private async keepWork(replica: Replica, reason: RejectionReason, signal: AbortSignal): Promise<void> {
+  private async keepWork(replica: Replica, reason: SetAsideReason, signal: AbortSignal): Promise<void> {
     const { setAside, setAsideInMemory } = await loadEngine()
     if (this.isInMemory) {
       if (signal.aborted) return
       const { record, next } = setAsideInMemory(replica, reason)
-      if (record !== null) this.rejected.addUnstored(record)
+      if (record !== null) this.aside.addUnstored(record)
       this.discard(replica)
       return this.begin(next, null)
     }
@@ -174,7 +174,7 @@ export class SessionMachine {
     for (let tick = -1; tick < replica.acks.now();) {
       tick = replica.acks.now()
       const records = await setAside(this.db, replica, reason)
-      if (!this.isInMemory) this.rejected.load(records)
+      if (!this.isInMemory) this.aside.load(records)
     }
     if (signal.aborted) return
     this.discard(replica)

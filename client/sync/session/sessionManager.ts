@@ -18,7 +18,7 @@ import { openPlanDatabase } from '../storage/rows.ts'
 import type { SocketConstructor } from '../transport/gatedSocket.ts'
 import { docForEditor, isOutdated, restoreAccess } from './outdated.ts'
 import { prepareToJoin } from './prepareToJoin.ts'
-import { RejectedEditStore } from './rejectedEditStore.ts'
+import { SetAsideStore } from './setAsideStore.ts'
 import { Replica, type ReplicaOptions } from './replica.ts'
 import { isBlocked, liveReplica, openReplica, SessionMachine } from './sessionMachine.ts'
 import { trackOpened } from './trackOpened.ts'
@@ -59,7 +59,7 @@ export class SessionManager implements OpenedPlan {
   private readonly access = createObservable<AccessMessage | null>(null, shallowEqual)
   /** The access that the server last gave. `access` allows writing only in the state `open`. */
   private granted: AccessMessage | null = null
-  private readonly rejectedEdits: RejectedEditStore
+  private readonly setAsideEdits: SetAsideStore
   private record: (HeldJournal & { conflicts: Conflicts; files: PlanFiles }) | null = null
   private files: PlanFiles | null = null
   private shown: Pick<PlanSession, 'doc' | 'awareness'> | null = null
@@ -77,8 +77,8 @@ export class SessionManager implements OpenedPlan {
     this.plan = plan
     this.options = options
     const db = openPlanDatabase(me.user.id, plan)
-    this.rejectedEdits = new RejectedEditStore(db, () => openReplica(this.machine.state), this.refresh)
-    this.machine = new SessionMachine(db, this.rejectedEdits, {
+    this.setAsideEdits = new SetAsideStore(db, () => openReplica(this.machine.state), this.refresh)
+    this.machine = new SessionMachine(db, this.setAsideEdits, {
       createReplica: (loaded) => this.createReplica(loaded),
       entered: () => this.onState(),
       storeChanged: this.refresh,
@@ -144,7 +144,7 @@ export class SessionManager implements OpenedPlan {
         },
         merged: (report) => this.record?.conflicts.take(report),
         settingAside: (reason) => machine.setAside(reason, { isAnnounced: true }),
-        rejectedChanged: () => void this.rejectedEdits.reload(),
+        setAsideChanged: () => void this.setAsideEdits.reload(),
       },
     })
     if (this.options.isHidden) replica.awareness.setLocalState(null)
@@ -161,7 +161,7 @@ export class SessionManager implements OpenedPlan {
     // The new text goes first, so that the old one never becomes editable again.
     if (state.kind === 'open') this.show(state.replica)
     this.publishAccess()
-    this.rejectedEdits.watch(openReplica(state)?.doc ?? null)
+    this.setAsideEdits.watch(openReplica(state)?.doc ?? null)
     const replica = liveReplica(state)
     if (replica !== null) this.record?.conflicts.take(replica.copy.report)
     this.refresh()
@@ -226,12 +226,12 @@ export class SessionManager implements OpenedPlan {
       decideConflict: conflicts.decide,
       mergeSummary: conflicts.summary,
       dismissMergeSummary: conflicts.dismissSummary,
-      rejectedEdits: this.rejectedEdits.list,
+      setAsideEdits: this.setAsideEdits.list,
       resynced: this.recovery.shown,
       dismissResync: this.recovery.close,
-      applyRejected: async (...edit) =>
-        this.writableDoc() === null ? 'missing' : this.rejectedEdits.apply(...edit),
-      dropRejected: (id) => this.rejectedEdits.drop(id),
+      applySetAside: async (...edit) =>
+        this.writableDoc() === null ? 'missing' : this.setAsideEdits.apply(...edit),
+      dropSetAside: (id) => this.setAsideEdits.drop(id),
       workWithoutStorage: this.workWithoutStorage,
       onRecord: this.onRecord,
       close: () => this.close(),
@@ -247,9 +247,9 @@ export class SessionManager implements OpenedPlan {
     const connected = replica?.connected() ?? false
     const [before, uploads, store] = [this.facts.get(), this.files?.status.get(), replica?.storeState()]
     const edits = replica?.acks.pendingPlaces() ?? 0
-    const pendingPlaces = edits + (uploads?.pending ?? 0) + this.rejectedEdits.pending()
+    const pendingPlaces = edits + (uploads?.pending ?? 0) + this.setAsideEdits.pending()
     const storedLocally =
-      store?.stored !== false && uploads?.writing !== true && this.rejectedEdits.isStored()
+      store?.stored !== false && uploads?.writing !== true && this.setAsideEdits.isStored()
     if (connected) this.refused = null
     else if (pendingPlaces > 0) this.requestPersistence()
     this.facts.set({
@@ -264,8 +264,8 @@ export class SessionManager implements OpenedPlan {
       storage: isInMemory ? 'memory' : isBlocked(state) ? 'blocked' : 'disk',
       refused: this.refused,
     })
-    if (connected && !before.connected) void this.rejectedEdits.refresh()
-    else if (connected && edits === 0 && before.pendingPlaces > 0) this.rejectedEdits.refreshSoon()
+    if (connected && !before.connected) void this.setAsideEdits.refresh()
+    else if (connected && edits === 0 && before.pendingPlaces > 0) this.setAsideEdits.refreshSoon()
     const journal = this.record?.journal
     const isVolatile =
       uploads?.volatile === true ||
@@ -326,7 +326,7 @@ export class SessionManager implements OpenedPlan {
     globalThis.removeEventListener?.('online', this.connect)
     clearTimeout(this.creating)
     this.stopTracking()
-    this.rejectedEdits.watch(null)
+    this.setAsideEdits.watch(null)
     this.files?.close()
     await this.machine.close()
     await this.record?.close()

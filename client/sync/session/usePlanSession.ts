@@ -36,7 +36,7 @@ function openWhileShown(me: Owner, plan: PlanId): Observable<ShownPlan> {
   }
 }
 
-/** Opens a plan for a component's lifetime. `text` is replaced after a rejection; `error` explains its absence. */
+/** Opens a plan for a component's lifetime. `text` is replaced when work is set aside; `error` explains its absence. */
 export function usePlanSession(me: Owner, plan: PlanId): ShownPlan {
   // Another `me` object of the same person does not reopen the plan.
   const user = me.user.id

@@ -13,14 +13,14 @@ import { acknowledgeRows, Compactor, mergePendingRows } from './compactRows.ts'
 import { commitEarly, type Idb, isEarlyCommitSafe } from './idb.ts'
 import { LocalCopy } from './localCopy.ts'
 import { type MergeReport, readReport, writeReport } from './mergeReport.ts'
-import type { RejectedRecord } from './rejectedRecord.ts'
+import type { SetAsideRecord } from './setAsideRecord.ts'
 import {
   ALL_STORES,
   isPending,
   isSettled,
   type Meta,
   readLooseRows,
-  readRejected,
+  readSetAside,
   readRows,
   readStoredMeta,
   ROWS,
@@ -35,7 +35,7 @@ export type StoreEvents = {
   /** The database holds another generation. */
   superseded: () => void
   /** The set-aside work, to be written again if the browser clears the database. */
-  rejected: () => readonly RejectedRecord[]
+  aside: () => readonly SetAsideRecord[]
 }
 
 /** Acks are written after this pause, which ends before the status says saved. The next sync recovers lost ones. */
@@ -60,25 +60,22 @@ export class LocalStore {
   private ackTimer: ReturnType<typeof setTimeout> | undefined
 
   /** Rejects if the database cannot be read. */
-  static async load(
-    db: Idb,
-    events: StoreEvents,
-  ): Promise<{ store: LocalStore; rejected: RejectedRecord[] }> {
-    const { copy, rejected } = await db.run('readwrite', ALL_STORES, async (tx) => {
+  static async load(db: Idb, events: StoreEvents): Promise<{ store: LocalStore; aside: SetAsideRecord[] }> {
+    const { copy, aside } = await db.run('readwrite', ALL_STORES, async (tx) => {
       const [rows, stored, report, records] = await Promise.all([
         readRows(tx),
         readStoredMeta(tx),
         readReport(tx),
-        readRejected(tx),
+        readSetAside(tx),
       ])
       // The time differs from the generation of any tab that outlived the clearing of this database.
       const meta = stored ?? { generation: Date.now(), standing: null }
       if (stored === undefined) writeMeta(tx, meta)
-      for (const record of events.rejected())
+      for (const record of events.aside())
         if (!records.some(({ id }) => id === record.id)) tx.objectStore('aside').put(record)
-      return { copy: new LocalCopy(meta, mergePendingRows(tx, rows), report), rejected: records }
+      return { copy: new LocalCopy(meta, mergePendingRows(tx, rows), report), aside: records }
     })
-    return { store: new LocalStore(db, copy, events), rejected }
+    return { store: new LocalStore(db, copy, events), aside }
   }
 
   private constructor(db: Idb, copy: LocalCopy, events: StoreEvents) {
@@ -240,7 +237,7 @@ export class LocalStore {
       const [revision, acks] = [this.revision.latest, new Set(this.unwrittenAcks)]
       const isCleared = stored === undefined
       for (const row of isCleared ? this.copy.rows() : this.queue.unstored()) tx.objectStore('rows').put(row)
-      for (const record of isCleared ? this.events.rejected() : []) tx.objectStore('aside').put(record)
+      for (const record of isCleared ? this.events.aside() : []) tx.objectStore('aside').put(record)
       if (isCleared || this.needsWriteAll()) writeMeta(tx, meta)
       if (isCleared || report !== this.storedReport) writeReport(tx, report)
       this.compactor.count(await acknowledgeRows(tx, acks))

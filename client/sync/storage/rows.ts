@@ -3,7 +3,7 @@ import type { AccessMessage } from '#shared/wire/messages.ts'
 import { Idb, resultOf } from './idb.ts'
 import { mergeAll } from '../yjs/updates.ts'
 import { planStoreName } from './names.ts'
-import type { RejectedRecord } from './rejectedRecord.ts'
+import type { SetAsideRecord } from './setAsideRecord.ts'
 import { newId } from '../../lib/newId.ts'
 
 /** The schema of a plan's local database, and helpers that run inside a transaction. */
@@ -69,8 +69,8 @@ export async function readRows(tx: IDBTransaction, keys?: IDBKeyRange): Promise<
 export const readLooseRows = (tx: IDBTransaction): Promise<UpdateRow[]> =>
   readRows(tx, IDBKeyRange.upperBound(SEGMENT, true))
 
-export const readRejected = (tx: IDBTransaction): Promise<RejectedRecord[]> =>
-  resultOf(tx.objectStore('aside').getAll() as IDBRequest<RejectedRecord[]>)
+export const readSetAside = (tx: IDBTransaction): Promise<SetAsideRecord[]> =>
+  resultOf(tx.objectStore('aside').getAll() as IDBRequest<SetAsideRecord[]>)
 
 export const isPending = (row: UpdateRow): boolean => row.pending
 export const isSettled = (row: UpdateRow): boolean => !row.pending

@@ -1,6 +1,6 @@
 /**
- * Moves refused work out of the synced rows (RULES L3). It is never resent as a Yjs update: later edits depend on it,
- * so every resync would be refused again.
+ * Moves the work to set aside out of the synced rows (RULES L3). It is never resent as a Yjs update: later edits depend
+ * on it, so every resync would be refused again.
  */
 import * as Y from 'yjs'
 import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
@@ -9,12 +9,12 @@ import { contains, docOf, mergeAll } from '../yjs/updates.ts'
 import type { Idb } from './idb.ts'
 import { LocalCopy } from './localCopy.ts'
 import { writeReport } from './mergeReport.ts'
-import { isReset, type RejectedRecord, type RejectionReason } from './rejectedRecord.ts'
+import { isReset, type SetAsideRecord, type SetAsideReason } from './setAsideRecord.ts'
 import {
   ALL_STORES,
   isPending,
   isSettled,
-  readRejected,
+  readSetAside,
   readRows,
   readStoredMeta,
   settledRow,
@@ -24,10 +24,10 @@ import {
 } from './rows.ts'
 
 /** A stopped replica's copy and document. */
-export type Refused = { copy: LocalCopy; doc: Y.Doc }
+export type Stopped = { copy: LocalCopy; doc: Y.Doc }
 
 /** `record` is null if there was nothing to keep. `next` is what remains of the copy, as its next generation. */
-type SetAside = { record: RejectedRecord | null; next: LocalCopy }
+type SetAside = { record: SetAsideRecord | null; next: LocalCopy }
 
 const stateOf = (rows: readonly UpdateRow[]): Uint8Array => mergeAll(updatesOf(rows))
 
@@ -35,7 +35,7 @@ const stateOf = (rows: readonly UpdateRow[]): Uint8Array => mergeAll(updatesOf(r
 const hasWholeBase = (rows: readonly UpdateRow[]): boolean =>
   !hasPendingUpdates(docOf(stateOf(rows.filter(isSettled))))
 
-function recordOf(reason: RejectionReason, rows: readonly UpdateRow[], doc: Y.Doc): RejectedRecord {
+function recordOf(reason: SetAsideReason, rows: readonly UpdateRow[], doc: Y.Doc): SetAsideRecord {
   const [settled, keys] = [rows.filter(isSettled), rows.filter(isPending).map(({ key }) => key)]
   const hasBase = !isReset(reason) || (reason === 'restored' && keys.length > 0 && settled.length > 0)
   // The rows still have text that the document has dropped as deleted. The search for a common ancestor needs it.
@@ -47,8 +47,8 @@ function recordOf(reason: RejectionReason, rows: readonly UpdateRow[], doc: Y.Do
 
 /** Divides a copy without touching the database. `stored` are further rows of the same generation. */
 export function setAsideInMemory(
-  { copy, doc }: Refused,
-  reason: RejectionReason,
+  { copy, doc }: Stopped,
+  reason: SetAsideReason,
   stored: readonly UpdateRow[] = [],
 ): SetAside {
   const rows = [...copy.rows(), ...stored.filter(({ key }) => !copy.has(key))]
@@ -62,14 +62,14 @@ export function setAsideInMemory(
 }
 
 /** What the database holds once another tab has replaced the copy, or the browser has cleared it. */
-type Successor = { epoch: string | undefined; rows: readonly UpdateRow[]; held: readonly RejectedRecord[] }
+type Successor = { epoch: string | undefined; rows: readonly UpdateRow[]; held: readonly SetAsideRecord[] }
 
 /** A record of the work that the successor lacks. It is only offered, since another record may be merged. */
 function recordOfRest(
-  { copy, doc }: Refused,
-  reason: RejectionReason,
+  { copy, doc }: Stopped,
+  reason: SetAsideReason,
   { epoch, rows, held }: Successor,
-): RejectedRecord | null {
+): SetAsideRecord | null {
   // Acknowledged edits count too, if a restore may have undone them and this tab could not store them.
   if (epoch !== copy.epoch || isReset(reason)) {
     const state = Y.snapshot(docOf(mergeAll([...updatesOf(rows), ...held.map(({ mine }) => mine)])))
@@ -89,20 +89,20 @@ function recordOfRest(
  * Atomically stores the record and the next generation. If the database already holds another copy, only the work that
  * it lacks makes a record. Returns all records, since another tab's may hold this one's work.
  */
-export const setAside = (db: Idb, refused: Refused, reason: RejectionReason): Promise<RejectedRecord[]> =>
+export const setAside = (db: Idb, stopped: Stopped, reason: SetAsideReason): Promise<SetAsideRecord[]> =>
   db.run('readwrite', ALL_STORES, async (tx) => {
-    const { copy } = refused
+    const { copy } = stopped
     const [meta = copy.meta, rows, held] = await Promise.all([
       readStoredMeta(tx),
       readRows(tx),
-      readRejected(tx),
+      readSetAside(tx),
     ])
     const standing = meta.standing ?? copy.meta.standing
     const isOwn =
       meta.generation === copy.meta.generation && standing?.epoch === (copy.epoch ?? standing?.epoch)
     const { record, next } = isOwn
-      ? setAsideInMemory(refused, reason, rows)
-      : { record: recordOfRest(refused, reason, { epoch: meta.standing?.epoch, rows, held }), next: null }
+      ? setAsideInMemory(stopped, reason, rows)
+      : { record: recordOfRest(stopped, reason, { epoch: meta.standing?.epoch, rows, held }), next: null }
     if (record !== null) tx.objectStore('aside').put(record)
     const records = record === null ? held : [...held, record]
     if (next === null) return records

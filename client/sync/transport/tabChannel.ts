@@ -12,7 +12,7 @@ import * as Y from 'yjs'
 import { newId } from '../../lib/newId.ts'
 import type { LocalCopy } from '../storage/localCopy.ts'
 import type { MergeReport } from '../storage/mergeReport.ts'
-import type { RejectionReason } from '../storage/rejectedRecord.ts'
+import type { SetAsideReason } from '../storage/setAsideRecord.ts'
 import { isPending, isSettled, type Meta, settledRow, type UpdateRow, updatesOf } from '../storage/rows.ts'
 import { contains, mergeAll } from '../yjs/updates.ts'
 
@@ -25,8 +25,9 @@ export type TabChange =
   | { kind: 'rows'; rows: readonly UpdateRow[]; report?: MergeReport }
   | { kind: 'acknowledged'; keys: readonly string[] }
   /** The sender has begun to set the copy aside. */
-  | { kind: 'settingAside'; reason: RejectionReason }
+  | { kind: 'settingAside'; reason: SetAsideReason }
   /** The stored records of set-aside work have changed. */
+  /** The set-aside work has changed. Tabs of earlier releases know the message by this name. */
   | { kind: 'rejectedChanged' }
 
 /** Asks for the rows that a document with this state vector lacks, and which of the `pending` ones are acknowledged. */

@@ -1,11 +1,11 @@
 /** What the model knows of a device. Every typed word, comment and decision is a unique mark, such as `[edit7]`. */
 import * as Y from 'yjs'
-import { rejectedEdits } from '../../../client/sync/merge/rejected.ts'
+import { setAsideEdits } from '../../../client/sync/merge/setAsideEdits.ts'
 import { listNewer } from '../../../client/sync/plans/afterRestore.ts'
 import { readStoredRecord } from '../../../client/sync/record/unsent.ts'
 import { knownPlans } from '../../../client/sync/storage/deviceIndex.ts'
 import { resultOf } from '../../../client/sync/storage/idb.ts'
-import type { RejectedRecord } from '../../../client/sync/storage/rejectedRecord.ts'
+import type { SetAsideRecord } from '../../../client/sync/storage/setAsideRecord.ts'
 import { ALL_STORES, openPlanDatabase, readRows } from '../../../client/sync/storage/rows.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
@@ -23,12 +23,12 @@ export type Holdings = {
   erased: Set<string>
 }
 
-async function readText(user: UserId, plan: PlanId): Promise<{ doc: Y.Doc; aside: RejectedRecord[] }> {
+async function readText(user: UserId, plan: PlanId): Promise<{ doc: Y.Doc; aside: SetAsideRecord[] }> {
   const db = openPlanDatabase(user, plan)
   return db
     .run('readonly', ALL_STORES, async (tx) => {
       const updates = (await readRows(tx)).map(({ update }) => update)
-      const aside = await resultOf(tx.objectStore('aside').getAll() as IDBRequest<RejectedRecord[]>)
+      const aside = await resultOf(tx.objectStore('aside').getAll() as IDBRequest<SetAsideRecord[]>)
       return { doc: updates.length === 0 ? new Y.Doc() : docOf(Y.mergeUpdates(updates)), aside }
     })
     .finally(() => db.close())
@@ -43,7 +43,7 @@ export async function holdingsOf(user: UserId, except: readonly PlanId[] = []): 
     const notice = notices.find((one) => one.plan === plan)
     const held = [plan, ...marksIn([blocksOfDoc(doc), events])]
     for (const mark of held) holdings[notice?.absence ? 'announced' : 'shown'].add(mark)
-    const edits = notice?.edits ? aside.flatMap((record) => rejectedEdits(record, doc)) : []
+    const edits = notice?.edits ? aside.flatMap((record) => setAsideEdits(record, doc)) : []
     for (const mark of marksIn([edits, notice?.events ?? []])) holdings.announced.add(mark)
     for (const erasure of events.flatMap((event) => erasureIn(event) ?? []))
       holdings.erased.add(erasure.event)

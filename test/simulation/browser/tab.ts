@@ -128,12 +128,12 @@ export class Tab {
     plan.session.subscribe(() => {
       const session = plan.session.get()
       if (session === null) return
-      const { facts, access, conflicts, rejectedEdits, journal, doc } = session
+      const { facts, access, conflicts, setAsideEdits, journal, doc } = session
       for (const observable of [
         facts,
         access,
         conflicts,
-        rejectedEdits,
+        setAsideEdits,
         journal.waiting,
         journal.stored,
         journal.threads,

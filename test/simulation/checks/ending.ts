@@ -21,7 +21,7 @@ function lagOf(world: World, { name, session, status }: Tab): string | null {
   const { connected, pendingPlaces, storage, localStoreBroken } = session.facts.get()
   // Work that is set aside only in memory rightly holds back 已保存.
   const holdsOffers =
-    storage === 'memory' && session.rejectedEdits.get().some(({ edits }) => edits.length > 0)
+    storage === 'memory' && session.setAsideEdits.get().some(({ edits }) => edits.length > 0)
   if (holdsOffers ? !connected || pendingPlaces > 0 : status !== 'saved')
     return `${name} stays at "${status}"`
   if (localStoreBroken && storage !== 'memory') return `${name} does not store again`
@@ -88,7 +88,7 @@ async function expectKept(
 /** Nobody deletes words, so an edit that was set aside must bring something that the text lacks. */
 function expectUsefulOffers(world: World, { name, session }: Tab): void {
   const { text } = world.server.content
-  for (const { ours, theirs } of session?.rejectedEdits.get().flatMap(({ edits }) => edits) ?? []) {
+  for (const { ours, theirs } of session?.setAsideEdits.get().flatMap(({ edits }) => edits) ?? []) {
     const addsSomething =
       wordsIn(ours).some((word) => !text.includes(word)) || figureIn(ours) !== figureIn(theirs)
     const strikesOut = wordsIn(theirs).some((word) => !ours.includes(word))

@@ -54,9 +54,9 @@ export const keptIn = (bodies: readonly PlanEventBody[]): string[] =>
   )
 
 /** The words that a page offers: in conflicts, in work that was set aside, and in refused events. */
-export const offersOf = ({ conflicts, rejectedEdits, journal }: PlanSession): string[] => [
+export const offersOf = ({ conflicts, setAsideEdits, journal }: PlanSession): string[] => [
   ...conflicts.get().map(({ ours }) => ours),
-  ...rejectedEdits.get().flatMap(({ edits }) => edits.map(({ ours }) => ours)),
+  ...setAsideEdits.get().flatMap(({ edits }) => edits.map(({ ours }) => ours)),
   ...keptIn(journal.waiting.get().flatMap(({ refused, body }) => (refused === null ? [] : body))),
 ]
 

@@ -4,7 +4,7 @@ import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { accessFrame, digestFrame, MESSAGE, readAccess } from '#shared/wire/messages.ts'
 import type { Device } from '../browser/device.ts'
 import type { Tab } from '../browser/tab.ts'
-import { LINE, lineIn, play, rejectedIn, sessionOf, type Stage, TRANSPORTS, type } from './stage.ts'
+import { LINE, lineIn, play, setAsideIn, sessionOf, type Stage, TRANSPORTS, type } from './stage.ts'
 
 const DAMAGED = '组织秋游。'
 const WRONG_DIGEST = digestFrame(new Uint8Array(32))
@@ -48,8 +48,8 @@ test.each([
         const tab = await openDamaged(stage, ai)
         ai.setLink(fault)
         await until(() => isReset(tab), 10_000)
-        await until(() => lineIn(tab) === LINE && rejectedIn(tab).length > 0)
-        expect(rejectedIn(tab)).toMatchObject([
+        await until(() => lineIn(tab) === LINE && setAsideIn(tab).length > 0)
+        expect(setAsideIn(tab)).toMatchObject([
           { reason: 'diverged', edits: [{ ours: DAMAGED, theirs: LINE }] },
         ])
         type(tab, '新')
@@ -68,7 +68,7 @@ test('[W17][P3] two tabs with the same diverged text both recover', () =>
     await wait(100)
     const right = await open(ai)
     expect(lineIn(right)).toBe(DAMAGED)
-    await until(() => [left, right].every((tab) => lineIn(tab) === LINE && rejectedIn(tab).length === 1))
+    await until(() => [left, right].every((tab) => lineIn(tab) === LINE && setAsideIn(tab).length === 1))
     type(left, '左')
     await until(() => lineIn(right) === `${LINE}左` && onServer() === `${LINE}左`)
   }))
@@ -82,7 +82,7 @@ test('[W17] a missed update is fetched without rejecting any edits', () =>
     expect(lineIn(tab)).toBe(LINE)
     tab.link.filter = (frame) => frame
     await until(() => lineIn(tab) === `${LINE}没送到的`, 70_000)
-    expect([isReset(tab), rejectedIn(tab)]).toEqual([false, []])
+    expect([isReset(tab), setAsideIn(tab)]).toEqual([false, []])
   }))
 
 test('[W17] digests are not compared while anyone types, and only once in a quiet minute', () =>

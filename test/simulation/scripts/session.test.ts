@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { readMeta } from '../../../client/sync/storage/rows.ts'
 import type { Tab } from '../browser/tab.ts'
 import { appendWord, paragraphsOf } from '../world/planText.ts'
-import { docOf, LINE, lineIn, play, rejectedIn, sessionOf, TRANSPORTS, type } from './stage.ts'
+import { docOf, LINE, lineIn, play, setAsideIn, sessionOf, TRANSPORTS, type } from './stage.ts'
 
 const textIn = (tab: Tab): Y.XmlText | undefined => paragraphsOf(docOf(tab))[1]
 
@@ -138,12 +138,12 @@ test.each(TRANSPORTS)(
       type(tab, '甲')
       setRole(ai, 'delegate')
       ai.setLink(fault)
-      await until(() => rejectedIn(tab).length > 0 && rejectedIn(other).length > 0)
+      await until(() => setAsideIn(tab).length > 0 && setAsideIn(other).length > 0)
       other.end(true)
       await reopen(tab)
       await saved(tab)
       const edits = [{ base: LINE, ours: `${LINE}甲`, theirs: LINE }]
-      expect([lineIn(tab), tab.editable, rejectedIn(tab)]).toMatchObject([
+      expect([lineIn(tab), tab.editable, setAsideIn(tab)]).toMatchObject([
         LINE,
         null,
         [{ reason: 'not-allowed', edits }],
@@ -152,22 +152,22 @@ test.each(TRANSPORTS)(
       setRole(ai, 'member')
       await wait(60_000)
       expect(onServer()).toBe(LINE)
-      const [work] = rejectedIn(tab)
-      void sessionOf(tab).applyRejected(work?.id ?? '', work?.edits[0]?.key ?? '')
-      await until(() => onServer() === `${LINE}甲` && rejectedIn(tab).length === 0)
+      const [work] = setAsideIn(tab)
+      void sessionOf(tab).applySetAside(work?.id ?? '', work?.edits[0]?.key ?? '')
+      await until(() => onServer() === `${LINE}甲` && setAsideIn(tab).length === 0)
     }),
 )
 
-test('[L3] rejected edits that were dropped stay away after reopening', () =>
+test('[L3] set-aside edits that were dropped stay away after reopening', () =>
   play(async ({ ai, open, until, saved, reopen, setRole }) => {
     const tab = await open(ai)
     setRole(ai, 'delegate')
     type(tab, '甲')
-    await until(() => rejectedIn(tab).length > 0)
-    void sessionOf(tab).dropRejected(rejectedIn(tab)[0]?.id ?? '')
+    await until(() => setAsideIn(tab).length > 0)
+    void sessionOf(tab).dropSetAside(setAsideIn(tab)[0]?.id ?? '')
     await reopen(tab)
     await saved(tab)
-    expect(rejectedIn(tab)).toEqual([])
+    expect(setAsideIn(tab)).toEqual([])
   }))
 
 test.each(TRANSPORTS)(
@@ -183,9 +183,9 @@ test.each(TRANSPORTS)(
       const row = { key: 'k', update: Y.encodeStateAsUpdate(doc, vector), pending: true, places: ['b2'] }
       await reopen(tab, (db) => db.run('readwrite', 'rows', async (tx) => tx.objectStore('rows').put(row)))
       const start = world.clock.now
-      await until(() => rejectedIn(tab).length > 0, 120_000)
+      await until(() => setAsideIn(tab).length > 0, 120_000)
       expect(world.clock.now - start).toBeGreaterThan(10_000)
-      expect(rejectedIn(tab)).toMatchObject([{ edits: [{ ours: '还在的' }] }])
+      expect(setAsideIn(tab)).toMatchObject([{ edits: [{ ours: '还在的' }] }])
       await saved(tab)
     }),
 )
@@ -261,5 +261,5 @@ test('[L3] an edit that the relay has is not offered when another tab has replac
     await wait(100)
     ai.storage.outages.clear()
     await until(() => lineIn(first) === `${LINE}甲乙`)
-    expect(rejectedIn(first).flatMap(({ edits }) => edits)).toEqual([])
+    expect(setAsideIn(first).flatMap(({ edits }) => edits)).toEqual([])
   }))

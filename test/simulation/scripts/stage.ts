@@ -1,7 +1,7 @@
 /** The simulation's world for a scripted test: for exact statuses and timings, and for faults that no seed injects. */
 import type * as Y from 'yjs'
 import { expect } from 'vitest'
-import type { PlanSession, RejectedWork } from '../../../client/sync/planSession.ts'
+import type { PlanSession, SetAsideWork } from '../../../client/sync/planSession.ts'
 import type { Idb } from '../../../client/sync/storage/idb.ts'
 import type { Role } from '#shared/record/roles.ts'
 import type { Device } from '../browser/device.ts'
@@ -40,7 +40,7 @@ export const type = (tab: Tab, words: string): void => appendWord(docOf(tab), 1,
 export const lineIn = ({ session }: Tab): string | undefined =>
   session === null ? undefined : textOf(session.doc).split('\n')[1]
 
-export const rejectedIn = ({ session }: Tab): readonly RejectedWork[] => session?.rejectedEdits.get() ?? []
+export const setAsideIn = ({ session }: Tab): readonly SetAsideWork[] => session?.setAsideEdits.get() ?? []
 
 export class Stage {
   readonly world: World

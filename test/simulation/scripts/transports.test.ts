@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { MAX_UPDATE_BYTES } from '#shared/plan/limits.ts'
-import { docOf, LINE, lineIn, play, rejectedIn, sessionOf, TRANSPORTS, type } from './stage.ts'
+import { docOf, LINE, lineIn, play, setAsideIn, sessionOf, TRANSPORTS, type } from './stage.ts'
 
 test.each([
   [1006, 0, [300, 600]],
@@ -28,7 +28,7 @@ test('a pasted text too large for one live update goes over a fresh connection, 
     const large = '长'.repeat(MAX_UPDATE_BYTES / 2)
     type(tab, large)
     await saved(tab)
-    expect([onServer() === LINE + large, tab.recent.socket.length, rejectedIn(tab)]).toEqual([true, 2, []])
+    expect([onServer() === LINE + large, tab.recent.socket.length, setAsideIn(tab)]).toEqual([true, 2, []])
   }))
 
 test('an unresponsive socket is reported as offline after a timeout', () =>
@@ -95,7 +95,7 @@ test.each(TRANSPORTS)(
       // A deletion has no dependency, so the relay accepts it even without the earlier typing.
       docOf(tab).getXmlFragment('body').delete(3)
       await saved(tab)
-      expect([onServer(), server.content.text.split('\n').length, rejectedIn(tab)]).toEqual([
+      expect([onServer(), server.content.text.split('\n').length, setAsideIn(tab)]).toEqual([
         `${LINE}甲`,
         3,
         [],

@@ -64,10 +64,10 @@ export const ACTORS = {
       ...session.conflicts
         .get()
         .map((one) => ({ ...one, accept: () => session.decideConflict(one.id, 'ours') })),
-      ...session.rejectedEdits
+      ...session.setAsideEdits
         .get()
         .flatMap(({ id, edits }) =>
-          edits.map((one) => ({ ...one, accept: () => session.applyRejected(id, one.key) })),
+          edits.map((one) => ({ ...one, accept: () => session.applySetAside(id, one.key) })),
         ),
     ]
     if (offers.length === 0) return null
@@ -78,11 +78,11 @@ export const ACTORS = {
   },
 
   'discard what was set aside': ({ ledger, tab }) => {
-    const [work] = tab?.session?.rejectedEdits.get() ?? []
+    const [work] = tab?.session?.setAsideEdits.get() ?? []
     if (!tab?.session || work === undefined || work.edits.length === 0) return null
     const words = work.edits.map(({ ours }) => ours).join(' ')
     ledger.release(words, tab.device)
-    void tab.session.dropRejected(work.id)
+    void tab.session.dropSetAside(work.id)
     return `${tab.name} discards "${words}", which was set aside.`
   },
 

@@ -186,7 +186,7 @@ test('no repair is written where Yjs is already right', () => {
   )
 })
 
-describe('rejected edits', () => {
+describe('set-aside edits', () => {
   const ours = all(
     insertAfter('加强', '干部'),
     addBlock('4场', '建成驿站。'),

@@ -343,14 +343,14 @@ test('[O3][J13] after a restore, unsynced work is merged, and only what the serv
   await colleague.open(restored, plan, ({ doc }) => type(doc, '共四场。', 1))
   const stored = (): Promise<string[]> =>
     restored.store.texts.read(plan, undefined, (doc) => [0, 1, 2].map((index) => words(doc, index)))
-  await writer.open(restored, plan, async ({ rejectedEdits, applyRejected }) => {
+  await writer.open(restored, plan, async ({ setAsideEdits, applySetAside }) => {
     await expect
       .poll(stored)
       .toEqual(['走访困难职工。', '举办技能培训。共四场。', '组织春季健步走。发放奖品。'])
     const offered = () =>
-      rejectedEdits.get().flatMap(({ id, edits }) => edits.map((edit) => ({ ...edit, id })))
+      setAsideEdits.get().flatMap(({ id, edits }) => edits.map((edit) => ({ ...edit, id })))
     await expect.poll(() => offered().map(({ ours }) => ours)).toEqual(['走访困难职工。每季度一次。'])
-    for (const { id, key } of offered()) expect(await applyRejected(id, key)).toBe('applied')
+    for (const { id, key } of offered()) expect(await applySetAside(id, key)).toBe('applied')
   })
   expect(await stored()).toEqual([
     '走访困难职工。每季度一次。',
@@ -370,8 +370,8 @@ test.each([
   await writer.openOffline(plan, (session) => retype(session, index === 0 ? '2000' : '3000', '4500'))
 
   const restored = app.restored(backup)
-  const expectOneOffer = async ({ rejectedEdits, doc }: PlanSession): Promise<void> => {
-    const offered = () => rejectedEdits.get().flatMap(({ edits }) => edits.map(({ ours }) => ours))
+  const expectOneOffer = async ({ setAsideEdits, doc }: PlanSession): Promise<void> => {
+    const offered = () => setAsideEdits.get().flatMap(({ edits }) => edits.map(({ ours }) => ours))
     const wanted = index === 0 ? '走访患病职工，经费6800元。' : '走访患病职工，经费2000元。'
     await expect.poll(offered).toEqual([wanted])
     expect(words(doc, index)).toBe(line.replace(/\d+/, '6800'))
@@ -390,8 +390,8 @@ test('[O3] merged words right behind a figure that the restore undid are offered
   const backup = app.snapshot()
   await writer.open(app, plan, (session) => retype(session, '46', '57'))
   await writer.openOffline(plan, (session) => typeAfter(session, '户', '，逐户登记'))
-  await writer.open(app.restored(backup), plan, async ({ rejectedEdits, doc }) => {
-    const offered = () => rejectedEdits.get().flatMap(({ edits }) => edits.map(({ ours }) => ours))
+  await writer.open(app.restored(backup), plan, async ({ setAsideEdits, doc }) => {
+    const offered = () => setAsideEdits.get().flatMap(({ edits }) => edits.map(({ ours }) => ours))
     await expect.poll(() => words(doc)).toBe('慰问困难职工46户，逐户登记。')
     await expect.poll(offered).toEqual(['慰问困难职工57户，逐户登记。'])
   })
@@ -410,10 +410,10 @@ test('[O9] a device that had synced more than a recovered text holds gets its un
   const stored = (): Promise<string[]> =>
     recovered.store.texts.read(plan, undefined, (doc) => [words(doc), words(doc, 1)])
   const after = await deviceOf(back)
-  await after.open(recovered, plan, async ({ rejectedEdits }) => {
+  await after.open(recovered, plan, async ({ setAsideEdits }) => {
     await expect.poll(stored).toEqual(['走访困难职工。', '举办技能培训。共四场。'])
     await expect
-      .poll(() => rejectedEdits.get().flatMap(({ edits }) => edits.map(({ ours }) => ours)))
+      .poll(() => setAsideEdits.get().flatMap(({ edits }) => edits.map(({ ours }) => ours)))
       .toEqual(['走访困难职工。每季度一次。'])
   })
 })

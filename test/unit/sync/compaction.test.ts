@@ -121,11 +121,11 @@ test('[O3] after a restore, a collected copy merges its unsent work and offers w
   await writer.openOffline(plan, (session) => retype(session, '3000', '5000'))
   const restored = app.restored(backup)
   await colleague.open(restored, plan, (session) => retype(session, '队伍', '班子'))
-  await writer.open(restored, plan, async ({ rejectedEdits, applyRejected }) => {
+  await writer.open(restored, plan, async ({ setAsideEdits, applySetAside }) => {
     const offered = () =>
-      rejectedEdits.get().flatMap(({ id, edits }) => edits.map((edit) => ({ ...edit, id })))
+      setAsideEdits.get().flatMap(({ id, edits }) => edits.map((edit) => ({ ...edit, id })))
     await expect.poll(() => offered().map(({ ours }) => ours)).toEqual(['新建工会组织30家。'])
-    for (const { id, key } of offered()) expect(await applyRejected(id, key)).toBe('applied')
+    for (const { id, key } of offered()) expect(await applySetAside(id, key)).toBe('applied')
   })
   expect(await textOn(restored, plan)).toBe(
     '新建工会组织30家。\n举办女职工讲座，经费5000元。\n加强班子建设。',

@@ -317,7 +317,7 @@ test.each([
     expect(await phone.import(app, second)).toEqual([])
     expect((await textOn(app, plan))?.split('\n')).toContainEqual(expect.stringMatching(`^${result}`))
     await phone.open(app, plan, async (session) => {
-      const offered = () => session.rejectedEdits.get().flatMap(({ edits }) => edits)
+      const offered = () => session.setAsideEdits.get().flatMap(({ edits }) => edits)
       await expect.poll(offered).toMatchObject([{ ours: expect.not.stringContaining('兴趣') }])
     })
   },

@@ -13,14 +13,14 @@ afterEach(() => vi.unstubAllGlobals())
 /** Loads the store as a tab does. `append` adds a row to its copy too. */
 async function open() {
   const superseded = vi.fn<() => void>()
-  const events = { changed: Boolean, superseded, rejected: () => [] }
-  const { store, rejected } = await LocalStore.load(openPlanDatabase(ming.user.id, PLAN), events)
+  const events = { changed: Boolean, superseded, aside: () => [] }
+  const { store, aside } = await LocalStore.load(openPlanDatabase(ming.user.id, PLAN), events)
   onTestFinished(() => store.stop())
   const append = (...rows: UpdateRow[]): void => {
     for (const row of rows) store.copy.add(row)
     store.append(rows)
   }
-  return { store, append, superseded, rejected, rows: store.copy.rows() }
+  return { store, append, superseded, aside, rows: store.copy.rows() }
 }
 
 /** `count` changes of one document, one row each. */
@@ -98,7 +98,7 @@ test('[L3] the rows of a tab whose copy was set aside are ignored, and never rep
   expect(other.superseded).toHaveBeenCalledOnce()
   expect(other.store.state.stored).toBe(false)
   const after = await open()
-  expect([after.rows, after.rejected.length]).toEqual([[], 1])
+  expect([after.rows, after.aside.length]).toEqual([[], 1])
 })
 
 test('[P3] failed writes are reported, kept and retried', async () => {

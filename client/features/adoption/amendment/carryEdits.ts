@@ -7,7 +7,7 @@ import { writeTree } from '#shared/text/merge/write.ts'
 import { ApiError, NetworkError } from '../../../api/errors.ts'
 import { isSettled } from '../../../sync/merge/conflicts.ts'
 import { CHOSEN } from '../../../sync/merge/origins.ts'
-import type { RejectedWork } from '../../../sync/planSession.ts'
+import type { SetAsideWork } from '../../../sync/planSession.ts'
 import { openPlan } from '../../../sync/session/openPlan.ts'
 import { waitUntil } from '../../../lib/waitUntil.ts'
 import { docOf } from '../../../sync/yjs/updates.ts'
@@ -22,7 +22,7 @@ const TIMEOUT_MS = 30_000
 export async function carryEdits(
   me: Owner,
   session: PlanSession,
-  work: readonly RejectedWork[],
+  work: readonly SetAsideWork[],
   amendment: PlanId,
 ): Promise<void> {
   const edited = docOf(Y.encodeStateAsUpdate(session.doc))
@@ -56,5 +56,5 @@ export async function carryEdits(
   } finally {
     await opened.close()
   }
-  for (const { id } of complete) await session.dropRejected(id)
+  for (const { id } of complete) await session.dropSetAside(id)
 }

@@ -1,7 +1,7 @@
 import { messages } from '../../../i18n/messages.ts'
 import { joined } from '../../../i18n/readings.ts'
 
-/** Comparing and choosing versions: conflicts and rejected edits. */
+/** Comparing and choosing versions: conflicts and set-aside edits. */
 export const reviewWords = messages({
   'zh-Hans': {
     intro: '多人修改了同一处，正文暂用先同步的版本。请选择要保留的一个。',
@@ -29,8 +29,8 @@ export const reviewWords = messages({
     changed: '此处后来又被修改过，采用会覆盖后来的修改。',
     replace: '仍然采用',
     missing: '正文中已找不到这个位置。请复制文字，粘贴到需要的地方。',
-    rejectedTitle: '未能提交的修改',
-    rejectedIntro: '这些修改只保存在这台设备上，可以采用、复制或丢弃。',
+    setAsideTitle: '未能提交的修改',
+    setAsideIntro: '这些修改只保存在这台设备上，可以采用、复制或丢弃。',
     blockGone: '您编辑时，其他人删除或移动了这一段。',
     discard: '丢弃',
     discardTitle: '丢弃这些修改？',
@@ -106,8 +106,8 @@ export const reviewWords = messages({
     changed: 'This has been edited again since. Using this version replaces the later edit.',
     replace: 'Use anyway',
     missing: 'This place is no longer in the text. Copy the words and paste them where you need them.',
-    rejectedTitle: 'Changes not accepted',
-    rejectedIntro: 'These changes are saved only on this device. You can use, copy or discard them.',
+    setAsideTitle: 'Changes not accepted',
+    setAsideIntro: 'These changes are saved only on this device. You can use, copy or discard them.',
     blockGone: 'Someone deleted or moved this paragraph while you were editing it.',
     discard: 'Discard',
     discardTitle: 'Discard these changes?',

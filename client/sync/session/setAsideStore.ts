@@ -4,23 +4,23 @@ import { createObservable } from '../../lib/observable.ts'
 import type { ChoiceOptions } from '../merge/conflicts.ts'
 import { type Engine, loadEngine } from '../merge/loadEngine.ts'
 import { CHOSEN } from '../merge/origins.ts'
-import type { RejectedWork } from '../planSession.ts'
+import type { SetAsideWork } from '../planSession.ts'
 import type { Idb } from '../storage/idb.ts'
-import type { RejectedRecord } from '../storage/rejectedRecord.ts'
-import { deleteRejected, updateRejected } from '../storage/rejectedRecords.ts'
-import { readRejected } from '../storage/rows.ts'
+import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
+import { deleteSetAside, updateSetAside } from '../storage/setAsideRecords.ts'
+import { readSetAside } from '../storage/rows.ts'
 import type { Replica } from './replica.ts'
 
 /** Debounce for listing the edits again after the text changed. */
 const QUIET_MS = 300
 
-const awaitsMerge = ({ reason, base }: RejectedRecord): boolean => reason === 'restored' && base !== null
+const awaitsMerge = ({ reason, base }: SetAsideRecord): boolean => reason === 'restored' && base !== null
 const logWarning = (cause: unknown): void => console.warn('set aside:', cause)
 
 /** A plan's set-aside work, compared with the current text. */
-export class RejectedEditStore {
-  readonly list = createObservable<readonly RejectedWork[]>([])
-  records: readonly RejectedRecord[] = []
+export class SetAsideStore {
+  readonly list = createObservable<readonly SetAsideWork[]>([])
+  records: readonly SetAsideRecord[] = []
   private readonly db: Idb
   private readonly replica: () => Replica | null
   private readonly onChange: () => void
@@ -31,7 +31,7 @@ export class RejectedEditStore {
   /** The ids of the records that have been compared with the text. */
   private readonly compared = new Set<string>()
   /** Each record's edits, until the text changes. */
-  private listed = new WeakMap<RejectedRecord, RejectedWork['edits']>()
+  private listed = new WeakMap<SetAsideRecord, SetAsideWork['edits']>()
   private watched: Y.Doc | null = null
   private timer: ReturnType<typeof setTimeout> | undefined
 
@@ -51,20 +51,20 @@ export class RejectedEditStore {
     return this.unstored.size === 0
   }
 
-  addUnstored(record: RejectedRecord): void {
+  addUnstored(record: SetAsideRecord): void {
     this.records = [...this.records, record]
     this.unstored.add(record.id)
   }
 
   /** Adds the records that the store holds. */
-  load(stored: readonly RejectedRecord[]): void {
+  load(stored: readonly SetAsideRecord[]): void {
     const ids = new Set(stored.map(({ id }) => id))
     this.records = [...stored, ...this.records.filter(({ id }) => !ids.has(id))]
   }
 
   /** Reads what another tab has merged, applied or dropped. */
   async reload(): Promise<void> {
-    const stored = await this.db.run('readonly', 'aside', readRejected).catch(logWarning)
+    const stored = await this.db.run('readonly', 'aside', readSetAside).catch(logWarning)
     if (stored === undefined) return
     const own = this.records.filter(({ id }) => this.unstored.has(id) || this.merging.has(id))
     this.records = [...stored.filter(({ id }) => !this.merging.has(id)), ...own]
@@ -93,13 +93,13 @@ export class RejectedEditStore {
       for (const record of this.records.filter(awaitsMerge)) await this.mergeUnsynced(engine, record)
       const replica = this.replica()
       if (replica === null) return
-      const isClaiming = (record: RejectedRecord): boolean =>
+      const isClaiming = (record: SetAsideRecord): boolean =>
         this.merging.has(record.id) && awaitsMerge(record)
       const list = this.records
         .filter((record) => !isClaiming(record))
         .map((record) => {
           const { id, at, reason } = record
-          const edits = this.listed.get(record) ?? engine.rejectedEdits(record, replica.doc)
+          const edits = this.listed.get(record) ?? engine.setAsideEdits(record, replica.doc)
           this.listed.set(record, edits)
           return { id, at, reason, edits }
         })
@@ -119,7 +119,7 @@ export class RejectedEditStore {
     }
   }
 
-  /** Applies one rejected edit as a new local edit. */
+  /** Applies one set-aside edit as a new local edit. */
   async apply(id: string, key: string, options: ChoiceOptions = {}): Promise<ChoiceResult> {
     const { applyChoice, isSettled } = await loadEngine()
     const edits = this.list.get().find((one) => one.id === id)?.edits ?? []
@@ -140,7 +140,7 @@ export class RejectedEditStore {
     this.list.set(this.list.get().filter((one) => one.id !== id))
     const wasStored = !this.unstored.delete(id)
     this.onChange()
-    if (wasStored) await deleteRejected(this.db, id).then(this.tellTabs, logWarning)
+    if (wasStored) await deleteSetAside(this.db, id).then(this.tellTabs, logWarning)
   }
 
   readonly refreshSoon = (): void => {
@@ -167,17 +167,17 @@ export class RejectedEditStore {
   /** Changes a record that `replica` has taken work from. The stored one follows only once that work is stored. */
   private async change(
     id: string,
-    change: (record: RejectedRecord) => Partial<RejectedRecord>,
+    change: (record: SetAsideRecord) => Partial<SetAsideRecord>,
     replica: Replica,
   ): Promise<void> {
     this.records = this.records.map((one) => (one.id === id ? { ...one, ...change(one) } : one))
     if (this.unstored.has(id)) return
     await replica.whenStored()
-    if (replica.storeState().stored) await updateRejected(this.db, id, change).then(this.tellTabs, logWarning)
+    if (replica.storeState().stored) await updateSetAside(this.db, id, change).then(this.tellTabs, logWarning)
   }
 
   /** After a restore, merges the work that was never synced, once the server's text is here. */
-  private async mergeUnsynced(engine: Engine, record: RejectedRecord): Promise<void> {
+  private async mergeUnsynced(engine: Engine, record: SetAsideRecord): Promise<void> {
     const { id } = record
     if (this.replica()?.connected() !== true || this.merging.has(id)) return
     this.merging.add(id)
@@ -185,7 +185,7 @@ export class RejectedEditStore {
     // Only one tab finds the base. If that tab is closed now, or the store fails, the work is listed instead.
     const claimed = this.unstored.has(id)
       ? this.records.find((one) => one.id === id)
-      : await updateRejected(this.db, id, () => ({ base: null })).catch(logWarning)
+      : await updateSetAside(this.db, id, () => ({ base: null })).catch(logWarning)
     this.records = this.records.map((one) => (one.id === id ? { ...one, base: null } : one))
     const [base, replica] = [claimed?.base, this.replica()]
     try {

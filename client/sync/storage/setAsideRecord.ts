@@ -4,24 +4,24 @@ import type { RefusalCode } from '#shared/plan/refusals.ts'
 export type ResetReason = 'diverged' | 'restored'
 
 /** 'merged-away' (typed into a block that a colleague deleted) occurs only in records of the first release. */
-export type RejectionReason = RefusalCode | ResetReason | 'merged-away'
+export type SetAsideReason = RefusalCode | ResetReason | 'merged-away'
 
 /** Whether the acknowledged rows are void too, and not only the pending ones. */
-export const isReset = (reason: RejectionReason): reason is ResetReason =>
+export const isReset = (reason: SetAsideReason): reason is ResetReason =>
   reason === 'diverged' || reason === 'restored'
 
-/** Rejected work, stored as two document states and never sent as updates. */
-export type RejectedRecord = {
+/** Set-aside work, stored as two document states and never sent as updates. */
+export type SetAsideRecord = {
   id: string
   /** Device time in epoch milliseconds, for display only. */
   at: number
-  reason: RejectionReason
+  reason: SetAsideReason
   /** The last acknowledged state. After a restore it is kept only until the unsynced work is merged. */
   base: Uint8Array | null
-  /** The full state, including the rejected work. */
+  /** The full state, including the set-aside work. */
   mine: Uint8Array
   /** Row keys, to deduplicate records between tabs. */
   keys: readonly string[]
-  /** Places and keys of the edits that were applied (merge/rejected.ts). */
+  /** Places and keys of the edits that were applied (merge/setAsideEdits.ts). */
   done: readonly string[]
 }

@@ -20,18 +20,18 @@ async function editOffline(options: MountOptions = {}): Promise<MountedPlan> {
 
 test('[L3] after a demotion, offline edits are set aside, and can be applied once the role is back', async () => {
   const plan = await editOffline()
-  const { rejectedEdits } = plan
+  const { setAsideEdits } = plan
   await changeRole('member', 'delegate')
   await plan.tab.setOffline(false)
-  await rejectedEdits.counting(1).click()
-  await rejectedEdits.shows(EDITED)
-  await expect.poll(() => rejectedEdits.button('采用我的').count()).toBe(0)
+  await setAsideEdits.counting(1).click()
+  await setAsideEdits.shows(EDITED)
+  await expect.poll(() => setAsideEdits.button('采用我的').count()).toBe(0)
   await plan.readOnlyText.waitFor()
-  await expectAccessible(rejectedEdits)
+  await expectAccessible(setAsideEdits)
 
   await changeRole('member', 'member')
-  await rejectedEdits.click('采用我的')
-  await rejectedEdits.closed()
+  await setAsideEdits.click('采用我的')
+  await setAsideEdits.closed()
   await plan.append(EDITED, '又能写了')
   await expect.poll(() => storedText(plan.id)).toContain(`${EDITED}又能写了`)
   await plan.sync.says('已保存')
@@ -39,23 +39,23 @@ test('[L3] after a demotion, offline edits are set aside, and can be applied onc
 
 test('[L3] after a freeze, offline edits are set aside, also across a restart, and can be discarded', async () => {
   const plan = await editOffline()
-  const { rejectedEdits, confirmation } = plan
+  const { setAsideEdits, confirmation } = plan
   const chair = await backend().user('chair')
   await openBallot(chair, PlanId.parse(plan.id), [chair])
   await plan.tab.setOffline(false)
-  await rejectedEdits.counting(1).waitFor()
+  await setAsideEdits.counting(1).waitFor()
   await expect.poll(() => plan.editor.content()).not.toContain(EDITED)
   await plan.sync.says('已保存')
 
   await plan.remount()
-  await rejectedEdits.counting(1).click()
-  await rejectedEdits.shows('正在表决或已经通过')
-  await rejectedEdits.click('丢弃')
+  await setAsideEdits.counting(1).click()
+  await setAsideEdits.shows('正在表决或已经通过')
+  await setAsideEdits.click('丢弃')
   await confirmation.close()
-  await rejectedEdits.counting(1).waitFor()
-  await rejectedEdits.click('丢弃')
+  await setAsideEdits.counting(1).waitFor()
+  await setAsideEdits.click('丢弃')
   await confirmation.submit()
-  await rejectedEdits.trigger.waitFor({ state: 'detached' })
+  await setAsideEdits.trigger.waitFor({ state: 'detached' })
   expect(await storedText(plan.id)).not.toContain(EDITED)
 })
 

@@ -18,16 +18,16 @@ import { splitTokens } from '#shared/text/merge/tokens.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { NODES } from '#shared/text/schema.ts'
-import type { RejectedRecord } from '../storage/rejectedRecord.ts'
+import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
 import { strayText } from '../yjs/structStore.ts'
 import { docOf } from '../yjs/updates.ts'
 import { commonAncestor } from './commonAncestor.ts'
 import { undoesOthers } from './undoesOthers.ts'
 
 /** One edit that was set aside. `place` is its block id or `front:<key>`; `key` identifies the edit. */
-export type RejectedEdit = Conflict & { key: string; place: string }
+export type SetAsideEdit = Conflict & { key: string; place: string }
 
-function readOurs({ id, done }: RejectedRecord, doc: Y.Doc): Tree {
+function readOurs({ id, done }: SetAsideRecord, doc: Y.Doc): Tree {
   const [tree, text] = [readTree(doc), strayText(doc)]
   // The first release marked stray text as done under this name.
   if (text.trim() === '' || done.includes('stray')) return tree
@@ -77,9 +77,9 @@ function addOtherBlocks(kept: Tree, ours: Tree, current: Tree): Tree {
 /** `doc` has the record's deleted content. `edits` are its changes to its base, once they have been needed. */
 type Parsed = { doc: Y.Doc; base: Tree | null; ours: Tree; edits?: Conflict[] }
 
-const parsed = new WeakMap<RejectedRecord['mine'], Parsed>()
+const parsed = new WeakMap<SetAsideRecord['mine'], Parsed>()
 
-function parse(record: RejectedRecord): Parsed {
+function parse(record: SetAsideRecord): Parsed {
   const { base, mine, reason } = record
   const known = parsed.get(mine)
   if (known !== undefined) return known
@@ -91,7 +91,7 @@ function parse(record: RejectedRecord): Parsed {
 }
 
 /** The record's two sides of a merge with `current`, whose tree is `now`. */
-function versionsOf(record: RejectedRecord, current: Y.Doc, now: Tree): { base: Tree; ours: Tree } {
+function versionsOf(record: SetAsideRecord, current: Y.Doc, now: Tree): { base: Tree; ours: Tree } {
   const { doc, base, ours } = parse(record)
   const restore = (tree: Tree): Tree =>
     record.reason === 'merged-away' ? addOtherBlocks(restoreCells(tree, now), ours, now) : tree
@@ -115,7 +115,7 @@ const isExtended = ({ kind, base, ours, theirs }: Conflict): boolean =>
   delimited(theirs).includes(delimited(ours))
 
 /** The edits of a record that the text does not have and that were not applied before. */
-export function rejectedEdits(record: RejectedRecord, current: Y.Doc): RejectedEdit[] {
+export function setAsideEdits(record: SetAsideRecord, current: Y.Doc): SetAsideEdit[] {
   const { reason, done } = record
   const now = readTree(current)
   const { base, ours } = versionsOf(record, current, now)
@@ -141,9 +141,9 @@ export function rejectedEdits(record: RejectedRecord, current: Y.Doc): RejectedE
 
 /** The places where the text has all of a record's edits, by whatever route, and that are not `done` yet. */
 export function arrivedPlaces(
-  record: RejectedRecord,
+  record: SetAsideRecord,
   current: Y.Doc,
-  left: readonly RejectedEdit[],
+  left: readonly SetAsideEdit[],
 ): string[] {
   const [read, now] = [parse(record), readTree(current)]
   if (read.edits === undefined) {
@@ -164,7 +164,7 @@ const has = ({ body }: Tree, change: Change): boolean => applyChanges([change], 
  * Merges what had never reached the server before it was restored. Returns the record's `mine` without the edits that
  * this wrote, which would otherwise be offered again once their words are changed. Those that clash stay in it.
  */
-export function mergeUnsynced(synced: Uint8Array, { mine }: RejectedRecord, current: Y.Doc): Uint8Array {
+export function mergeUnsynced(synced: Uint8Array, { mine }: SetAsideRecord, current: Y.Doc): Uint8Array {
   const rest = docOf(synced, { gc: false })
   const [base, ours, before] = [readTree(rest), readTree(docOf(mine)), readTree(current)]
   const { tree, conflicts } = mergeTrees(base, ours, before)

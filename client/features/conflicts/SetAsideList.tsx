@@ -8,15 +8,15 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import { VersionsCard } from './VersionsCard.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 
-type RejectedListProps = { session: PlanSession; container: RefObject<HTMLElement | null> }
+type SetAsideListProps = { session: PlanSession; container: RefObject<HTMLElement | null> }
 
-/** Edits that only this device has, grouped by when and why they were rejected. */
-export function RejectedList({ session, container }: RejectedListProps) {
+/** Edits that only this device has, grouped by when and why they were set aside. */
+export function SetAsideList({ session, container }: SetAsideListProps) {
   const words = useMessages(reviewWords)
   const { diverged, restored } = useMessages(syncWords)
   const reasons = { ...useMessages(refusals), diverged, restored, 'merged-away': words.blockGone }
   const language = useLanguage()
-  const records = useSyncExternalStore(session.rejectedEdits.subscribe, session.rejectedEdits.get)
+  const records = useSyncExternalStore(session.setAsideEdits.subscribe, session.setAsideEdits.get)
   const access = useSyncExternalStore(session.access.subscribe, session.access.get)
   return records
     .filter(({ edits }) => edits.length > 0)
@@ -40,7 +40,7 @@ export function RejectedList({ session, container }: RejectedListProps) {
                   : { base: words.original, theirs: words.current, ours: words.editBy(words.you) }
               }
               actions={access?.mayWrite === true ? { ours: words.useMine } : {}}
-              choose={(_choice, options) => session.applyRejected(id, edit.key, options)}
+              choose={(_choice, options) => session.applySetAside(id, edit.key, options)}
               onDecided={() => container.current?.focus()}
             />
           ))}
@@ -49,7 +49,7 @@ export function RejectedList({ session, container }: RejectedListProps) {
           action={words.discard}
           title={words.discardTitle}
           body={words.discardBody}
-          onConfirm={() => session.dropRejected(id)}
+          onConfirm={() => session.dropSetAside(id)}
           focusAfter={container}
         />
       </section>

@@ -1,7 +1,7 @@
 import * as Y from 'yjs'
 import { expect, test } from 'vitest'
-import type { RejectedRecord } from '../../../client/sync/storage/rejectedRecord.ts'
-import { rejectedEdits } from '../../../client/sync/merge/rejected.ts'
+import type { SetAsideRecord } from '../../../client/sync/storage/setAsideRecord.ts'
+import { setAsideEdits } from '../../../client/sync/merge/setAsideEdits.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
 import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
 import { stateWith, type, words } from './device.ts'
@@ -14,7 +14,7 @@ function after(change: (doc: Y.Doc) => void): Uint8Array {
   change(doc)
   return Y.encodeStateAsUpdate(doc)
 }
-const record = (mine: Uint8Array, from: Uint8Array | null = base): RejectedRecord => ({
+const record = (mine: Uint8Array, from: Uint8Array | null = base): SetAsideRecord => ({
   id: 'r',
   at: 0,
   reason: 'not-allowed',
@@ -23,8 +23,8 @@ const record = (mine: Uint8Array, from: Uint8Array | null = base): RejectedRecor
   keys: [],
   done: [],
 })
-const applyAll = (rejected: RejectedRecord, now: Y.Doc): void => {
-  for (const edit of rejectedEdits(rejected, now)) expect(applyChoice(now, edit, 'ours')).toBe('applied')
+const applyAll = (aside: SetAsideRecord, now: Y.Doc): void => {
+  for (const edit of setAsideEdits(aside, now)) expect(applyChoice(now, edit, 'ours')).toBe('applied')
 }
 const body = (doc: Y.Doc): Y.XmlFragment => doc.getXmlFragment('body')
 const addBlock = (doc: Y.Doc, at: number, id: string, text: string): void => {
@@ -41,27 +41,27 @@ const texts = (doc: Y.Doc): string[] =>
 test('lists only my changed blocks, each with the colleague’s current text', () => {
   const mine = after((doc) => type(doc, '甲'))
   const now = docOf(after((doc) => (type(doc, '乙'), type(doc, '丙', 1))))
-  expect(rejectedEdits(record(mine), now)).toMatchObject([
+  expect(setAsideEdits(record(mine), now)).toMatchObject([
     { place: 'p1', before: '一', base: '', ours: '甲', theirs: '乙' },
   ])
 })
 
 test('edits already in the text are not listed', () => {
   const mine = after((doc) => type(doc, '甲'))
-  expect(rejectedEdits(record(mine), docOf(mine))).toMatchObject([])
+  expect(setAsideEdits(record(mine), docOf(mine))).toMatchObject([])
 })
 
 test('words that have arrived since another tab replaced the copy are not offered against later ones', () => {
   const mine = after((doc) => type(doc, '甲'))
   const now = docOf(mine)
   type(now, '乙')
-  expect(rejectedEdits({ ...record(mine), reason: 'conflict' }, now)).toEqual([])
+  expect(setAsideEdits({ ...record(mine), reason: 'conflict' }, now)).toEqual([])
 })
 
 test('a new block is listed and reapplied after its predecessor', () => {
   const mine = after((doc) => addBlock(doc, 1, 'new', '新的一段'))
   const now = docOf(after((doc) => body(doc).delete(2, 1)))
-  expect(rejectedEdits(record(mine), now)).toMatchObject([
+  expect(setAsideEdits(record(mine), now)).toMatchObject([
     { place: 'new', base: '', ours: '新的一段', theirs: '' },
   ])
   applyAll(record(mine), now)
@@ -71,7 +71,7 @@ test('a new block is listed and reapplied after its predecessor', () => {
 test('a deletion is listed and reapplied to that block only', () => {
   const mine = after((doc) => body(doc).delete(1, 1))
   const now = docOf(base)
-  expect(rejectedEdits(record(mine), now)).toMatchObject([
+  expect(setAsideEdits(record(mine), now)).toMatchObject([
     { place: 'p2', base: '二', ours: '', theirs: '二' },
   ])
   applyAll(record(mine), now)
@@ -90,7 +90,7 @@ test('a goal’s correction is listed and reapplied', () => {
   }
   const mine = goal('{"value":20}')
   const now = docOf(goal())
-  expect(rejectedEdits(record(mine, goal()), now).map((one) => one.block)).toMatchObject(['g1'])
+  expect(setAsideEdits(record(mine, goal()), now).map((one) => one.block)).toMatchObject(['g1'])
   applyAll(record(mine, goal()), now)
   const element = body(now).get(0)
   expect(element instanceof Y.XmlElement && element.getAttribute('fix')).toBe('{"value":20}')
@@ -144,21 +144,21 @@ test('a title change is listed and reapplied', () => {
   const mine = after((doc) => doc.getMap('front').set('title', '新标题'))
   const now = docOf(base)
   const proposed = [{ place: 'front:title', base: '', ours: '新标题', theirs: '' }]
-  expect(rejectedEdits(record(mine), now)).toMatchObject(proposed)
+  expect(setAsideEdits(record(mine), now)).toMatchObject(proposed)
   applyAll(record(mine), now)
   expect(now.getMap('front').get('title')).toBe('新标题')
 })
 
 test('without a common base, differences from the current text are listed and nothing is deleted', () => {
   const mine = stateWith('一', '二改')
-  expect(rejectedEdits(record(mine, null), docOf(base))).toMatchObject([
+  expect(setAsideEdits(record(mine, null), docOf(base))).toMatchObject([
     { place: 'p2', ours: '二改', theirs: '二' },
   ])
 })
 
 test('an edit marked as done is not listed', () => {
   const mine = after((doc) => type(doc, '甲'))
-  expect(rejectedEdits({ ...record(mine), done: ['p1'] }, docOf(base))).toMatchObject([])
+  expect(setAsideEdits({ ...record(mine), done: ['p1'] }, docOf(base))).toMatchObject([])
 })
 
 /** The state in a 'merged-away' record: the lost block, after an empty placeholder for its predecessor. */
@@ -176,9 +176,9 @@ test('[P3] text that the first release kept from a deleted block is restored aft
 
 test('[P3] a block that the first release kept goes back without touching its edited neighbour', () => {
   const now = docOf(after((doc) => (body(doc).delete(1, 1), type(doc, '，乙'))))
-  const rejected: RejectedRecord = { ...record(kept('二，甲'), kept('')), reason: 'merged-away' }
-  expect(rejectedEdits(rejected, now)).toMatchObject([{ place: 'p2', ours: '二，甲', theirs: '' }])
-  applyAll(rejected, now)
+  const aside: SetAsideRecord = { ...record(kept('二，甲'), kept('')), reason: 'merged-away' }
+  expect(setAsideEdits(aside, now)).toMatchObject([{ place: 'p2', ours: '二，甲', theirs: '' }])
+  applyAll(aside, now)
   expect(texts(now)).toEqual(['一，乙', '二，甲', '三'])
 })
 
@@ -194,7 +194,7 @@ test('[P3] text that the first release kept from a cell of a moved table goes ba
 test('after a restore, an edit that would undo a colleague’s is applied only on insisting', () => {
   const mine = after((doc) => (type(doc, '甲'), type(doc, '丙', 1), doc.getMap('front').set('title', '甲')))
   const now = docOf(after((doc) => (type(doc, '乙'), doc.getMap('front').set('title', '乙'))))
-  const edits = rejectedEdits({ ...record(mine, null), reason: 'restored' }, now)
+  const edits = setAsideEdits({ ...record(mine, null), reason: 'restored' }, now)
   expect(edits.map((edit) => applyChoice(now, edit, 'ours'))).toEqual(['applied', 'changed', 'changed'])
   expect([texts(now), now.getMap('front').get('title')]).toEqual([['一乙', '二丙', '三'], '乙'])
   for (const edit of edits) applyChoice(now, edit, 'ours', { force: true })
@@ -211,7 +211,7 @@ test.each([
   (ours, theirs, offers) => {
     const mine = after((doc) => type(doc, ours))
     const now = docOf(after((doc) => type(doc, theirs)))
-    const edits = rejectedEdits({ ...record(mine, null), reason: 'restored' }, now)
+    const edits = setAsideEdits({ ...record(mine, null), reason: 'restored' }, now)
     expect(edits.map((edit) => edit.ours)).toEqual(offers)
   },
 )
