@@ -1,3 +1,7 @@
+/**
+ * The part of a plan's state that says who erased what, and which files are still attached. What can be erased is in
+ * erasable.ts, and remainders.ts keeps the fields that were not erased.
+ */
 import { z } from 'zod'
 import { FileHash } from '#shared/plan/files/file.ts'
 import { EventId, type UserId } from '#shared/plan/ids.ts'
@@ -14,21 +18,20 @@ export const ContentErased = z.object({
   kind: z.literal('content-erased'),
   item: z.string().min(1).max(200),
   fields: z.array(z.string().max(100)).max(20),
-  /** Kept, so that devices know which files to drop. */
+  /** The hashes stay in the record, so that devices know which files to drop. */
   files: z.array(FileHash).max(MAX_ERASED_AT_ONCE),
   /** Set by the server: the kind of the item's first event. */
   of: z.string().max(100).optional(),
 })
 
-const ErasureEvent = z.discriminatedUnion('kind', [
-  ContentErased,
-  Remainder,
-  z.object({
-    kind: z.literal('files-shared'),
-    reports: z.array(EventId).min(1).max(MAX_ERASED_AT_ONCE),
-    audience: Audience,
-  }),
-])
+/** Changes who may see the files that these progress reports attach. */
+const FilesShared = z.object({
+  kind: z.literal('files-shared'),
+  reports: z.array(EventId).min(1).max(MAX_ERASED_AT_ONCE),
+  audience: Audience,
+})
+
+const ErasureEvent = z.discriminatedUnion('kind', [ContentErased, Remainder, FilesShared])
 
 /** One person's act of erasing. `of` is the kind of the event, which older erasures do not name. */
 export type Erasure = {
@@ -52,15 +55,16 @@ export const erasedFiles = (events: readonly { body: unknown }[]): FileHash[] =>
     hasKind(body, 'content-erased') ? (ContentErased.safeParse(body).data?.files ?? []) : [],
   )
 
+/** Whether a file was erased, and no remaining event attaches it. */
 export const wasFileErased = ({ log, attached }: Erasures, hash: FileHash): boolean =>
   !attached.has(hash) && log.some(({ parts }) => parts?.files.includes(hash))
 
-/** Who erased what, and who sees attachments. Both are allowed at every stage. */
+/** Erasing, and changing who sees attachments, are allowed at every stage. */
 export const erasures: Subject<Erasures, typeof ErasureEvent> = {
   schema: ErasureEvent,
   initial: { log: [], attached: new Set() },
   kinds: {
-    // The state has no earlier versions, so the server's hook decides from the journal.
+    // The state lacks an item's earlier versions, so a server hook checks against the journal who may erase it.
     'content-erased': {
       decide: (_state, { body }) =>
         body.fields.length + body.files.length > 0
@@ -72,6 +76,7 @@ export const erasures: Subject<Erasures, typeof ErasureEvent> = {
       decide({ progress }, { author, role, body }) {
         const reports = body.reports.map((id) => progress.reports.get(id))
         if (reports.includes(undefined)) return 'not-found'
+        // A chair may hide anybody's files, but only their author may show them to more people.
         const isNarrowing = role === 'chair' && body.audience === 'writers'
         return isNarrowing || reports.every((report) => report?.author === author) ? null : 'not-allowed'
       },
@@ -79,11 +84,12 @@ export const erasures: Subject<Erasures, typeof ErasureEvent> = {
   },
   reduce({ erasures: { log, attached }, progress }, { id, author, at, body }, rulesOf) {
     if (body === null) return
+    // Any kind of event can attach files, in the fields that its rules name.
     const erasable = rulesOf(body.kind)?.erasable
     if (typeof erasable === 'object') for (const { hash } of filesAt(body, erasable.files)) attached.add(hash)
     switch (body.kind) {
       case 'erase':
-        // The others follow from an act that is listed already.
+        // The server erases other kinds only as a part of another erasure, which is in the log already.
         if (body.of === undefined || rulesOf(body.of)?.erasable === true)
           log.push({ id, by: author, at, of: body.of, parts: null })
         break

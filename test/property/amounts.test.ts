@@ -1,7 +1,8 @@
 /** Budgets and targets are read whole, or kept as words. */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { moneyIn, parseMoney } from '#shared/reading/reader/values/money.ts'
+import { parseMoney } from '#shared/reading/reader/values/money.ts'
+import { moneyIn } from '#shared/reading/reader/values/proseSums.ts'
 import { parseQuantity } from '#shared/reading/reader/values/quantity.ts'
 import { quantitiesIn } from '#shared/reading/reader/goals/quantities.ts'
 import { FIRST_SEED } from '../harness/cases.ts'

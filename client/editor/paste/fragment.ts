@@ -8,6 +8,13 @@ import { newBlockId } from '../schema/ids.ts'
 import { dispatch, insertEntries, isListEntry, linesOf, pasteEntries } from './entries.ts'
 import { insertNodes } from './insertBlocks.ts'
 
+type Origin = {
+  /** The content was copied in this editor, so it keeps its block types, except in a list of goals or items. */
+  isOwn: boolean
+  /** The content is a list, heading or table, which the usual paste would wrap around the cursor. */
+  isStructured: boolean
+}
+
 const textBlocksOf = (nodes: readonly Node[]): Node[] =>
   nodes.flatMap((node) =>
     node.isTextblock ? (node.childCount > 0 ? node : []) : textBlocksOf(node.children),
@@ -37,6 +44,7 @@ function insertCopiedEntries(tr: Transaction, nodes: readonly Node[], isWhole: b
   const entries = nodes.map((node) => entryLike(parent, node))
   const isEmpty = parent.childCount === 0
   if (isEmpty || (isWhole && $from.parentOffset === 0)) {
+    // The first pasted entry takes over the number and month heading of the entry that it replaces or pushes down.
     const start = $from.before()
     if (!isEmpty) for (const name of PLACE) if (name in parent.attrs) tr.setNodeAttribute(start, name, null)
     tr.replaceWith(start, isEmpty ? $from.after() : start, entries)
@@ -51,51 +59,59 @@ function insertCopiedEntries(tr: Transaction, nodes: readonly Node[], isWhole: b
   else tr.replaceSelection(new Slice(entries[0]?.content ?? Fragment.empty, 0, 0))
 }
 
-/**
- * Returns false if the usual paste is right. `isOwn` content was copied in this editor and keeps its block types,
- * except in a list of goals or items.
- * `isStructured` content is a list, heading or table, which the usual paste would wrap around the cursor.
- */
-export function pasteFragment(
-  editor: Editor,
-  nodes: readonly Node[],
-  { isOwn, isStructured }: { isOwn: boolean; isStructured: boolean },
-): boolean {
-  const { selection } = editor.state
-  const { $from, $to } = selection
-  if (!(selection instanceof TextSelection) || !$from.sameParent($to) || nodes.length === 0) return false
-  const { parent, depth } = $from
-  const blocks = textBlocksOf(nodes)
-  const hasTable = nodes.some(({ type }) => type.name === NODES.table)
+const isTable = (node: Node | undefined): boolean => node?.type.name === NODES.table
+
+/** Goals or items that were copied in this editor join the list at the cursor. */
+function pasteOwnEntries(editor: Editor, nodes: readonly Node[]): boolean {
+  const { parent, depth } = editor.state.selection.$from
+  // A selection of whole lines ends at the start of the next one, or begins at the end of the one before.
+  const isLineEnd = (node: Node, index: number): boolean =>
+    node.isTextblock && node.childCount === 0 && (index === 0 || index === nodes.length - 1)
+  const copied = nodes.filter((node, index) => !isLineEnd(node, index))
+  const isWhole = copied.length < nodes.length
+  if (depth !== 1 || !isListEntry(parent) || !isOneList(copied)) return false
+  return dispatch(editor, (tr) => insertCopiedEntries(tr, copied, isWhole))
+}
+
+/** The only line of the pasted nodes, if they have one line and are no table of several cells. */
+function onlyLineOf(nodes: readonly Node[]): Node | undefined {
+  const lines = textBlocksOf(nodes)
   const cellCount = nodes.flatMap(({ children }) => children.flatMap((row) => row.children)).length
-  if (isOwn && !hasTable) {
-    // A selection of whole lines ends at the start of the next one, or begins at the end of the one before.
-    const isLineEnd = (node: Node, index: number): boolean =>
-      node.isTextblock && node.childCount === 0 && (index === 0 || index === nodes.length - 1)
-    const copied = nodes.filter((node, index) => !isLineEnd(node, index))
-    const isWhole = copied.length < nodes.length
-    if (depth !== 1 || !isListEntry(parent) || !isOneList(copied)) return false
-    return dispatch(editor, (tr) => insertCopiedEntries(tr, copied, isWhole))
-  }
-  const [only] = blocks
-  if (only !== undefined && blocks.length === 1 && (!hasTable || cellCount === 1)) {
-    // At the start of an entry or list item, the pasted number would be printed beside its own.
-    const isLabelled =
-      $from.parentOffset === 0 && (isListEntry(parent) || $from.node(-1).type.name === NODES.listItem)
-    if (!isStructured && !isLabelled) return false
-    const content = isLabelled ? (linesOf([only])[0]?.content ?? only.content) : only.content
-    return dispatch(editor, (tr) => tr.replaceSelection(new Slice(content, 0, 0)))
-  }
+  return lines.length === 1 && (!nodes.some(isTable) || cellCount === 1) ? lines[0] : undefined
+}
+
+/** One line is pasted as words, without the list, heading or cell that held it. */
+function pasteLine(editor: Editor, line: Node, isStructured: boolean): boolean {
+  const { $from } = editor.state.selection
+  // At the start of an entry or list item, the pasted number would be printed beside its own.
+  const isLabelled =
+    $from.parentOffset === 0 && (isListEntry($from.parent) || $from.node(-1).type.name === NODES.listItem)
+  if (!isStructured && !isLabelled) return false
+  const content = isLabelled ? (linesOf([line])[0]?.content ?? line.content) : line.content
+  return dispatch(editor, (tr) => tr.replaceSelection(new Slice(content, 0, 0)))
+}
+
+/** Several lines become entries of the list at the cursor, or else stay whole blocks where merging would harm them. */
+function pasteLines(editor: Editor, nodes: readonly Node[], { isOwn, isStructured }: Origin): boolean {
+  const { parent, depth } = editor.state.selection.$from
   // The usual paste would pull the text behind the cursor into the last cell, or the first cell out of its table.
-  const hasTableAtEdge = [nodes[0], nodes.at(-1)].some((node) => node?.type.name === NODES.table)
-  if (depth !== 1)
-    return (
-      hasTableAtEdge &&
-      nodes.length > 1 &&
-      dispatch(editor, (tr) => tr.replaceSelection(new Slice(Fragment.from(nodes), 0, 0)))
-    )
+  const hasTableAtEdge = isTable(nodes[0]) || isTable(nodes.at(-1))
+  if (depth !== 1) {
+    if (!hasTableAtEdge || nodes.length === 1) return false
+    return dispatch(editor, (tr) => tr.replaceSelection(new Slice(Fragment.from(nodes), 0, 0)))
+  }
   if (pasteEntries(editor, nodes)) return true
-  const splitsEntry = hasTable && parent.type.name !== NODES.paragraph
+  const splitsEntry = nodes.some(isTable) && parent.type.name !== NODES.paragraph
   const isBlocks = hasTableAtEdge || splitsEntry || (isStructured && !isOwn)
   return isBlocks && dispatch(editor, (tr) => insertNodes(tr, nodes))
+}
+
+/** Pastes the nodes, or returns false if ProseMirror's usual paste is right for them. */
+export function pasteFragment(editor: Editor, nodes: readonly Node[], origin: Origin): boolean {
+  const { selection } = editor.state
+  const isInOneBlock = selection instanceof TextSelection && selection.$from.sameParent(selection.$to)
+  if (!isInOneBlock || nodes.length === 0) return false
+  if (origin.isOwn && !nodes.some(isTable)) return pasteOwnEntries(editor, nodes)
+  const line = onlyLineOf(nodes)
+  return line ? pasteLine(editor, line, origin.isStructured) : pasteLines(editor, nodes, origin)
 }

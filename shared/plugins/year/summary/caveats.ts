@@ -8,7 +8,7 @@ import type { Row } from '../progress/rows.ts'
 
 const NEGATION =
   /[不没未无非否冇]|(?:\b(?:no|not|none|nobody|nothing|never|neither|nor|cannot|without|un(?!ion|i[tv])[a-z]{3,})|n['’]t|(?:did|was|were|could|has|have)nt)\b/u
-/** It stopped or fell short, moved, or is still to come. */
+/** Words that say that the work was stopped, fell short, was moved or is still to come. */
 const CHANGE =
   /[停撤弃废砍缺差欠仅只延迟缓拖搁改挪移换暂待尚再另将拟]|取消|中[止断]|终止|作罢|泡汤|黄了|告吹|落空|夭折|流产|失败|[推调放]到|推后|调整/u
 const LATER = /下个?(?:次|周|月|季|学期|半年)|[明来次]年|[年节以日之]后|[准筹]备|打算|计划|预计|还在/u

@@ -6,7 +6,7 @@ import { spendingDoubt } from '../phrases/spending.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { pattern, withFlags } from '../text/patterns.ts'
 import { BUDGET_WORD } from '../values/budgetWords.ts'
-import { moneyIn } from '../values/money.ts'
+import { moneyIn } from '../values/proseSums.ts'
 import { overlap, quoteSpan, sentenceAround } from './spans.ts'
 
 /** 经费3万元, a budget of £500. */

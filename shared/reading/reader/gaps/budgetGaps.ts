@@ -6,7 +6,7 @@ import { fieldLinesBelow } from '../fields/readFields.ts'
 import type { Span } from '../text/clauses.ts'
 import { isSpent } from '../phrases/spending.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { sumsIn } from '../values/money.ts'
+import { sumsIn } from '../values/proseSums.ts'
 import { type Found, type Gap, isOpen, type Passage, passageOf } from './gap.ts'
 
 /** 总预算5万元, 全年工会经费…: not the budget of one piece of work. */

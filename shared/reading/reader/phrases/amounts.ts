@@ -1,4 +1,4 @@
-/** The budget of a sentence or a cell, by the grammar in values/money.ts. */
+/** The budget of a sentence or a cell, by the grammar in values/money.ts and values/proseSums.ts. */
 import type { Block } from '#shared/plan/block.ts'
 import { langOfBlocks } from '#shared/plan/lang.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
@@ -6,7 +6,8 @@ import type { Amount, Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { pattern, withFlags } from '../text/patterns.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { NAMES_BUDGET } from '../values/budgetWords.ts'
-import { moneyIn, parseMoney, type Sum, sumsIn } from '../values/money.ts'
+import { parseMoney } from '../values/money.ts'
+import { moneyIn, type Sum, sumsIn } from '../values/proseSums.ts'
 import { partialDoubt } from '../values/englishNumbers.ts'
 import { gluedDoubt } from '../values/figures.ts'
 import { spendingDoubt } from './spending.ts'

@@ -4,7 +4,7 @@ import { pattern, withFlags, words } from '../text/patterns.ts'
 import { BUDGET_NOUNS, BUDGET_WORD } from '../values/budgetWords.ts'
 import { isNeutral } from '../values/freeWords.ts'
 import { BOUND_BEFORE, plainForm } from '../values/numbers.ts'
-import { moneyIn, type Sum } from '../values/money.ts'
+import { moneyIn, type Sum } from '../values/proseSums.ts'
 import { isKnownCost } from './knownCost.ts'
 
 /** Between a word for spending and its sum: 预算约为, a budget of up to. */

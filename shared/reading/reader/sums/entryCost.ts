@@ -2,7 +2,8 @@ import { planRange } from '#shared/plan/calendar/spans.ts'
 import { times } from '#shared/plan/numerals.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
 import type { Reading } from '../fields/spans.ts'
-import { moneyIn, parseMoney } from '../values/money.ts'
+import { parseMoney } from '../values/money.ts'
+import { moneyIn } from '../values/proseSums.ts'
 import { timesPaid } from './repeats.ts'
 
 /** An entry has one doubt, which may be about its target or its date. */

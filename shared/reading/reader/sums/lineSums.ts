@@ -11,7 +11,8 @@ import type { LiveBlock } from '../text/struck.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { BUDGET_NOUNS } from '../values/budgetWords.ts'
 import { partialDoubt } from '../values/englishNumbers.ts'
-import { parseMoney, type Sum, sumsIn } from '../values/money.ts'
+import { parseMoney } from '../values/money.ts'
+import { type Sum, sumsIn } from '../values/proseSums.ts'
 import { type Found, type Shape, shapeOf, styleOf, sumAt } from './found.ts'
 
 /** A value that may have several figures: 每人200元，共8000元. */

@@ -9,7 +9,7 @@ import { figureDoubt } from '../phrases/amounts.ts'
 import { isQualified, isSpent } from '../phrases/spending.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { MONEY_WORD, SPENDING_WORD } from '../values/budgetWords.ts'
-import { moneyIn } from '../values/money.ts'
+import { moneyIn } from '../values/proseSums.ts'
 
 /** A text block, or a table row with its cells joined by spaces. */
 export type BudgetLine = { text: string; isItem: boolean; isInBudgetSection: boolean }

@@ -6,6 +6,8 @@ import { pattern, words } from '../text/patterns.ts'
 
 /** These name the money itself, so they can also lead a value or follow its sum: 总经费3000元, 3000元的费用. */
 export const BUDGET_NOUNS = words`经费 预算 费用`
+/** Introduces a total: 合计, 总经费, in total. */
+export const TOTAL = pattern`${[words`[合共总]计 [总一]共 共需? 全年 总额 =`, pattern`总${BUDGET_NOUNS}`, /\b(?:in |a )?total(?: of| cost)?/u]}[为:]? ?`
 /** Use it with Simplified text. */
 export const BUDGET_WORD = pattern`${[BUDGET_NOUNS, words`开支 支出 花费`]}|\b(?:[Bb]udget|[Cc]osts?)\b`
 /** The same with what joins an English word to its sum: "a budget of ". */

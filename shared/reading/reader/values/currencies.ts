@@ -1,5 +1,7 @@
 /** The words and signs for currencies. Use the patterns with the `i` flag. */
+import type { Amount } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
+import { asWritten } from '../text/toSimplified.ts'
 import { whole } from './numbers.ts'
 
 const CODES = words`RMB CNY USD HKD EUR GBP AUD CAD NZD SGD TWD JPY CHF INR`
@@ -49,3 +51,16 @@ const CURRENCIES = [
 /** The same for all names of one currency. */
 export const currencyKey = (unit: string): string =>
   CURRENCIES.find((names) => names.test(unit))?.source ?? unit.toUpperCase()
+
+/** Gives an amount its currency and rate in the script of `text`. */
+export function inWordsOf(text: string, { per, ...amount }: Amount): Amount {
+  const unit = asWritten(text, amount.unit)
+  // A Taiwanese plan's 元 is its 新臺幣.
+  const isYuan = /^(?:|yuan|新?[台臺]幣)$/u.test(unit) && /\p{Script=Han}/u.test(text)
+  const rates = per?.split('/').map((one) => asWritten(text, one))
+  return {
+    ...amount,
+    unit: isYuan ? '元' : unit,
+    ...(rates && { per: rates.join('/') }),
+  }
+}

@@ -7,7 +7,7 @@ import {
   currencyOf,
   figureDoubt,
 } from '#shared/reading/reader/phrases/amounts.ts'
-import { moneyIn } from '#shared/reading/reader/values/money.ts'
+import { moneyIn } from '#shared/reading/reader/values/proseSums.ts'
 import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
 import { frequencyIn } from '#shared/reading/reader/phrases/recurrence.ts'
 import { englishPeriod } from '#shared/reading/reader/phrases/english.ts'
