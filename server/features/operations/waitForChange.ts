@@ -28,7 +28,9 @@ export async function waitForChange(
   const connection: Connection = {
     person: { session: by.session, user: { id: by.user, name: by.name } },
     schema: SCHEMA_VERSION,
-    send: (frame) => void (isChange(frame) && woken.resolve()),
+    send: (frame) => {
+      if (isChange(frame)) woken.resolve()
+    },
     sendLarge: () => undefined,
     setMaxFrameBytes: () => undefined,
     isOpen: () => ending.reason === undefined,

@@ -28,7 +28,7 @@ export async function connect(origin: string, token: string, { fetch, isModern =
   return {
     client,
     /** Throws if the tool refuses. */
-    async call(name: string, input?: Record<string, unknown>): Promise<unknown> {
+    call: async (name: string, input?: Record<string, unknown>): Promise<unknown> => {
       const { content, isError } = await result(name, input)
       if (isError) throw new Error(content[0].text)
       return JSON.parse(content[0].text)
