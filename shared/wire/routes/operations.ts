@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { BlockId, EventId } from '#shared/plan/ids.ts'
 import { Refusal } from '#shared/plan/refusals.ts'
+import { mayComment } from '#shared/record/permissions.ts'
 import { CommentText } from '#shared/record/threads.ts'
 import { MAX_OPERATIONS, OperationRequest } from '#shared/writing/operationSchema.ts'
 import { PlanParams } from '../fields.ts'
@@ -78,6 +79,7 @@ export const operationsApi = {
     path: '/plans/:plan/operations',
     summary: 'Set fields and add, move or delete rows, all or nothing; only editors may omit `suggest`',
     auth: 'session-or-token',
+    role: (role) => mayComment(role, 'draft'),
     params: PlanParams,
     body: OperationsBody,
     response: OperationsResult,

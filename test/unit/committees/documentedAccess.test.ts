@@ -38,6 +38,8 @@ const REFUSED_FOR_THIS_REQUEST: Record<string, RegExp> = {
   'DELETE /members/:user/devices/:device': /session (?!chair)/u,
   'DELETE /templates/:template': /member/u,
   'DELETE /plans/:plan': /member/u,
+  // The request edits, where a delegate may only suggest.
+  'POST /plans/:plan/operations': /delegate/u,
   // The event is a comment, or one that only its author or a chair may offer.
   'POST /plans/:plan/events': /reader/u,
   'POST /plans/:plan/lost-events': /session (?!chair)/u,
