@@ -27,8 +27,10 @@ type Editor = {
 /** In half a screen a panel would cover the text, so it goes below it. */
 export const FRAME_STYLE = `@media (768px <= width < 1200px) {
   #root .plan-panel { grid-area: 6 / 1 / 7 / -1; width: 100%; height: 36dvh; border: 0; border-top: var(--border); box-shadow: none }
-  #root .plan-panel .task-columns { position: static }
+  #root .plan-panel :is(.task-head, .task-columns) { position: static }
 }
+/* An open cell scrolls the table, and the total must stay in view as it does on a wide screen. */
+#root .task-head { position: sticky; top: -1px; z-index: 3; background: var(--desk) }
 /* Above the paper there is room only for the text. */
 @media (height < 400px) {
   #root :is(.plan-stage, .plan-tools) { display: none }
@@ -116,9 +118,7 @@ export function frameScript({ page, language, block }: Settings): void {
     if (location.pathname !== path) find(`a[href="${path}"]`)?.click()
     else if (view === 'comments' && opener.ariaExpanded !== 'true') opener.click()
     else if (goal !== null) {
-      // The table's total is above its first row, and must stay in view.
-      if (view === 'table') find('.task-total')?.scrollIntoView({ block: 'center' })
-      else goal.scrollIntoView({ block: 'center' })
+      goal.scrollIntoView({ block: view === 'table' ? 'end' : 'center' })
       return true
     }
     return false
