@@ -7,6 +7,7 @@ export const BENCHES: Record<string, (options: Options) => Promise<void>> = {
   check: async () => (await import('./check.ts')).check(),
   growth: async () => (await import('./growth.ts')).growth(),
   merge: async (options) => (await import('./merge.ts')).merge(options),
+  operations: async () => (await import('./operations.ts')).operations(),
   export: async () => (await import('./export.ts')).exportBench(),
   annex: async () => (await import('./annex.ts')).annex(),
   relay: async () => (await import('./relay.ts')).relay(),

@@ -112,6 +112,22 @@ function expectNothingLeft(world: World, { name, page, link }: Tab): void {
   )
 }
 
+/** A suggestion has its word in the record, and never in the text. */
+function expectProgramsWork(world: World): void {
+  const { content, epoch } = world.server
+  const suggested = content.events.map((body) => (body.kind === 'comment' ? body.suggestion : '')).join()
+  for (const { body, word, status, pending } of world.program.calls.filter((call) => call.epoch === epoch)) {
+    const [inText = 0, inRecord = 0] = [content.text, suggested].map((text) => text.split(word).length - 1)
+    const [times, stray] = body.suggest ? [inRecord, inText] : [inText, 0]
+    const detail = (): string =>
+      `after ${status}, ${word} is ${inText} times in the text and in ${inRecord} suggestions`
+    if (status === 200)
+      verify(world, 'a program’s accepted request took effect once', times === 1 && stray === 0, detail)
+    else if (pending === 0)
+      verify(world, 'a program’s refused request took no effect', inText + inRecord === 0, detail)
+  }
+}
+
 const isPromised = (entry: Entry): boolean => entry.wasStored && !entry.wasEvicted && !entry.wasOnlyOnServer
 
 export async function checkEnding(world: World, ledger: Ledger): Promise<void> {
@@ -125,6 +141,7 @@ export async function checkEnding(world: World, ledger: Ledger): Promise<void> {
   )
   for (const device of devices) await expectKept(world, 'an open tab loses nothing', device, inOpenTabs)
   for (const tab of openTabs(world)) expectUsefulOffers(world, tab)
+  expectProgramsWork(world)
 
   world.tell('Everybody closes the plan, and opens it in a new tab.')
   const earlier = world.tabs

@@ -97,6 +97,8 @@ export class Ledger {
 
   /** Forgets what somebody has knowingly written over or chosen between: anybody's work, or only this device's. */
   release(text: string, device?: Browser): void {
+    const { program } = this.world
+    if (device === undefined) program.calls = program.calls.filter(({ word }) => !text.includes(word))
     this.entries = this.entries.filter(
       (entry) => !text.includes(entry.mark) || deviceOf(entry) !== (device ?? deviceOf(entry)),
     )

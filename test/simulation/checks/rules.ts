@@ -18,6 +18,8 @@ export const RULES = [
   'stored work is on the server or offered',
   'an offer strikes out no newer words',
   'a closed plan leaves nothing behind',
+  'a program’s accepted request took effect once',
+  'a program’s refused request took no effect',
 ] as const
 
 export type Rule = (typeof RULES)[number]

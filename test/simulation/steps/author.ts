@@ -3,9 +3,10 @@ import type { Moment } from '../world/context.ts'
 import type { Random } from '../world/random.ts'
 import { ACTORS } from './actors.ts'
 import { NETWORK_FAULTS, SERVER_FAULTS, STORAGE_FAULTS } from './faults.ts'
+import { PROGRAM } from './program.ts'
 
 export const FAULTS = { ...NETWORK_FAULTS, ...SERVER_FAULTS, ...STORAGE_FAULTS }
-export const ACTIONS = { ...ACTORS, ...FAULTS }
+export const ACTIONS = { ...ACTORS, ...PROGRAM, ...FAULTS }
 
 export type ActionName = keyof typeof ACTIONS
 

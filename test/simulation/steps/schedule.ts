@@ -7,10 +7,21 @@ import { Random } from '../world/random.ts'
 import { Author, DEVICES, FAULTS, namesOf, type Step } from './author.ts'
 import { continuedAfterRestore, disturbedLoading, EPISODES, typingThroughout } from './episodes.ts'
 import { OPENINGS } from './openings.ts'
+import { PROGRAM } from './program.ts'
 
 export type Schedule = { settings: Settings; steps: Step[] }
 
 const STEPS = 24
+
+/** The program acts right after some of the steps, so people's edits and faults come between its reading and its writing. */
+function withProgram(steps: readonly Step[], random: Random): Step[] {
+  const writes = namesOf(PROGRAM).filter((action) => action !== 'program: read')
+  return steps.flatMap((step) => {
+    if (!random.chance(0.4)) return step
+    const action = random.chance(0.4) ? 'program: read' : random.pick(writes)
+    return [step, { ...step, action, moment: null, delay: random.duration(0.1, 30), salt: random.uint32() }]
+  })
+}
 
 export function scheduleOf(seed: number): Schedule {
   const random = new Random(seed)
@@ -37,5 +48,5 @@ export function scheduleOf(seed: number): Schedule {
   author.edit(1)
   author.add(faults[seed % faults.length] ?? 'crash', 1, { delay: random.duration(0.1, 100) })
   author.edit(1)
-  return { settings: { ...settings, ...needed }, steps: author.steps }
+  return { settings: { ...settings, ...needed }, steps: withProgram(author.steps, random) }
 }

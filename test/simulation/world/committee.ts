@@ -1,7 +1,8 @@
-/** The database that every seed starts from: a chair, three members and one short plan. */
+/** The database that every seed starts from: a chair, three members, a token and one short plan. */
 import type { Ops } from '../../../server/ops/ops.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { Me } from '#shared/wire/api.ts'
+import { programOf } from '../../harness/program.ts'
 import { TestApp } from '../../harness/testApp.ts'
 import { Clock, Timers } from './clock.ts'
 import { simulated } from './globals.ts'
@@ -17,6 +18,8 @@ export type Committee = {
   plan: PlanId
   chairCookie: string
   members: Member[]
+  /** The program's. */
+  token: string
   /** Every server shares these, because the metrics can never be stopped. */
   ops: Ops
 }
@@ -36,6 +39,7 @@ export function foundCommittee(): Promise<Committee> {
       members.push({ name, me: await visitor.me(), cookie: visitor.cookie })
     }
     const plan = await chair.plan(SOURCE)
-    return { database: app.snapshot(), plan, chairCookie: chair.cookie, members, ops: app.ops }
+    const { token } = await programOf(chair, plan, 'member')
+    return { database: app.snapshot(), plan, token, chairCookie: chair.cookie, members, ops: app.ops }
   })
 }

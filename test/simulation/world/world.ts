@@ -5,6 +5,7 @@ import { Clock } from './clock.ts'
 import type { Committee } from './committee.ts'
 import type { Settings } from './context.ts'
 import { simulated } from './globals.ts'
+import { Program } from './program.ts'
 import { Random } from './random.ts'
 import { Server } from './server.ts'
 
@@ -13,7 +14,7 @@ export type Fixtures = { committee: Committee; loadClient: LoadClient }
 
 export type TraceLine = { at: number; text: string; isDetail: boolean }
 
-/** The server and the three devices of one run. */
+/** The server, the three devices and the program of one run. */
 export class World implements Surroundings {
   readonly clock: Clock
   readonly random = new Random(0)
@@ -22,6 +23,7 @@ export class World implements Surroundings {
   readonly loadClient: LoadClient
   readonly server: Server
   readonly devices: Device[]
+  readonly program = new Program(this)
   readonly trace: TraceLine[] = []
   readonly counts = new Map<string, number>()
   /** The tabs in which something has changed during the current task. */
