@@ -46,15 +46,26 @@ function sectionRange(body: Body, place: Place): [number, number] {
 
 const firstMonth = (months: unknown): number => Number.parseInt(String(months), 10)
 
-/** Negative where an item would part a month, or be parted from its own. Otherwise it prefers calendar order. */
-function monthScore(items: Body, gap: number, first: Node): number {
+/** Scores each gap: negative where an item would part a month, or be parted from its own. Otherwise it prefers calendar order. */
+function monthScores(items: Body, first: Node): (gap: number) => number {
   const own = monthsOf(first)
-  if (!own) return 0
-  const [above, below] = [items.slice(0, gap).map(monthsOf), items.slice(gap).map(monthsOf)]
-  const [previous, next] = [above.findLast(Boolean), below.find(Boolean)]
-  if (previous === own || next === own) return 0
-  if ([...above, ...below].includes(own) || (previous !== undefined && previous === next)) return -1
-  return firstMonth(previous) > firstMonth(own) || firstMonth(next) < firstMonth(own) ? 0 : WEAK * WEAK
+  if (!own) return () => 0
+  const months = items.map(monthsOf)
+  const hasOwn = months.includes(own)
+  const [above, below] = [nearestBefore(months), nearestBefore(months.toReversed()).reverse()]
+  return (gap) => {
+    const [previous, next] = [above[gap], below[gap]]
+    if (previous === own || next === own) return 0
+    if (hasOwn || (previous !== undefined && previous === next)) return -1
+    return firstMonth(previous) > firstMonth(own) || firstMonth(next) < firstMonth(own) ? 0 : WEAK * WEAK
+  }
+}
+
+/** For each gap of a list, the last month before it. */
+function nearestBefore(months: readonly unknown[]): unknown[] {
+  const nearest: unknown[] = [undefined]
+  for (const month of months) nearest.push(month || nearest.at(-1))
+  return nearest
 }
 
 /** The index at which a run that starts with `first` belongs: where it `stands`, or behind what colleagues added there. */
@@ -67,6 +78,7 @@ export function findPlace(body: Body, place: Place, first: Node, stands = -1): n
       const weight = place.unsettled?.includes(id) ? WEAK : 1 + 1 / (rank + 2)
       return position !== undefined && agrees(position) ? sum + weight : sum
     }, 0)
+  const monthScore = monthScores(body.slice(start, end), first)
   let [best, highest] = [end, -Infinity]
   for (let gap = start; gap <= end; gap++) {
     const next = body[gap]
@@ -74,7 +86,7 @@ export function findPlace(body: Body, place: Place, first: Node, stands = -1): n
     const score =
       votes(place.above, (position) => position < gap) +
       votes(place.below, (position) => position >= gap) +
-      MAX_NEIGHBOURS * monthScore(body.slice(start, end), gap - start, first)
+      MAX_NEIGHBOURS * monthScore(gap - start)
     if (score > highest || (score === highest && best !== stands)) [best, highest] = [gap, score]
   }
   return best
