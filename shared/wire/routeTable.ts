@@ -17,7 +17,7 @@ import { loginApi } from './routes/logins.ts'
 import { lostApi } from './routes/lost.ts'
 import { memberApi } from './routes/members.ts'
 import { openApi } from './routes/openApi.ts'
-import { operationsApi } from './routes/operations.ts'
+import { operationsApi, QuotedComment } from './routes/operations.ts'
 import { planApi } from './routes/plans.ts'
 import { publishingApi } from './routes/publishing.ts'
 import { recoveryApi } from './routes/recovery.ts'
@@ -40,7 +40,8 @@ export const ROUTE_TABLE: Record<string, RouteGroup> = {
   archive: archiveApi,
   devices: deviceApi,
   erasure: erasureApi,
-  events: eventApi,
+  // Added here, so that the client does not load a schema which only programs use.
+  events: { ...eventApi, append: { ...eventApi.append, otherBody: QuotedComment } },
   exports: exportApi,
   files: fileApi,
   imports: importApi,

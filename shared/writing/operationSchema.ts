@@ -39,7 +39,7 @@ export const FieldChanges = z
     target: Line.describe('Goals only: at least £8,000.'),
     due: Line.describe('A goal’s deadline or an item’s time: June, 15 June. An item moves to that month.'),
     frequency: Line.describe('Items only: twice a month.'),
-    status: Line.describe('Items only: TBC marks one as unsettled.'),
+    status: Line.describe('Items only: TBC, if it is unsettled whether the item takes place.'),
     owners: Line.describe('Goals and items: Priya and Tom.'),
     budget: Line.describe('One sum with its currency: £500.'),
   })
@@ -59,7 +59,7 @@ const keepsSentence = z
 export const SuggestibleOperation = z.discriminatedUnion('type', [
   z
     .strictObject({ type: z.literal('set'), entry: RowOrWords, changes: FieldChanges, keepsSentence })
-    .describe('Sets fields. Prose becomes an item with its first field.'),
+    .describe('Sets fields. Prose becomes an item, never a goal, with its first field.'),
   z
     .strictObject({
       type: z.literal('add'),

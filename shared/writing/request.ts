@@ -140,6 +140,8 @@ function spanOf(text: string, quote: string): { start: number; end: number } {
 function changesFor(kind: Row['kind'], changes: Changes): Changes {
   const known: readonly string[] = ['what', ...(kind === 'cost' ? ['budget'] : FIELDS_OF[kind])]
   const other = Object.keys(changes).find((name) => !known.includes(name))
+  if (other === 'target')
+    throw new WrongOperation('Only a goal has a `target`, and `set` makes no goal: `add` one')
   if (other !== undefined) throw new WrongOperation(`A ${kind} has no \`${other}\`, only ${known.join(', ')}`)
   return changes
 }

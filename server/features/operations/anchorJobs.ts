@@ -7,7 +7,7 @@ import { searchTextOf } from '#shared/text/findQuote.ts'
 import { type Based, withBase } from '#shared/text/merge/applying/wording.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { withDigest } from '#shared/text/sectionText.ts'
-import type { QuotedComment } from '#shared/wire/routes/events.ts'
+import type { QuotedComment } from '#shared/wire/routes/operations.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
 
 type Input = { text: EncodedText; body: QuotedComment['body'] }

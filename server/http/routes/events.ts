@@ -7,6 +7,7 @@ import type { RawEvent } from '#shared/record/events.ts'
 import { isInCircle } from '#shared/record/visibility.ts'
 import { eventFor } from '#shared/record/withholding.ts'
 import { eventApi } from '#shared/wire/routes/events.ts'
+import { QuotedComment } from '#shared/wire/routes/operations.ts'
 import type { Deps } from '../../features/deps.ts'
 import { isQuoted, placeComment, requirePlace } from '../../features/operations/placeComment.ts'
 import { submitEvent } from '../../features/plans/events.ts'
@@ -59,7 +60,7 @@ export function eventRoutes(deps: Deps): Hono {
   handle(eventApi.append, async ({ c, by, plan }) => {
     const sent = await readJson(c, z.unknown())
     const proposed = await (isQuoted(sent)
-      ? placeComment(store, by, plan.id, validate(eventApi.append.otherBody, sent, 'body'))
+      ? placeComment(store, by, plan.id, validate(QuotedComment, sent, 'body'))
       : requirePlace(store, by, plan.id, validate(eventApi.append.body, sent, 'body')))
     const erases = isErasure(proposed.body.kind)
     // A used-up quota must not keep private words on the server.

@@ -12,7 +12,7 @@ import { showAmount } from '#shared/reading/render/notes.ts'
 import { type CostRow, costRows } from '#shared/reading/table/costRows.ts'
 import { type TaskRow, taskTableOf, undecidedSums } from '#shared/reading/table/table.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
-import { quoteOf, type Remark, suggestedText } from '#shared/record/threads.ts'
+import { type Remark, suggestedText } from '#shared/record/threads.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { type StoredPlan, withPatches } from '../../features/export/exportJob.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
@@ -78,7 +78,11 @@ export function table(source: Source): object {
     budget: {
       stated: tasks.stated && show(tasks.stated),
       counted: tasks.totals.map(show),
-      awaitingDecision: undecidedSums(plan).map(({ block, quote }) => ({ block, quote })),
+      awaitingDecision: undecidedSums(plan).map((sum) => ({
+        block: sum.block,
+        quote: sum.quote,
+        seems: 'reason' in sum ? sum.reason : 'wrong total',
+      })),
       costsAwaitDecision: tasks.combination === 'undecided' || undefined,
     },
   }
@@ -95,9 +99,9 @@ export function comments(plan: StoredPlan): object {
     comments: withPatches(plan).map((thread) => ({
       id: thread.id,
       block: thread.anchor?.block,
-      quote: quoteOf(thread),
+      quote: thread.anchor?.quote,
       ...remark(thread),
-      suggests: suggestedText(thread)?.after,
+      suggests: suggestedText(thread) ?? undefined,
       status: thread.accepted ? 'accepted' : thread.resolved ? 'closed' : 'open',
       replies: thread.replies.map(remark),
     })),

@@ -3,7 +3,8 @@ import { z } from 'zod'
 import { BlockId, EventId } from '#shared/plan/ids.ts'
 import { Refusal } from '#shared/plan/refusals.ts'
 import { mayComment } from '#shared/record/permissions.ts'
-import { CommentText } from '#shared/record/threads.ts'
+import { CommentFields, CommentText } from '#shared/record/threads.ts'
+import { Anchor } from '#shared/text/anchorSchema.ts'
 import { MAX_OPERATIONS, OperationRequest } from '#shared/writing/operationSchema.ts'
 import { PlanParams } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
@@ -61,6 +62,23 @@ export const Clashed = Refusal.extend({
       'With `text-changed`: the named blocks that changed since `seq`, if the caller may not see history.',
     ),
 })
+
+/** A program's comment or suggested wording. The server finds its place in the current text. */
+export const QuotedComment = z.object({
+  id: EventId,
+  body: CommentFields.pick({ kind: true, mentions: true, suggestion: true, internal: true, guests: true })
+    .extend({
+      text: CommentFields.shape.text.default(''),
+      anchor: Anchor.pick({ quote: true, before: true, after: true })
+        .partial()
+        .extend({ block: Anchor.shape.block, from: z.null().optional(), to: z.null().optional() })
+        .describe(
+          'Without `quote`, it means the whole section or block. The block must have `quote` exactly once.',
+        ),
+    })
+    .strict(),
+})
+export type QuotedComment = z.infer<typeof QuotedComment>
 
 export const Head = z.object({
   seq: z.number().describe('The position in the text’s log.'),

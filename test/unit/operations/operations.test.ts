@@ -148,7 +148,7 @@ test.for([
   expect(await lines()).toContain(line)
 })
 
-test('a clash is answered with both values, and none of the list is applied', async () => {
+test('[W19] a clash is answered with both values, and none of the list is applied', async () => {
   const { program, colleague, seq, typed, set, lines } = await setUp()
   await colleague.operate(seq, [set('Health', { budget: '£60' })])
   const before = await lines()
@@ -186,7 +186,7 @@ test('requests that arrive together all take effect, and twins once', async () =
   ])
 })
 
-test('a repeated request does not undo what a colleague did to its result', async () => {
+test('[W19] a repeated request does not undo what a colleague did to its result', async () => {
   const { program, colleague, seq, set, lines } = await setUp()
   const request = [
     set('Spring', { owners: 'Anne' }),
@@ -217,7 +217,8 @@ test('each wrong operation is named with its reason, and nothing changes', async
   const { program, seq, typed, set, blockWith } = await setUp()
   const fence = await blockWith('fence')
   const cases: [object, string, RegExp][] = [
-    [set('Spring', { target: '5 walks' }), '', /monthlyItem has no `target`/u],
+    [set('Spring', { target: '5 walks' }), '', /Only a goal has/u],
+    [{ type: 'add', kind: 'goal', changes: { what: 'Win', status: 'TBC' } }, '', /goal has no `status`/u],
     [set('Spring', { what: '' }), '', /no words/u],
     [set('Spring', { owner: 'Anne' }), '.changes.owner', /Unknown field/u],
     [set('Spring', { owners: 'A\nB' }), '.changes.owners', /one line/u],

@@ -85,8 +85,8 @@ test('even a chair’s token can only comment and suggest, and a repeated call a
   expect(await call('read_comments')).toMatchObject({
     comments: [
       { author: program.name, quote: 'Goals', text: 'Is 25 enough?', status: 'open' },
-      { quote: 'Spring', suggests: 'Easter' },
-      { text: 'Prices rose', suggests: expect.stringContaining('£35') },
+      { quote: 'Spring', suggests: { before: 'Spring', after: 'Easter' } },
+      { text: 'Prices rose', suggests: { after: expect.stringContaining('£35') } },
     ],
   })
 })
@@ -118,7 +118,7 @@ test('a refusal says why, and an adopted plan’s table can still be read', asyn
   )
   const operations = [{ type: 'set', entry, changes: { target: '3' } }]
   await expect(member.call('suggest_fields', { seq: 1, operations })).rejects.toThrow(
-    /"index":0.*has no `target`/u,
+    /"index":0.*Only a goal has/u,
   )
   const { rows } = Table.parse(await member.call('read_table'))
   await adopt(chair, plan)
