@@ -20,7 +20,7 @@ const canRun = process.platform !== 'win32' && CURL !== '' && JQ !== ''
 const FOLDER = '../scratch'
 const SEPARATOR = '-- end of block --'
 
-const OneComment = z.tuple([z.object({ body: z.object({ anchor: Anchor }) })])
+const Event = z.object({ body: z.object({ anchor: Anchor }) })
 
 /** The objects in jq's output or in a JSON block, where each starts a line. */
 const objectsIn = (text: string, revive?: (key: string, value: unknown) => unknown): unknown[] =>
@@ -56,7 +56,7 @@ test.runIf(canRun)('the first script gives the answers shown, and comments on it
   const [plan, events = ''] = printed.splice(steps.length)
   expect(printed.map((text) => objectsIn(text))).toEqual(steps.map(({ shown }) => objectsIn(shown, anyId)))
 
-  const [{ body }] = OneComment.parse(JSON.parse(events))
+  const [, { body }] = z.tuple([Event, Event]).parse(JSON.parse(events))
   const { passages } = passagesOfDoc(await storedDoc(server, PlanId.parse(plan)))
   const heading = passages.findIndex(({ text }) => text === 'Calendar')
   expect(resolveAnchor(searchTextOf(passages), body.anchor, null)).toEqual({
