@@ -9,6 +9,7 @@ import { committeeScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 import { recordDeparture } from '../adoption/departures.ts'
 import type { EventServices } from '../plans/hookTypes.ts'
+import { revokeTokensOf } from './apiTokens.ts'
 import { actAs, type Services } from './authorize.ts'
 import { revokeOpenInvites } from './invitations.ts'
 import { isSameName } from './names.ts'
@@ -40,7 +41,7 @@ async function deactivate(
   await store.joinRequests.cancelApprovals(user)
   await store.calendarFeeds.removeAll(user)
   await store.shares.removeUser(user)
-  return store.sessions.idsOf(user)
+  return [...(await store.sessions.idsOf(user)), ...(await revokeTokensOf(store, by, user, at))]
 }
 
 async function addUnclaimed(

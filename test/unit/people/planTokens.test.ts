@@ -46,6 +46,21 @@ test('[H8] the chair makes, lists and revokes a plan’s token, and the journal 
   expect(events).toMatchObject([{ body: { by: user.id } }, { body: { by: user.id } }])
 })
 
+test('[H5] removing a chair revokes the tokens that they made, and no others', async () => {
+  const app = new TestApp()
+  const { chair, member, plan } = await app.committee()
+  const { user } = await member.me()
+  await chair.send('PATCH', `/members/${user.id}`, { role: 'chair' })
+  const kept = await makeToken(chair, plan, '预算助手', 'member')
+  const { token } = await makeToken(member, plan, '私人助手', 'member')
+  const read = (): Promise<Answer> =>
+    chair.send('GET', `/plans/${plan}/plan`, undefined, { headers: { authorization: `Bearer ${token}` } })
+  expect((await read()).said).toBe('200')
+  await chair.send('DELETE', `/members/${user.id}`)
+  expect((await read()).said).toBe('401 signed-out')
+  expect((await kept.send('GET', '/plan')).said).toBe('200')
+})
+
 test.each([
   [{ name: '李 文', role: 'delegate' }, '409 name-taken'],
   [{ name: ' \u200b', role: 'delegate' }, '400 malformed'],
