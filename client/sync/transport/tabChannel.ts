@@ -26,7 +26,6 @@ export type TabChange =
   | { kind: 'acknowledged'; keys: readonly string[] }
   /** The sender has begun to set the copy aside. */
   | { kind: 'settingAside'; reason: SetAsideReason }
-  /** The stored records of set-aside work have changed. */
   /** The set-aside work has changed. Tabs of earlier releases know the message by this name. */
   | { kind: 'rejectedChanged' }
 

@@ -55,6 +55,7 @@ export function readComments(
     close: ignore,
     text: ignore,
   })
+  // LibreOffice 7.4 saves no reply links, so in a file without any, comments on the same words form one thread.
   const isLinked = comments.some(({ parent }) => parent)
   for (const [index, comment] of comments.entries()) {
     comment.text = comment.text.trim()
