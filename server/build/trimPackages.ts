@@ -45,6 +45,14 @@ export const trimPackages = (): Plugin => ({
       return key === undefined ? null : STUB + key
     },
   },
+  // Each schema also refers to the code that would write its JSON Schema.
+  transform: {
+    filter: { id: /\/zod\/v4\/classic\/schemas\.js$/ },
+    handler: (code) => ({
+      code: code.replaceAll(/^ *inst\._zod\.processJSONSchema = .*;$/gmu, ''),
+      map: null,
+    }),
+  },
   load: {
     filter: { id: new RegExp(`^${STUB}`) },
     handler: (id) => STUBS[id.slice(STUB.length)],
