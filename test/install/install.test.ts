@@ -57,15 +57,35 @@ test('npm 10 leaves a checkout with Node 24, and scripts work even without the l
   )
 })
 
-// One build covers both ways to install: npm packs a git dependency just like this.
+async function expectLibraryToWork(office: string): Promise<void> {
+  writeFileSync(join(office, 'plan.docx'), await foreignWordFile())
+  writeFileSync(join(office, 'example.mts'), docExample('develop/library.md', 'ts'))
+  writeFileSync(join(office, 'types.mts'), TYPE_CHECKS)
+  const tsc = (...args: string[]) =>
+    workspace.run(office, process.execPath, source('node_modules/typescript/bin/tsc'), ...STRICT, ...args)
+  // The package's own types need neither Node's nor any other package that it does not install.
+  await tsc('--noEmit', '--types', '', 'types.mts')
+  await tsc('--types', 'node', '--typeRoots', source('node_modules/@types'), 'example.mts')
+  expect(await workspace.run(office, process.execPath, 'example.mjs')).toBe('Tom')
+  const { value } = await mammoth.convertToHtml({ path: join(office, 'changed.docx') })
+  expect(value).toMatch(/<strong>健康<\/strong>讲座.*Tom.*<img /u)
+}
+
+const gitUrl = (): string => `git+${pathToFileURL(workspace.source).href}`
+
+test('installed from a git URL, it is a library for a strict TypeScript program', async () => {
+  const project = workspace.project('from git')
+  await workspace.run(project, 'npm', 'install', '--ignore-scripts=false', gitUrl())
+  await expectLibraryToWork(project)
+})
+
 describe('packed from a git URL and installed on Node 20 with scripts disabled', () => {
   const office = workspace.project('工会 计划')
   const bin = join(office, 'node_modules/.bin/gongni')
   const gongni = (...args: string[]) => workspace.run(office, bin, ...args)
 
   beforeAll(async () => {
-    const url = `git+${pathToFileURL(workspace.source).href}`
-    await workspace.run(office, 'npm', 'pack', '--ignore-scripts=false', url)
+    await workspace.run(office, 'npm', 'pack', '--ignore-scripts=false', gitUrl())
     await workspace.run(office, 'npm', 'install', '--ignore-scripts', `./gongni-${manifest.version}.tgz`)
     writeFileSync(join(office, 'plan.txt'), SCHOOL_YEAR)
   })
@@ -81,19 +101,7 @@ describe('packed from a git URL and installed on Node 20 with scripts disabled',
     expect((await mammoth.extractRawText({ path: join(office, 'plan.docx') })).value).toContain('教工书画展')
   })
 
-  test('a strict TypeScript program reads a Word file and changes a field', async () => {
-    writeFileSync(join(office, 'plan.docx'), await foreignWordFile())
-    writeFileSync(join(office, 'example.mts'), docExample('develop/library.md', 'ts'))
-    writeFileSync(join(office, 'types.mts'), TYPE_CHECKS)
-    const tsc = (...args: string[]) =>
-      workspace.run(office, process.execPath, source('node_modules/typescript/bin/tsc'), ...STRICT, ...args)
-    // The package's own types need neither Node's nor any other package that it does not install.
-    await tsc('--noEmit', '--types', '', 'types.mts')
-    await tsc('--types', 'node', '--typeRoots', source('node_modules/@types'), 'example.mts')
-    expect(await workspace.run(office, process.execPath, 'example.mjs')).toBe('Tom')
-    const { value } = await mammoth.convertToHtml({ path: join(office, 'changed.docx') })
-    expect(value).toMatch(/<strong>健康<\/strong>讲座.*Tom.*<img /u)
-  })
+  test('a strict TypeScript program reads a Word file and changes a field', () => expectLibraryToWork(office))
 
   test('its files can still be imported by their paths', async () => {
     const script = `require.resolve('gongni/package.json')
