@@ -81,7 +81,9 @@ has the fields of its kind, which are empty where none was read. Pass its \`entr
 to suggest_fields. Compare it with read_text: prose may name work, owners or dates that the table lacks. \
 Open suggestions are not in it. \`budget.awaitingDecision\` has the sums of the text that no total counts, \
 with what each \`seems\` to be. You can suggest one as its row's \`budget\`; only a member can dismiss the \
-others, such as income.`,
+others, such as income, or a row that is none. A row that \`isInDoubt\` has several readings, and one whose \
+\`isBudgetLeftOut\` has a rate or unclear words there. Setting the field settles both. Do not state a figure that \
+you worked out without saying so in \`comment\`.`,
     input: NO_INPUT,
     run: (caller) => view('table', caller),
   }),
