@@ -52,7 +52,7 @@ export type EventHook<Kind extends EventKind> = {
 
 export type EventHooks = { [Kind in EventKind]?: EventHook<Kind> }
 
-/** The part of a plugin that appending an event runs. */
+/** The part of a plugin that appending an event runs. A program's suggestions (`appendComments`) run none of it. */
 export type EventPlugin = {
   /** For each kind of event, these run after the core's hook. */
   eventHooks?: readonly EventHooks[]

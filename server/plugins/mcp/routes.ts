@@ -25,6 +25,9 @@ export function mcpRoutes(deps: Deps<ServerPlugin>): Hono {
     c.set('plan', plan.id)
     acquireResponseSlot(deps, c, by.user, by.session, plan.id)
     const parsedBody = await readJson(c, z.unknown())
+    // An older protocol allows many calls in one request, and each has a cost.
+    if (Array.isArray(parsedBody) && !parsedBody.slice(1).every(() => rate.allows(by.user)))
+      throw new ApiError('too-many')
     // Most servers never need the SDK, so it is loaded by the first request.
     const { serve } = await import('./serve.ts')
     return serve({ deps, by, plan: plan.id }, c.req.raw, parsedBody)

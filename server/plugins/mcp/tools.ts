@@ -61,7 +61,9 @@ async function post(caller: Caller, content: Omit<QuotedComment['body'], 'kind'>
   const proposed = await placeComment(deps.store, by, plan.id, { id, body })
   const { event, created } = await submitEvent(deps, by, plan.id, proposed)
   if (created) storage.consume(JSON.stringify(event.body).length)
-  return { id, created }
+  return created
+    ? { id, created }
+    : { id, created, note: 'You sent this before. read_comments has its status.' }
 }
 
 const NO_INPUT = z.strictObject({})

@@ -135,3 +135,14 @@ test('a browser’s session is no way in, and nothing can be subscribed to', asy
   expect((await app.hono.request('/mcp', { headers: program.headers })).status).toBe(405)
   await expect(client.listen({ toolsListChanged: true })).rejects.toThrow(/limit/u)
 })
+
+test('each call of a batch counts against the rate limit', async () => {
+  const { app, assistant } = await setUp()
+  const { headers } = (await assistant('reader')).program
+  const calls = Array.from({ length: 100 }, (_, id) => ({ jsonrpc: '2.0', id, method: 'ping' }))
+  const accept = 'application/json, text/event-stream'
+  const init = { method: 'POST', headers: { ...headers, accept, 'content-type': 'application/json' } }
+  const post = async () =>
+    (await app.hono.request('/mcp', { ...init, body: JSON.stringify(calls) }, {})).status
+  expect([await post(), await post(), await post()]).toEqual([200, 200, 429])
+})
