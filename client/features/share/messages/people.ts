@@ -58,7 +58,8 @@ export const peopleWords = messages({
     consultationLink: '征求意见的链接',
     remove: '移除',
     removeAsk: (name: string) => `移除“${name}”吗？`,
-    removeBody: '对方马上不能再看和写；写过的内容留着。已发出的邀请链接也一起作废，还没加入的人要发新链接。',
+    removeBody:
+      '对方马上不能再看和写；写过的内容留着。已发出的邀请链接也一起作废，还没加入的人要发新链接。对方生成的令牌也会失效。',
   },
   'zh-Hant': {
     shareTitle: '邀請與成員',
@@ -76,7 +77,7 @@ export const peopleWords = messages({
     loginQr: '登入 QR Code',
     removeAsk: (name: string) => `要移除「${name}」嗎？`,
     removeBody:
-      '對方立刻無法再看和寫；寫過的內容會留著。已發出的邀請連結也一併作廢，尚未加入的人要傳新連結。',
+      '對方立刻無法再看和寫；寫過的內容會留著。已發出的邀請連結也一併作廢，尚未加入的人要傳新連結。對方產生的權杖也會失效。',
   },
   en: {
     shareTitle: 'Invitations and people',
@@ -138,6 +139,6 @@ export const peopleWords = messages({
     remove: 'Remove',
     removeAsk: (name: string) => `Remove “${name}”?`,
     removeBody:
-      'They can no longer read or write; what they wrote stays. Links given out end too: send new ones to people who have not joined yet.',
+      'They can no longer read or write; what they wrote stays. Links given out end too: send new ones to people who have not joined yet. So do tokens that they made.',
   },
 })
