@@ -45,8 +45,11 @@ export function place({ text, body }: Input): { anchor: Anchor } | Based | { fau
   return isWording ? withBase(anchor, hit.leaf, hit.from) : { anchor }
 }
 
-/** Whether an anchor can be placed by its quote alone. */
-export function findsQuote({ text, anchor }: { text: EncodedText; anchor: Anchor }): boolean {
+/** Whether an anchor can be placed by its block or its quote alone. */
+export function findsPlace({ text, anchor }: { text: EncodedText; anchor: Anchor }): boolean {
   const { passages } = passagesOfDoc(decode(text))
-  return resolveAnchor(searchTextOf(passages), anchor, null).kind !== 'orphan'
+  return (
+    passages.some(({ block }) => block === anchor.block) ||
+    resolveAnchor(searchTextOf(passages), anchor, null).kind !== 'orphan'
+  )
 }

@@ -51,8 +51,8 @@ export async function placeComment(
 }
 
 /**
- * Throws ApiError for a wording that has neither real positions nor a quote from the text, and so could never be
- * accepted. Made-up positions with a real quote stay valid, because earlier releases left scripts no other way.
+ * Throws ApiError for a wording that has neither real positions, a block nor a quote of the text, and so could
+ * never be accepted. Otherwise made-up positions stay valid, because earlier releases left scripts no other way.
  */
 export async function requirePlace(
   store: Store,
@@ -64,6 +64,9 @@ export async function requirePlace(
   if (body.kind !== 'comment' || body.suggestion === undefined || hasPositions(body.anchor)) return event
   if ((await store.journal.find(planScope(plan), id)) !== null) return event
   const load = async () => ({ text: await store.texts.encoded(plan), anchor: body.anchor })
-  if (await runJob('findsQuote', { plan, user }, load)) return event
-  throw malformed('body.anchor', '`from` and `to` are no Yjs positions, and the text does not have `quote`')
+  if (await runJob('findsPlace', { plan, user }, load)) return event
+  throw malformed(
+    'body.anchor',
+    '`from` and `to` are no Yjs positions, and the text has neither `block` nor `quote`',
+  )
 }

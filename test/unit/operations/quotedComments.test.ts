@@ -53,7 +53,7 @@ test('a comment is on its quote, or without one on its section', async () => {
 test('a wording without a place is refused with the reason', async () => {
   const { block, post } = await setUp()
   const cases: [object, RegExp][] = [
-    [{ block, quote: 'the roof', ...JUNK }, /no Yjs positions/u],
+    [{ block: 'nowhere', quote: 'the roof', ...JUNK }, /no Yjs positions/u],
     [{ block, quote: 'the roof' }, /does not have these words/u],
     [{ block, quote: 'the hall' }, /twice/u],
     [{ block, quote: ' and' }, /space/u],
@@ -69,4 +69,10 @@ test('a wording without a place is refused with the reason', async () => {
       refusal: 'malformed',
       invalid: { reason: expect.stringMatching(reason) },
     })
+})
+
+test('an earlier script’s wording is still taken when a colleague has just changed its quote', async () => {
+  const { block, post } = await setUp()
+  const anchor = { block, quote: 'sweep the', ...JUNK }
+  expect((await post({ anchor, suggestion: 'air the', text: '' })).said).toBe('201')
 })
