@@ -6,6 +6,7 @@ import type { Decision } from '#shared/record/consultation.ts'
 import { isOpinion, unanswered } from '#shared/record/consultation/progress.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import type { Thread } from '#shared/record/threads.ts'
+import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { FormDialog } from '../../ui/Dialog.tsx'
 import { Checkbox, Field, RadioRow, TextArea } from '../../ui/Field.tsx'
@@ -75,12 +76,13 @@ type ThreadProps = { thread: Thread; names: ReadonlyMap<UserId, string> }
 
 function ThreadSummary({ thread, names }: ThreadProps) {
   const words = useMessages(REPORT_WORDS)
+  const language = useLanguage()
   return (
     <span className="prewrap">
       <strong>{names.get(thread.author)}</strong>{' '}
       {thread.anchor && <q className="soft">{excerpt(thread.anchor.quote)}</q>}
       <br />
-      {threadText(thread, words)}
+      {threadText(thread, language)}
       {thread.replies.map(({ author, text }) => `\n${words.reply(names.get(author) ?? '', text ?? '')}`)}
     </span>
   )

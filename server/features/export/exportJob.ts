@@ -21,9 +21,11 @@ import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import type { Consultation } from '#shared/record/consultation.ts'
 import type { Thread } from '#shared/record/threads.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
 import { docOf } from '../../store/text/apply.ts'
 import type { StoredFrozen } from '../adoption/frozenPlan.ts'
+
+/** A paper needs a wording's `base` to name the fields that it changes. */
+export type SuggestedBlocks = Pick<Thread, 'patch' | 'base'>
 
 /** Everything an export reads from the store, in a form that can be sent to a worker. */
 export type StoredPlan = {
@@ -34,7 +36,7 @@ export type StoredPlan = {
   sheets?: SheetTable[]
   kept?: KeptBudgets | null
   threads: Thread[]
-  /** The threads' patches as UTF-8 JSON, which only the worker parses. */
+  /** The threads' `SuggestedBlocks` as UTF-8 JSON, which only the worker parses. */
   patches?: ReadonlyMap<EventId, Uint8Array>
   files?: FileContents
   consultation?: Consultation
@@ -47,7 +49,7 @@ export type ExportResult = ExportedFile | 'year-required' | 'frozen-fields' | 't
 export const withPatches = ({ threads, patches }: StoredPlan): Thread[] =>
   threads.map((thread) => {
     const json = patches?.get(thread.id)
-    return json ? { ...thread, patch: JSON.parse(new TextDecoder().decode(json)) as Change } : thread
+    return json ? { ...thread, ...(JSON.parse(new TextDecoder().decode(json)) as SuggestedBlocks) } : thread
   })
 
 export function sourceOf(

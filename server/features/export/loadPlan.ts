@@ -12,15 +12,16 @@ import type { Store } from '../../store/store.ts'
 import { updatesOf } from '../../store/text/textStore.ts'
 import { loadFrozen } from '../adoption/frozenPlan.ts'
 import type { ServerPlugin } from '../../plugins/types.ts'
-import type { StoredPlan } from './exportJob.ts'
+import type { StoredPlan, SuggestedBlocks } from './exportJob.ts'
 import type { Viewer } from './viewer.ts'
 
 /** What the record's state leaves out of these threads. */
 async function loadPatches(store: Store, id: PlanId, threads: Thread[]): Promise<Map<EventId, Uint8Array>> {
   const patches = new Map<EventId, Uint8Array>()
-  for (const thread of threads.filter(({ patch }) => patch)) {
-    const body = (await store.journal.find(planScope(id), thread.id))?.body as Pick<Thread, 'patch'> | null
-    if (body?.patch) patches.set(thread.id, new TextEncoder().encode(JSON.stringify(body.patch)))
+  for (const thread of threads.filter(({ patch, base }) => patch ?? base)) {
+    const body = (await store.journal.find(planScope(id), thread.id))?.body as SuggestedBlocks | null
+    const blocks: SuggestedBlocks = { patch: body?.patch, base: body?.base }
+    patches.set(thread.id, new TextEncoder().encode(JSON.stringify(blocks)))
   }
   return patches
 }

@@ -1,6 +1,7 @@
 import type * as Y from 'yjs'
 import { formatDate } from '#shared/plan/formatDate.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
+import { monthName } from '#shared/reading/reader/values/time.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { blockText, walk } from '#shared/reading/render/walk.ts'
 import { type Answer, closingDate, type Consultation, type Decision } from '#shared/record/consultation.ts'
@@ -8,6 +9,7 @@ import { withoutMentions } from '#shared/record/consultation/mentions.ts'
 import { isOpinion } from '#shared/record/consultation/progress.ts'
 import { moveLabel, REPORT_WORDS, type ReportWords } from '#shared/record/consultation/words.ts'
 import { quoteOf, type Remark, suggestedText, type Thread } from '#shared/record/threads.ts'
+import { placedMonths } from '#shared/text/merge/applying/patchText.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { authorOf, type Byline, type ExportThread, locateThreads, withContexts } from './comments.ts'
 import { type SuggestedValues, suggestedValues } from './suggestedValues.ts'
@@ -49,8 +51,20 @@ export function excerpt(text: string): string {
     : text
 }
 
+type Lang = RenderedDocument['lang']
+
+/** The months into which a patch puts items. Its words do not say them, and its anchor may be in another month. */
+function monthLine({ patch }: Thread, lang: Lang): string {
+  const months = patch ? placedMonths(patch) : []
+  if (months.length === 0) return ''
+  const names = months.map((month) => (typeof month === 'number' ? monthName(month, lang) : month))
+  const words = REPORT_WORDS[lang]
+  return words.value(words.fields.monthHeading, '', names.join(lang === 'en' ? ', ' : '、'))
+}
+
 /** A thread's suggestion and comment, one to a line. */
-export function threadText(thread: Thread, words: ReportWords, values?: SuggestedValues | null): string {
+export function threadText(thread: Thread, lang: Lang, values?: SuggestedValues | null): string {
+  const words = REPORT_WORDS[lang]
   const text = values?.isComplete ? null : suggestedText(thread)
   const { before, after: suggestion } = text ?? {}
   return [
@@ -60,6 +74,7 @@ export function threadText(thread: Thread, words: ReportWords, values?: Suggeste
       : suggestion === ''
         ? words.deletion
         : suggestion && (before === '' ? words.addition : words.suggestion)(suggestion),
+    !values && !text?.months && monthLine(thread, lang),
     thread.text ?? words.erased,
   ]
     .filter(Boolean)
@@ -67,17 +82,10 @@ export function threadText(thread: Thread, words: ReportWords, values?: Suggeste
 }
 
 /** The threads for a Word file's margin, where a suggestion has to be said in words. */
-export function marginThreads(
-  doc: Y.Doc,
-  { threads, byline }: Discussion,
-  lang: RenderedDocument['lang'],
-): ExportThread[] {
+export function marginThreads(doc: Y.Doc, { threads, byline }: Discussion, lang: Lang): ExportThread[] {
   const worded = withContexts(doc, threads).map((thread) => ({
     ...thread,
-    text:
-      thread.text === null
-        ? null
-        : threadText(thread, REPORT_WORDS[lang], suggestedValues(doc, thread, lang)),
+    text: thread.text === null ? null : threadText(thread, lang, suggestedValues(doc, thread, lang)),
   }))
   return locateThreads(doc, worded, byline).map((located, index) => {
     const anchor = threads[index]?.anchor
@@ -164,7 +172,7 @@ export function buildReport(
       ? words.decisions[answer.decision]
       : words[thread.resolved ? 'resolved' : 'unanswered']
     const author = thread.text === null ? '' : nameOf(thread)
-    const text = threadText({ ...thread, text: thread.text && clean(thread.text) }, words, values)
+    const text = threadText({ ...thread, text: thread.text && clean(thread.text) }, document.lang, values)
     const reason = reasonOf(thread, answer, clean, (reply, said) => words.reply(nameOf(reply), said))
     return {
       order,

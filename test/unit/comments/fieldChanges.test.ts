@@ -12,7 +12,6 @@ import { readVersions } from '#shared/documents/fieldChanges/readVersions.ts'
 import { suggestedFields } from '#shared/documents/fieldChanges/suggestedFields.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
-import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { quoteOf, suggestedText } from '#shared/record/threads.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
@@ -88,7 +87,7 @@ describe('a suggestion', () => {
     const [located] = locateThreads(plan.doc, [thread], () => ({ author: '', date: new Date(0) }))
     const item = blocksOfDoc(plan.doc).blocks.find(({ text }) => text === 'Sports day')
     expect([located?.range?.from.block, quoteOf(thread)]).toEqual([item?.id, 'Sports day'])
-    expect(threadText(thread, REPORT_WORDS.en)).toBe('Move from June to May: “Sports day”')
+    expect(threadText(thread, 'en')).toBe('Move from June to May: “Sports day”')
   })
 
   test('that a script posted on one digit, without context, shows the whole figure and its field', () => {

@@ -156,7 +156,7 @@ export const isAllYear = (due = ''): boolean => parseTime(due)?.dates.every(isYe
 export const isCompleteTime = (due = ''): boolean =>
   (due !== '' && isBlank(due)) || isOpenAnswer(due) || isAllYear(due)
 
-const monthName = (month: Month, lang: Plan['lang']): string =>
+export const monthName = (month: number, lang: Plan['lang']): string =>
   lang === 'en' ? (ENGLISH_MONTHS[month - 1] ?? '') : `${month}月`
 
 /** The words without the month that stands beside them: 学期末 of 学期末（6月）. */
