@@ -1,9 +1,10 @@
+import { isProgramName } from '#shared/record/programs.ts'
 import type { VersionRow } from '#shared/wire/history.ts'
 import { historyWords } from './messages.ts'
 import { localeOf } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 
-/** Further writers are only counted. */
+/** Further people are only counted. A program is always named, so that its edits never pass for theirs. */
 const MAX_NAMES = 3
 
 const day = (time: number): string => new Date(time).toDateString()
@@ -40,6 +41,7 @@ export function formatReason({ kind, author }: VersionRow): string {
 export function formatWriters({ writers }: VersionRow): string {
   const words = messagesNow(historyWords)
   if (writers.length === 0) return ''
-  const names = writers.slice(0, MAX_NAMES).join(words.comma)
-  return words.writers(writers.length > MAX_NAMES ? words.more(names, writers.length) : names)
+  const people = writers.filter((name) => !isProgramName(name))
+  const names = [...writers.filter(isProgramName), ...people.slice(0, MAX_NAMES)].join(words.comma)
+  return words.writers(people.length > MAX_NAMES ? words.more(names, people.length) : names)
 }
