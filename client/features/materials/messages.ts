@@ -96,7 +96,7 @@ export const materialWords = messages({
         'For an inspection: the plan, its papers, activities with photos, spending and the summary in one file. A separate download',
     },
     voidHints: { plan: 'It says that the adoption is void. For the files only' },
-    undatedNotice: 'With the agenda. It has no date until you enter one under Edit, above',
+    undatedNotice: 'With the agenda. Its date of issue is blank until you enter one under Edit, above',
     earlyHints: {
       plan: 'Marked as a draft until it is adopted',
       minutes: 'A form to complete by pen for now. It is filled in after the vote',

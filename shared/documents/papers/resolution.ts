@@ -38,7 +38,7 @@ const WORDS = inLanguages({
     met: ({ name, date, meeting: { place } }, headcount) =>
       `${theMeeting(name).replace('t', 'T')} was held on ${date}${place && ` at ${place}`}; ${headcount}.`,
     considered: ({ draft }) => `It considered ${draft}. `,
-    voted: ({ method }, votes) => `The result${method ? ` of ${method}` : ''} was ${votes}.`,
+    voted: ({ method }, votes) => `The result was ${votes}${method ? `, by ${method}` : ''}.`,
     decided: ({ plan, isAmendment }) =>
       `The meeting resolves to adopt ${plan}${isAmendment ? ' as amended' : ''}.`,
   },

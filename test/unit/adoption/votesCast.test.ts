@@ -1,5 +1,6 @@
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
+import { readRecordState } from '../../../server/store/record/recordState.ts'
 import { reportVerdict } from '#shared/documents/bundle/report.ts'
 import { verifyBundle } from '#shared/documents/bundle/verify.ts'
 import { DownloadLink } from '#shared/documents/export/formats.ts'
@@ -8,10 +9,22 @@ import type { PlanId } from '#shared/plan/ids.ts'
 import { explainResult, explainRule } from '#shared/record/adoption/explain.ts'
 import { PRESETS } from '#shared/record/adoption/presets.ts'
 import { type Count, evaluate, quorumOf, Rule } from '#shared/record/adoption/rule.ts'
-import { adopt, closeBallot, correct, openBallot, post, UNANIMOUS, vote } from '../../harness/adoption.ts'
+import { publishingApi } from '#shared/wire/routes/publishing.ts'
+import {
+  adopt,
+  closeBallot,
+  correct,
+  identify,
+  openBallot,
+  post,
+  UNANIMOUS,
+  vote,
+} from '../../harness/adoption.ts'
+import { fileOf, holdings } from '../../harness/recovery.ts'
 import { TestApp, type Visitor } from '../../harness/testApp.ts'
 import { wordText } from '../../pages/adoption.ts'
 import { archiveOf, importInto } from '../archive/archive.ts'
+import { recoveredFrom } from '../recovery/firstRun.ts'
 import { committee } from './committee.ts'
 
 const ENGLISH = 'Garden plan 2026\nGoals\n1. Plant 12 trees in the school garden.\n'
@@ -147,6 +160,55 @@ async function paper(chair: Visitor, plan: PlanId, choice: Partial<MaterialsRequ
   const { path } = (await chair.send('POST', `/plans/${plan}/downloads`, { materials })).as(DownloadLink)
   return Buffer.from(await (await chair.app.hono.request(path, {}, {})).bytes())
 }
+
+test.each([
+  [
+    { yes: 7, no: 2, abstain: 4 },
+    'adopted',
+    'The result was 7 for, 2 against, 4 abstaining, 1 invalid, by secret ballot.',
+  ],
+  [{ yes: 5, no: 5, abstain: 3 }, 'rejected', null],
+])('[V2] a secret ballot of %o is %s once its tellers confirm', async (votes, status, sentence) => {
+  const { app, chair, member, delegate } = await committee()
+  const plan = await chair.plan(ENGLISH)
+  const { tally, ...terms } = MEETING
+  const ballot = await openBallot(chair, plan, [], {
+    ...terms,
+    method: 'meeting',
+    rule: { ...terms.rule, secret: true },
+    tellers: await Promise.all([member, delegate].map(identify)),
+  })
+  const counted = { ...tally, ...votes, invalid: 1 }
+  const { id: entry } = await post(chair, plan, { kind: 'tally-entered', ...ballot, tally: counted })
+  for (const teller of [member, delegate])
+    await post(teller, plan, { kind: 'tally-confirmed', ...ballot, entry })
+  expect((await readRecordState(app.store, plan)).rounds).toMatchObject([{ status }])
+  if (sentence !== null)
+    expect(await wordText(await paper(chair, plan, { kind: 'resolution' }))).toContain(sentence)
+})
+
+test('the public page states the count and the rule that adopted it', async () => {
+  const { app, chair } = await committee()
+  const plan = await chair.plan(ENGLISH)
+  await adopt(chair, plan, MEETING)
+  await post(chair, plan, { kind: 'published', closesAt: Date.parse('2026-01-24T00:00Z'), utcOffset: 0 })
+  const { url } = (await chair.send('GET', `/plans/${plan}/publication`)).as(publishingApi.address.response)
+  const page = await (await app.hono.request(url ?? '')).text()
+  expect(page).toContain('14 of 20 members took part; 7 for, 2 against, 5 abstaining.')
+  expect(page).toContain('A quorum is 8 members. Passing takes more than half of the votes cast.')
+  expect(page).not.toMatch(/congress|delegate/iu)
+})
+
+test('[O9] a committee that is recovered from a device keeps its rule and its adoption', async () => {
+  const { app: old, chair, plan, rounds } = await committee()
+  await adopt(chair, plan, MEETING)
+  const file = await fileOf(await holdings(old.store, await chair.me(), old.clock + 1))
+  const { app, losses } = await recoveredFrom([file])
+  const after = (await readRecordState(app.store, plan)).rounds
+  expect(losses).toEqual([])
+  expect(after).toMatchObject([{ status: 'adopted', rule: MEETING.rule, tally: MEETING.tally }])
+  expect(after).toEqual(await rounds())
+})
 
 describe('the papers', () => {
   test('leave a gap for a quorum that nobody has stated, and keep the default of a caller that names no meeting', async () => {
