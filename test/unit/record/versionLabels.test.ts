@@ -54,8 +54,9 @@ it('describes why a version was saved and who wrote it, shortening long lists', 
   expect(formatWriters(row({ writers: ['甲', '乙', '丙', '丁'] }))).toBe('撰写：甲、乙、丙等 4 人')
 })
 
+const named = (...writers: string[]): string => formatWriters(row({ writers }))
+
 it('names every program among a version’s writers, and counts only people', () => {
-  const named = (...writers: string[]): string => formatWriters(row({ writers }))
   expect(named('甲', '乙', '丙', '助手 (API)')).toBe('撰写：助手 (API)、甲、乙、丙')
   expect(named('甲', '乙', '丙', '丁', '助手 (API)')).toBe('撰写：助手 (API)、甲、乙、丙等 4 人')
   expect(named('助手 (API)')).toBe('撰写：助手 (API)')
