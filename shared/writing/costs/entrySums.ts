@@ -77,6 +77,9 @@ export function changeKindWithSum(copy: WorkingCopy, operation: ToEntry): Refusa
   const { of, kind } = operation
   const entry = 'kind' in of && of.kind !== kind ? entryIn(copy.first, of) : null
   const own = entry && ownSum(copy, entry)
+  // An item would take a goal's target (Raise £2,000) for its budget.
+  const old = entry && readingOf(entry)
+  if (own && old && 'metric' in old && !old.amount) copy.decideSum(own.words, 'leftOut')
   if (own?.role !== 'entry' || own.isLabelled || own.line.isRow) return changeKind(copy, operation)
   const now = 'kind' in of && kind === 'goal' && own.line.topic === 'budget' && copy.entryAt(of)
   if (now && own.sum.title !== '') {
