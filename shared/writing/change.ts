@@ -33,7 +33,12 @@ export type Step =
   | { type: 'removeRow'; block: BlockId; row: number }
 
 /** The steps apply in order. The verdicts are added to the text's. */
-export type Change = { steps: readonly Step[]; verdicts: Verdicts }
+export type Change = {
+  steps: readonly Step[]
+  verdicts: Verdicts
+  /** From this index on, the steps only make totals and row numbers follow the others. */
+  firstDerived?: number
+}
 
 export type Text = { front: Front; blocks: readonly Block[] }
 

@@ -5,6 +5,7 @@ import { textOffsets } from '#shared/reading/reader/sourceOffsets.ts'
 import type { Change, Text } from './change.ts'
 import { entryIn } from './fields/entry.ts'
 import type { Changes } from './fields/rewrite.ts'
+import { affectingNeighbours } from './neighbours.ts'
 import type { EntryRef, Operation, Passage, Refusal, RowRef } from './operations.ts'
 import type { OperationRequest, Row, Words } from './operationSchema.ts'
 import type { ReadText } from './workingCopy.ts'
@@ -167,7 +168,10 @@ export function writeRequests(
   })
   if (faults.length > 0) return { faults }
   const { change, refused } = write(read, operations, newId)
-  if (refused.size === 0) return { change }
+  if (refused.size === 0) {
+    const affecting = affectingNeighbours(read, operations, change)
+    return affecting.length > 0 ? { faults: affecting } : { change }
+  }
   return {
     faults: [...refused].sort(([a], [b]) => a - b).map(([index, code]) => ({ index, reason: REASONS[code] })),
   }

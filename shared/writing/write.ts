@@ -87,6 +87,7 @@ function changeOf(
     if (isWritten && operation.type === 'drop' && operation.entry.kind !== 'cost' && operation.entry.span)
       Object.assign(answers, dropProse(copy.first, operation.entry.block, operation.entry.span))
   }
+  const firstDerived = copy.steps.length
   followTotals(copy)
   renumberRows(copy)
   const ofEntries = verdictsAfter(copy)
@@ -96,7 +97,9 @@ function changeOf(
   const added = Object.entries({ ...ofEntries, ...sums.verdicts, ...answers }).filter(
     ([key, verdict]) => stored[key] !== verdict,
   )
-  return sums.refused.size > 0 ? null : { steps: copy.steps, verdicts: Object.fromEntries(added) }
+  return sums.refused.size > 0
+    ? null
+    : { steps: copy.steps, verdicts: Object.fromEntries(added), firstDerived }
 }
 
 export function write(text: ReadText, operations: readonly Operation[], newId: () => BlockId): Written {

@@ -9,12 +9,10 @@ import { BlockId } from '#shared/plan/ids.ts'
 import { PlanEventBody } from '#shared/record/events.ts'
 import type { BodyOf } from '#shared/record/subject.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
-import { writeTree } from '#shared/text/merge/write.ts'
 import { FRONT } from '#shared/text/schema.ts'
-import type { Clash } from '#shared/wire/routes/operations.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
+import { type Clash, mergeChange } from '#shared/writing/doc/mergeChange.ts'
 import { blocksNamedBy, type OperationRequest } from '#shared/writing/operationSchema.ts'
 import { type OperationFault, writeRequests } from '#shared/writing/request.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
@@ -31,14 +29,10 @@ export type Request = {
 
 export type Wrong = { kind: 'wrong'; faults: OperationFault[] }
 
-/** Writes the operations to `doc`, unless one is wrong. */
-function writeTo(doc: Y.Doc, { key, operations }: Request, isWordsOnly: boolean): Wrong | null {
+/** Block ids that are the same for a repeat. */
+function idsFor({ key }: Request): () => BlockId {
   let count = 0
-  const newId = (): BlockId => BlockId.parse(`p${hashId(key, count++).slice(0, 11)}`)
-  const written = writeRequests(blocksOfDoc(doc), operations, newId, { isWordsOnly })
-  if ('faults' in written) return { kind: 'wrong', ...written }
-  applyToDoc(doc, written.change, newId)
-  return null
+  return () => BlockId.parse(`p${hashId(key, count++).slice(0, 11)}`)
 }
 
 const hasClient = (doc: Y.Doc, client: number): boolean => Y.getState(doc.store, client) > 0
@@ -73,27 +67,19 @@ export type Edited =
   | { kind: 'update'; update: Uint8Array; vector: Uint8Array }
 
 export function edit(request: Request): Edited {
-  const ours = decode(request.base)
-  const current = request.current === null ? ours : decode(request.current)
-  const client = clientOf(request.key, ours)
+  const base = decode(request.base)
+  const current = request.current === null ? base : decode(request.current)
+  const client = clientOf(request.key, base)
   if (hasClient(current, client)) return { kind: 'unchanged' }
-  let stopped: Edited | null = null
+  const newId = idsFor(request)
+  const written = writeRequests(blocksOfDoc(base), request.operations, newId)
+  if ('faults' in written) return { kind: 'wrong', ...written }
+  let clashes: Clash[] = []
   const update = updateOf(current, client, () => {
-    const base = current === ours ? null : readTree(ours)
-    stopped = writeTo(ours, request, false)
-    if (stopped !== null || base === null) return
-    const { tree, conflicts } = mergeTrees(base, readTree(ours), readTree(current))
-    const clashes = conflicts.map(({ block, field, base: original, theirs, ours: wanted }) => ({
-      block,
-      field,
-      original,
-      current: theirs,
-      wanted,
-    }))
-    if (clashes.length > 0) stopped = { kind: 'clash', clashes }
-    else writeTree(current, tree)
+    if (current === base) applyToDoc(current, written.change, newId)
+    else clashes = mergeChange(base, current, written.change, newId)
   })
-  if (stopped !== null) return stopped
+  if (clashes.length > 0) return { kind: 'clash', clashes }
   return update === null
     ? { kind: 'unchanged' }
     : { kind: 'update', update, vector: Y.encodeStateVector(current) }
@@ -130,8 +116,10 @@ export function suggest(request: Suggesting): Suggestions {
   }
   const doc = decode(request.seesHistory ? request.base : today)
   const base = readTree(doc).body
-  const wrong = writeTo(doc, request, true)
-  if (wrong !== null) return wrong
+  const newId = idsFor(request)
+  const written = writeRequests(blocksOfDoc(doc), request.operations, newId, { isWordsOnly: true })
+  if ('faults' in written) return { kind: 'wrong', ...written }
+  applyToDoc(doc, written.change, newId)
   if (isOversized({ id: request.key, base, doc })) return { kind: 'too-large' }
   const bodies = suggestionsFor(new CurrentText(current), base, readTree(doc).body).map(
     ({ content, contested }) =>

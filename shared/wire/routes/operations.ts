@@ -34,14 +34,16 @@ export const OperationsResult = z.object({
 })
 export type OperationsResult = z.infer<typeof OperationsResult>
 
-export const Clash = z.object({
+const Clash = z.object({
   block: BlockId.nullable().describe('The id of its block, or of a neighbour if that was deleted.'),
-  field: z.string().nullable().describe('The attribute, such as `months`; null for words and structure.'),
+  field: z
+    .string()
+    .nullable()
+    .describe('A row’s field, or an attribute such as `months`; null for words and structure.'),
   original: z.string().describe('The version at `seq`.'),
   current: z.string().describe('A colleague’s version, which stays. Empty if it was deleted.'),
   wanted: z.string().describe('The version of the operations.'),
 })
-export type Clash = z.infer<typeof Clash>
 
 export const WrongOperations = Refusal.extend({
   faults: z
