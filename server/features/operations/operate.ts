@@ -8,6 +8,7 @@ import { defaultAudience, mayComment, maySeeHistory } from '#shared/record/permi
 import type { BodyOf } from '#shared/record/subject.ts'
 import { listThreads, suggestedText } from '#shared/record/threads.ts'
 import { audienceFields } from '#shared/record/visibility.ts'
+import { suggestedMonths } from '#shared/text/merge/applying/patchText.ts'
 import type { OperationsBody, OperationsResult } from '#shared/wire/routes/operations.ts'
 import { ApiError, malformed, refusedWith } from '../../lib/apiError.ts'
 import { workerModule } from '../../lib/workers/jobs.ts'
@@ -87,7 +88,7 @@ const idOf = (key: string, index: number): EventId => EventId.parse(hashId(key, 
 
 function shown(id: EventId, body: BodyOf<'comment'> | null): Suggestion {
   const { before = '', after = '' } = (body && suggestedText(body)) ?? {}
-  return { id, before, after }
+  return { id, before, after, months: suggestedMonths(body?.patch) }
 }
 
 /** What the same request suggested before. */

@@ -14,6 +14,7 @@ import { type TaskRow, taskTableOf, undecidedSums } from '#shared/reading/table/
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import { type Remark, suggestedText } from '#shared/record/threads.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { suggestedMonths } from '#shared/text/merge/applying/patchText.ts'
 import { type StoredPlan, withPatches } from '../../features/export/exportJob.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
 
@@ -102,6 +103,7 @@ export function comments(plan: StoredPlan): object {
       quote: thread.anchor?.quote,
       ...remark(thread),
       suggests: suggestedText(thread) ?? undefined,
+      months: suggestedMonths(thread.patch),
       status: thread.accepted ? 'accepted' : thread.resolved ? 'closed' : 'open',
       replies: thread.replies.map(remark),
     })),

@@ -26,7 +26,14 @@ export const OperationsResult = z.object({
   seq: z.number().describe('The text’s position afterwards. Read the plan again before more operations.'),
   changed: z.boolean().describe('False if there was nothing left to do, as for a repeated request.'),
   suggestions: z
-    .array(z.object({ id: EventId, before: z.string(), after: z.string() }))
+    .array(
+      z.object({
+        id: EventId,
+        before: z.string(),
+        after: z.string(),
+        months: z.array(z.number()).optional().describe('The months into which it adds or moves an item.'),
+      }),
+    )
     .optional()
     .describe(
       'With `suggest`: one for each independent change, except those that the caller has open already.',

@@ -295,6 +295,7 @@ test('suggestions leave the text, are made once, and give the same text when the
     before: 'Spring walk',
     after: 'Spring walk (Owner: Anne)',
   })
+  expect(first.suggestions?.flatMap(({ months }) => months ?? [])).toEqual([5, 6])
   expect(await suggest(request)).toEqual({ ...first, changed: false })
   expect(await suggest(request.slice(0, 1), 'Again')).toMatchObject({ changed: false, suggestions: [] })
   expect(await lines()).toEqual(before)

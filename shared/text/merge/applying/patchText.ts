@@ -65,3 +65,10 @@ export function placedMonths({ from, to }: Pick<Change, 'from' | 'to'>): (string
   })
   return [...new Set(placed)].filter((one) => one !== '')
 }
+
+/** `placedMonths` for programs: only numbers, and undefined without any. */
+export function suggestedMonths(patch: Change | undefined): number[] | undefined {
+  const to = patch?.to.map((node) => ({ ...node, attrs: { ...node.attrs, monthHeading: null } })) ?? []
+  const months = placedMonths({ from: patch?.from ?? [], to }).filter((month) => typeof month === 'number')
+  return months.length > 0 ? months : undefined
+}
