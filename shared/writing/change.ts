@@ -36,7 +36,7 @@ export type Step =
 export type Change = {
   steps: readonly Step[]
   verdicts: Verdicts
-  /** From this index on, the steps only make totals and row numbers follow the others. */
+  /** From this index on, the steps only make totals and row numbers follow the others. Absent if none does. */
   firstDerived?: number
 }
 

@@ -97,9 +97,9 @@ function changeOf(
   const added = Object.entries({ ...ofEntries, ...sums.verdicts, ...answers }).filter(
     ([key, verdict]) => stored[key] !== verdict,
   )
-  return sums.refused.size > 0
-    ? null
-    : { steps: copy.steps, verdicts: Object.fromEntries(added), firstDerived }
+  if (sums.refused.size > 0) return null
+  const { steps } = copy
+  return { steps, verdicts: Object.fromEntries(added), ...(firstDerived < steps.length && { firstDerived }) }
 }
 
 export function write(text: ReadText, operations: readonly Operation[], newId: () => BlockId): Written {
