@@ -71,8 +71,9 @@ function parameters(location: 'path' | 'query', object: z.ZodObject | undefined)
 }
 
 function operation(schemas: Schemas, operationId: string, route: Route): object {
-  const { summary, role, otherBody, statuses = [200] } = route
-  const body = otherBody && route.body && !isRaw(route.body) ? z.union([route.body, otherBody]) : route.body
+  const { summary, role, body, otherBody, statuses = [200] } = route
+  // The released schema keeps its shape for generated clients, so a second form is a schema beside it.
+  if (otherBody) content(schemas, `${operationId}.otherBody`, otherBody, 'input')
   const success = content(schemas, `${operationId}.response`, route.response, 'output')
   return {
     operationId,
@@ -80,7 +81,11 @@ function operation(schemas: Schemas, operationId: string, route: Route): object 
     description: role && `Roles: ${Role.options.filter((each) => role(each)).join(', ')}.`,
     security: SECURITY[route.auth],
     parameters: [...parameters('path', route.params), ...parameters('query', route.query)],
-    requestBody: body && { required: true, content: content(schemas, `${operationId}.body`, body, 'input') },
+    requestBody: body && {
+      required: true,
+      description: otherBody && `It may also have the form of ${COMPONENTS}/${operationId}.otherBody.`,
+      content: content(schemas, `${operationId}.body`, body, 'input'),
+    },
     responses: {
       ...Object.fromEntries(
         statuses.map((status) => [
