@@ -77,7 +77,7 @@ describe.runIf(hasProgram('nginx') && hasOpenssl)('behind nginx', () => {
     expect(await statusOf(new URL(url).pathname)).toBe(200)
     const paths = new TestApp().hono.routes
       .map(({ path }) => path)
-      .filter((path) => /:(secret|ticket|token)/u.test(path))
+      .filter((path) => /:(secret|ticket|token)\b/u.test(path))
     expect(paths).toContain('/api/downloads/:ticket')
     for (const path of paths) await statusOf(path.replaceAll(/:\w+/gu, 'SECRET'))
     await statusOf('/readyz')
