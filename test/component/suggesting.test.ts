@@ -136,6 +136,8 @@ test('a suggestion over the author’s share is kept with the limit, and long on
   const id = PlanId.parse(plan.id)
   const author = (await (await backend().user('delegate')).me()).user.id
   await storeEvents(backend().app.store, { plan: id, author }, COSTLY_EVENTS.prose(850_000), 6)
+  // The page may have fetched the record already, and nothing else would tell it of these.
+  backend().app.relay.broadcastEvent(id, 6)
   await plan.suggesting.start()
   await plan.editor.clickEnd('春游')
   await plan.type('', '和植树')
