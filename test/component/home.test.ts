@@ -128,6 +128,8 @@ test('each item of 等我处理 leads to its place, and a reply is removed once 
   await app.page.goBack()
   await inbox.filter({ hasText: '王敏回复了您：<b>已追加</b>' }).click()
   await app.comments.thread('已追加').root.waitFor()
+  // A card counts as read only after a frame has shown it.
+  await expect.poll(() => app.page.evaluate(() => Object.values(localStorage).join())).toContain(thread)
   await app.page.goBack()
   await expect.poll(() => inbox.count()).toBe(2)
 })
