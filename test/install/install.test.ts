@@ -30,11 +30,11 @@ const plan: Plan = Plan.parse(await readPlan('text'))
 const operation: Operation = { type: 'delete', entry: { block: 'b1', kind: 'goal' } }
 const document = applyOperations(await readDocument('text'), [operation])
 export const faults: GongniError['faults'] = []
-// @ts-expect-error
+// @ts-expect-error: a goal has only owners
 plan.goals[0]?.owner
-// @ts-expect-error
+// @ts-expect-error: the words are missing
 applyOperations(document, [{ type: 'budget' }])
-// @ts-expect-error
+// @ts-expect-error: only readDocument makes a document
 await exportPlan({ plan, omitted: [], planCount: 1 }, 'md')
 `
 
