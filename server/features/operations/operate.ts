@@ -116,6 +116,7 @@ async function suggest(call: Call): Promise<OperationsResult> {
     fields: { text: body.comment ?? '', ...audienceFields(defaultAudience(role, plan.stage)) },
   }))
   if (result.kind === 'wrong') throw wrongOperation(result)
+  if (result.kind === 'clash') throw new ApiError('conflict', { fields: { clashes: result.clashes } })
   if (result.kind === 'too-large') throw new ApiError('too-large')
   if (result.kind === 'moved-on') throw new ApiError('text-changed', { fields: { blocks: result.blocks } })
   return actOnPlan(deps, by, plan.id, async (caller, { seq }, at) => {

@@ -96,6 +96,7 @@ function changedBlocks(base: Y.Doc, current: Y.Doc, { operations }: Request): Bl
 
 export type Suggestions =
   | Wrong
+  | { kind: 'clash'; clashes: Clash[] }
   | { kind: 'moved-on'; blocks: BlockId[] }
   | { kind: 'too-large' }
   | { kind: 'comments'; bodies: BodyOf<'comment'>[] }
@@ -130,5 +131,11 @@ export function suggest(request: Suggesting): Suggestions {
         fromDraft: contested ? { contested } : {},
       }) as BodyOf<'comment'>,
   )
+  if (request.current !== null && request.seesHistory) {
+    // A card marks a clash of words. One that shows only in the rows would pass for a sound suggestion.
+    const clashes = mergeChange(decode(request.base), current, written.change, newId)
+    const isMarked = bodies.some(({ fromDraft }) => fromDraft?.contested)
+    if (clashes.length > 0 && !isMarked) return { kind: 'clash', clashes }
+  }
   return bodies.some(isTooLarge) ? { kind: 'too-large' } : { kind: 'comments', bodies }
 }

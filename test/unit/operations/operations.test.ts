@@ -327,6 +327,18 @@ test('an operation that needs more than words makes no suggestion of the list', 
   expect(await commentsOf(chair, plan)).toEqual([])
 })
 
+test('a suggestion whose value would go to the row beside it is a clash', async () => {
+  const { chair, plan, program, colleague, seq, typed } = await setUp(
+    '## Goals\nHold 4 socials; recruit 20 members.',
+  )
+  const [entry, other] = [0, 1].map((index) => ({ ...rowWith(typed, 'socials'), index }))
+  await colleague.operate(seq, [{ type: 'reorder', entry, place: 'after', other }])
+  const answer = await program.operate(seq, [{ type: 'set', entry, changes: { budget: '£900' } }], {
+    suggest: true,
+  })
+  expect([answer.said, await commentsOf(chair, plan)]).toEqual(['409 conflict', []])
+})
+
 test('a member’s suggestion on a changed value is marked, and a delegate’s shows no earlier text', async () => {
   const { chair, plan, program, colleague, seq, typed, set } = await setUp()
   await colleague.operate(seq, [set('Health', { budget: '£60' })])
