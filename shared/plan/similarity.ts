@@ -10,3 +10,6 @@ export function dice(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
 }
 
 export const similarity = (a: string, b: string): number => dice(gramsOf(a), gramsOf(b))
+
+/** A text's letters and digits, in lower case. */
+export const bareWords = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, '').toLowerCase()

@@ -1,5 +1,7 @@
 /** Gives the table's rows ids that last from one reading to the next. */
-import { matchRows, type Row } from '#shared/reading/table/matchRows.ts'
+import { matchRows, type Row as MatchedRow } from '#shared/reading/table/matchRows.ts'
+
+type Row = MatchedRow & { key: string }
 
 /** The rows of one reading. `used` has every id so far, so that a new row never inherits a deleted row's tick. */
 export type Identified<R extends Row> = { rows: readonly (R & { id: string })[]; used: ReadonlySet<string> }

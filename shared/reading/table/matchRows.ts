@@ -1,71 +1,155 @@
 /**
- * Recognises the rows of one reading in the next. An entry has no id in the text, and its `key` changes when a colleague
- * writes another entry before it in the same paragraph.
+ * Recognises rows in another version of them: a later reading, one side of a merge, a spreadsheet or a returned annex.
+ * An entry has no id in the text, so this is the one place that decides which row is which.
  */
-import type { BlockId } from '#shared/plan/ids.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { bareWords, dice, gramsOf } from '#shared/plan/similarity.ts'
+import type { Span } from '../reader/text/clauses.ts'
 import type { Cells } from './cells.ts'
 
-export type Row = { key: string; block: BlockId; kind: string; cells: Cells }
+/** A cell, `block` or `kind` is compared only if both sides have it. A row from a spreadsheet has only some cells. */
+export type Row = {
+  cells: Partial<Cells>
+  block?: string
+  kind?: string
+  /** Where its words are in the later text, if the caller knows the edits. An earlier row with these is not guessed. */
+  words?: Span
+  /** Among its block's entries. It tells apart those that share their `words`. */
+  index?: number
+}
 
-/** Titles in one block that share less of their letter pairs are not taken for each other. */
+/**
+ * What a match rests on. Only the first two are certain.
+ * - `words`: the caller's `words` overlap.
+ * - `title`: the same title, apart from case, spaces and punctuation. Its block or cells tell it from any namesake.
+ * - `order`: the same title, but only their order tells it from a namesake.
+ * - `likeness`: a like title in the same block, or anywhere if only a goal's figure differs.
+ * - `cells`: another title in the same block, with the same other cells, of which more than the time is filled.
+ * - `elimination`: what is left in the block. One row may as well have been deleted, and another added.
+ */
+export type Evidence = 'words' | 'title' | 'order' | 'likeness' | 'cells' | 'elimination'
+export type RowMatch<Old> = { old: Old; by: Evidence }
+
+/** A reworded title keeps this much of its characters and their pairs. */
 const MIN_LIKENESS = 0.5
+const VALUES = ['target', 'frequency', 'owners', 'budget'] as const
+const COLUMNS = ['title', 'time', ...VALUES] as const
 
-const cellsKey = ({ title, target, time, frequency, owners, budget }: Cells): string =>
-  `${title}\n${target}\n${time}\n${frequency}\n${owners}\n${budget}`
+export const hasSameCells = (a: Cells, b: Cells): boolean => COLUMNS.every((name) => a[name] === b[name])
 
-export const hasSameCells = (a: Cells, b: Cells): boolean => cellsKey(a) === cellsKey(b)
+const titleOf = ({ cells: { title = '' } }: Row): string => bareWords(title) || title
+const titleGrams = memoizeWeak((row: Row) => gramsOf(titleOf(row)))
+const likeness = (a: Row, b: Row): number => dice(titleGrams(a), titleGrams(b))
 
-/** From the surest sign to the weakest. The last finds a row whose paragraph was split or joined. */
-const SIGNS: readonly ((row: Row) => string)[] = [
-  ({ block, kind, cells }) => `${block} ${kind} ${cellsKey(cells)}`,
-  ({ block, kind, cells }) => `${block} ${kind} ${cells.title}`,
-  ({ cells }) => cellsKey(cells),
-]
+/** From 0 to 1. The time outweighs all other cells, because a repeated task is known by its month. */
+function agreement(a: Row, b: Row): number {
+  const agrees = (name: keyof Cells): boolean =>
+    a.cells[name] !== undefined && a.cells[name] === b.cells[name]
+  return (5 * Number(agrees('time')) + VALUES.filter(agrees).length + Number(a.kind === b.kind)) / 10
+}
 
-const pairsIn = (text: string): Set<string> =>
-  new Set(Array.from({ length: text.length - 1 }, (_, at) => text.slice(at, at + 2)))
+function sharedWords({ words: a, index = 0 }: Row, { words: b, index: other = 0 }: Row): number {
+  if (a === undefined || b === undefined) return 0
+  const shared = Math.min(a.end, b.end) - Math.max(a.start, b.start)
+  const share = shared / (Math.max(a.end, b.end) - Math.min(a.start, b.start))
+  return shared > 0 ? share + 1e-6 / (1 + Math.abs(index - other)) : 0
+}
 
-/** The Dice coefficient of two sets. */
-const likeness = (a: Set<string>, b: Set<string>): number =>
-  (2 * [...a].filter((pair) => b.has(pair)).length) / (a.size + b.size || 1)
+class Matching<Old extends Row, New extends Row> {
+  readonly matches = new Map<New, RowMatch<Old>>()
+  readonly oldLeft: Set<Old>
+  readonly newLeft: Set<New>
 
-/** For each row of `after` that was there before, its row in `before`. */
-export function matchRows<Old extends Row, New extends Row>(
+  constructor(before: readonly Old[], after: readonly New[]) {
+    this.oldLeft = new Set(before)
+    this.newLeft = new Set(after)
+  }
+
+  private add(old: Old | undefined, row: New, by: Evidence): void {
+    if (old === undefined || !this.oldLeft.delete(old)) return
+    this.newLeft.delete(row)
+    this.matches.set(row, { old, by })
+  }
+
+  /** The unmatched rows of both sides that have one key. A row whose key is '' is in no group. */
+  private groups(keyOf: (row: Row) => unknown): [Old[], New[]][] {
+    const olds = Map.groupBy(this.oldLeft, keyOf)
+    olds.delete('')
+    return Array.from(Map.groupBy(this.newLeft, keyOf), ([key, rows]) => [olds.get(key) ?? [], rows])
+  }
+
+  /** Pairs the rows of each group in order, if both sides have equally many. */
+  inOrder(keyOf: (row: Row) => unknown, by: Evidence, most = Infinity): void {
+    for (const [olds, rows] of this.groups(keyOf))
+      if (olds.length === rows.length && rows.length <= most)
+        for (const [at, row] of rows.entries()) this.add(olds[at], row, by)
+  }
+
+  /** Pairs the rows of each group from the highest score down, and equal scores in order. A score of 0 is no match. */
+  byScore(keyOf: (row: Row) => unknown, by: Evidence, scoreOf: (old: Row, row: Row) => number): void {
+    for (const [olds, rows] of this.groups(keyOf)) {
+      const pairs = olds
+        .flatMap((old, from) =>
+          rows.map((row, to) => ({ old, row, score: scoreOf(old, row), shift: Math.abs(from - to) })),
+        )
+        .filter(({ score }) => score > 0)
+        .sort((a, b) => b.score - a.score || a.shift - b.shift)
+      const certain = new Set<Row>()
+      for (const { old, row, score } of pairs) {
+        if (!this.oldLeft.has(old) || !this.newLeft.has(row)) continue
+        const isTied =
+          by === 'title' &&
+          (olds.some((other) => other !== old && !certain.has(other) && scoreOf(other, row) >= score) ||
+            rows.some((other) => other !== row && !certain.has(other) && scoreOf(old, other) >= score))
+        if (!isTied) certain.add(old).add(row)
+        this.add(old, row, isTied ? 'order' : by)
+      }
+    }
+  }
+}
+
+/** For each row of `after` that was there before, its row in `before` and the evidence for that. */
+export function matchRowsWithEvidence<Old extends Row, New extends Row>(
   before: readonly Old[],
   after: readonly New[],
-): Map<New, Old> {
-  const matches = new Map<New, Old>()
-  const [oldLeft, newLeft] = [new Set(before), new Set(after)]
-  const match = (row: New, old: Old | undefined): void => {
-    if (old === undefined || !newLeft.has(row) || !oldLeft.delete(old)) return
-    newLeft.delete(row)
-    matches.set(row, old)
+): Map<New, RowMatch<Old>> {
+  const matching = new Matching(before, after)
+  const all = [...before, ...after]
+  const hasBlocks = all.every(({ block }) => block !== undefined)
+  const hasKinds = all.every(({ kind }) => kind !== undefined)
+  const columns = COLUMNS.filter((name) => all.every(({ cells }) => cells[name] !== undefined))
+  const blockOf = ({ block }: Row): string => `in ${hasBlocks ? block : 'any'}`
+  const kindOf = ({ kind }: Row): string => `a ${hasKinds ? kind : 'row'}`
+  const cellsOf = ({ cells }: Row): string => columns.map((name) => cells[name]).join('\n')
+  const valuesOf = (row: Row): string =>
+    `${blockOf(row)} ${kindOf(row)} ${cellsOf({ cells: { ...row.cells, title: '' } })}`
+  const isFilled = ({ cells }: Row): boolean => VALUES.some((name) => columns.includes(name) && cells[name])
+  const namesakes = (old: Row, row: Row): number => 1 + agreement(old, row)
+  const alike = (old: Row, row: Row): number => {
+    const score = likeness(old, row)
+    return score < MIN_LIKENESS ? 0 : score + agreement(old, row) / 10
   }
+
+  matching.byScore((row) => (row.words ? blockOf(row) : ''), 'words', sharedWords)
+  for (const old of before) if (old.words) matching.oldLeft.delete(old)
   // Most rows are untouched, and the reader keeps their cells as the same objects.
-  const untouched = new Map(before.map((old) => [old.cells, old]))
-  for (const row of after) match(row, untouched.get(row.cells))
-  for (const signOf of SIGNS) {
-    const bySign = Map.groupBy(oldLeft, signOf)
-    for (const row of newLeft) match(row, bySign.get(signOf(row))?.shift())
-  }
-  const oldByBlock = Map.groupBy(oldLeft, ({ block }) => block)
-  for (const [block, rows] of Map.groupBy(newLeft, (row) => row.block)) {
-    const olds = oldByBlock.get(block) ?? []
-    const oldPairs = olds.map((old) => ({ old, pairs: pairsIn(old.cells.title) }))
-    const alike = rows.flatMap((row) => {
-      const own = pairsIn(row.cells.title)
-      return oldPairs.map(({ old, pairs }) => ({ row, old, score: likeness(own, pairs) }))
-    })
-    for (const { row, old, score } of alike.sort((a, b) => b.score - a.score))
-      if (score >= MIN_LIKENESS) match(row, old)
-    // A cost has only its sum besides its title.
-    for (const row of rows.filter(({ kind }) => kind === 'cost')) {
-      const [old, other] = olds.filter((one) => one.kind === 'cost' && one.cells.budget === row.cells.budget)
-      if (other === undefined) match(row, old)
-    }
-    // Other rows that were reworded altogether are known only if the block has as many as before.
-    const [reworded, lost] = [rows.filter((row) => newLeft.has(row)), olds.filter((old) => oldLeft.has(old))]
-    if (reworded.length === lost.length) for (const [at, row] of reworded.entries()) match(row, lost[at])
-  }
-  return matches
+  matching.inOrder(({ cells }) => cells, 'title')
+  matching.inOrder((row) => titleOf(row) && `${blockOf(row)} ${kindOf(row)} ${cellsOf(row)}`, 'title')
+  matching.byScore((row) => titleOf(row) && `${blockOf(row)} ${titleOf(row)}`, 'title', namesakes)
+  // The row was moved, or its paragraph was split or joined.
+  matching.inOrder((row) => titleOf(row) && cellsOf(row), 'title')
+  matching.byScore((row) => titleOf(row) && `${kindOf(row)} ${titleOf(row)}`, 'title', namesakes)
+  matching.byScore(blockOf, 'likeness', alike)
+  // A goal's title may hold its target: 发展会员20人.
+  matching.byScore((row) => (row.cells.target ? titleOf(row).replace(/\d/gu, '') : ''), 'likeness', namesakes)
+  matching.inOrder((row) => (isFilled(row) ? valuesOf(row) : ''), 'cells', 1)
+  matching.inOrder(valuesOf, 'elimination', 1)
+  matching.inOrder(blockOf, 'elimination')
+  return matching.matches
 }
+
+/** For each row of `after` that was there before, its row in `before`. Guesses are included. */
+export const matchRows = <Old extends Row, New extends Row>(
+  before: readonly Old[],
+  after: readonly New[],
+): Map<New, Old> => new Map(Array.from(matchRowsWithEvidence(before, after), ([row, { old }]) => [row, old]))

@@ -1,7 +1,7 @@
 /** Finds the entry, or else the words, that each row of an imported annex was made from. */
 import type { Block } from '#shared/plan/block.ts'
 import { pairBy } from '#shared/plan/pairBy.ts'
-import { similarity } from '#shared/plan/similarity.ts'
+import { bareWords, similarity } from '#shared/plan/similarity.ts'
 import { overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { clausesOf, sentencesIn } from '#shared/reading/reader/text/clauses.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
@@ -10,7 +10,6 @@ import type { RowCells } from '#shared/reading/table/rowWords.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import type { Passage } from '../operations.ts'
 import type { ReadText } from '../workingCopy.ts'
-import { bareWords } from './takeAnnex.ts'
 
 export type Match = {
   cells: RowCells

@@ -4,6 +4,7 @@
  */
 import { cut } from '#shared/plan/marks.ts'
 import { Plan } from '#shared/plan/plan.ts'
+import { bareWords } from '#shared/plan/similarity.ts'
 import { withoutLines } from '#shared/reading/inputs/collection.ts'
 import type { Cell } from '#shared/reading/inputs/docx/cell.ts'
 import type { DocumentText } from '#shared/reading/inputs/docx/document.ts'
@@ -20,8 +21,6 @@ export const ANNEX_LABEL = /^(?:附\s?件\s?(\d{1,2})?|Annex)$/u
 const NOTE = /^附\s?件\s?[:：]\s*/u
 /** A title may be a sentence without its labelled fields, so only its start is looked for. */
 const TITLE_START = 8
-
-export const bareWords = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, '').toLowerCase()
 
 /** 附件：任务分解表, or 2. 任务分解表 below the author's own attachments. */
 export const isAnnexNote = (line: string, name: string): boolean =>
