@@ -17,8 +17,8 @@ const VALUE_DEPTH = 50
  * whatever their updates were and however they are stored; documents with equal state vectors need not.
  * Takes time in proportion to the document, whatever somebody has put there (RULES P7).
  */
-export function contentOf(doc: Y.Doc): string {
-  const content = new Content()
+export function contentOf(doc: Y.Doc, maxLength = COMPARED): string {
+  const content = new Content(maxLength)
   content.pairs([...doc.getMap(FRONT).entries()])
   content.children(doc.getXmlFragment(BODY))
   return content.toString()
@@ -31,7 +31,11 @@ type Marks = Map<string, string>
 
 class Content {
   private readonly parts: string[] = []
-  private left = COMPARED
+  private left: number
+
+  constructor(maxLength: number) {
+    this.left = maxLength
+  }
 
   toString(): string {
     return this.parts.join('')

@@ -1,7 +1,7 @@
 import * as Y from 'yjs'
 import { z } from 'zod'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { BODY, FRONT } from '#shared/text/schema.ts'
+import { contentOf } from '#shared/text/digest.ts'
 import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
 import { rowChecksum } from '../checksum.ts'
 import { StoredVersion, versionChecksum } from '../history/versions.ts'
@@ -50,11 +50,10 @@ export const PlanRows = z.object({
 })
 export type PlanRows = z.infer<typeof PlanRows>
 
-const contentOf = (doc: Y.Doc): string =>
-  JSON.stringify([doc.getXmlFragment(BODY).toJSON(), doc.getMap(FRONT).toJSON()])
-
+/** Not by `toJSON`: a map lists its keys as they arrived, which differs between a log and a stored state. */
 const isSame = (one: Y.Doc, other: Y.Doc): boolean =>
-  Y.equalSnapshots(Y.snapshot(one), Y.snapshot(other)) && contentOf(one) === contentOf(other)
+  Y.equalSnapshots(Y.snapshot(one), Y.snapshot(other)) &&
+  contentOf(one, Infinity) === contentOf(other, Infinity)
 
 /** Replays one plan's log and checks its snapshots, versions, head and client ids against it. */
 export class PlanVerifier {
