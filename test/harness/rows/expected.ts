@@ -1,0 +1,131 @@
+/** The rows that two members' edits should give, worked out from those edits and from what each of them saw. */
+import { comesBefore, type Edit, fieldsOf, type Version } from './member.ts'
+import { type Field, FIELDS, type Row, type View } from './view.ts'
+
+type Values = Partial<Record<Field, string>>
+
+/** `field` is null for a deletion against an edit. */
+export type Clash = { id: string; field: Field | null }
+
+export type Expected = {
+  /** Each row's values if every conflict is left as it is, and if each is settled by Use mine. Null: no row. */
+  theirs: Map<string, Values | null>
+  ours: Map<string, Values | null>
+  clashes: Clash[]
+  /** Rows about which a question is fair but not required, such as one that was moved and deleted. */
+  doubts: Set<string>
+  /** Rows for which the promises allow more than one result. */
+  unjudged: Set<string>
+  /** Pairs of rows whose order one member set. */
+  order: [first: string, second: string][]
+}
+
+const editsOf = ({ edits }: Version, id: string): Edit[] => edits.filter((edit) => edit.id === id)
+
+/** The fields to which a member's edits gave a new value. */
+function changesOf(side: Version, id: string, old: Row): Values {
+  const now: Values = side.view.get(id)?.values ?? {}
+  const fields = editsOf(side, id).flatMap(fieldsOf)
+  return Object.fromEntries(
+    fields.flatMap((field) =>
+      now[field] === undefined || now[field] === old.values[field] ? [] : [[field, now[field]]],
+    ),
+  )
+}
+
+const isDecision = (field: string): boolean => field === 'kind' || field === 'counted'
+const reorders = (side: Version, id: string): boolean =>
+  editsOf(side, id).some(({ type }) => type === 'reorder')
+
+function addDeleted(expected: Expected, id: string, old: Row, ours: Version, theirs: Version): void {
+  const keeper = [ours, theirs].find(({ view }) => view.has(id))
+  const changed = keeper ? Object.keys(changesOf(keeper, id, old)) : []
+  const isClash = changed.some((field) => !isDecision(field))
+  if (isClash) expected.clashes.push({ id, field: null })
+  else if (keeper && editsOf(keeper, id).length > 0) {
+    expected.doubts.add(id)
+    if (changed.length > 0) expected.unjudged.add(id)
+  }
+  expected.theirs.set(id, (isClash && theirs.view.get(id)?.values) || null)
+  expected.ours.set(id, (isClash && ours.view.get(id)?.values) || null)
+}
+
+function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs: Version): void {
+  const [mine, other] = [changesOf(ours, id, old), changesOf(theirs, id, old)]
+  const differ = FIELDS.filter((field) => field in mine && field in other && mine[field] !== other[field])
+  const decides = (side: Version): boolean =>
+    editsOf(side, id).some(({ type }) => type === 'count' || type === 'dismiss' || type === 'makeCost')
+  // A decision about a sum has nothing to follow once the other member has cleared that sum.
+  const isSumGone = (decides(ours) && other.budget === '') || (decides(theirs) && mine.budget === '')
+  // Typing a budget counts it, which may go against the other member's decision.
+  const isRecounted =
+    differ.includes('counted') && !differ.includes('budget') && !(decides(ours) && decides(theirs))
+  if (isSumGone || isRecounted) for (const set of [expected.doubts, expected.unjudged]) set.add(id)
+  else
+    for (const field of differ)
+      if (field !== 'counted' || !differ.includes('budget')) expected.clashes.push({ id, field })
+  if (reorders(ours, id) && (reorders(theirs, id) || 'time' in other)) expected.doubts.add(id)
+  if (reorders(theirs, id) && 'time' in mine) expected.doubts.add(id)
+
+  const titles = [ours, theirs].flatMap(({ view }) => view.get(id)?.values.title ?? [])
+  const [title = old.values.title, second = title] = titles.filter((one) => one !== old.values.title)
+  const isTitleKnown = title === second && !('kind' in mine) && !('kind' in other)
+  const { title: _, ...kept } = old.values
+  expected.theirs.set(id, { ...kept, ...mine, ...other, ...(isTitleKnown && { title }) })
+  expected.ours.set(id, { ...kept, ...other, ...mine, ...(isTitleKnown && { title }) })
+}
+
+const moves = (version: Version, id: string, fields: readonly Field[]): boolean =>
+  editsOf(version, id).some((edit) => fieldsOf(edit).some((field) => fields.includes(field)))
+
+/** The order of two rows is known if one member set it, and the other moved neither. */
+function ordersOf(side: Version, other: Version): Expected['order'] {
+  return side.edits.flatMap((edit): Expected['order'] => {
+    if (edit.type !== 'reorder') return []
+    const pair: [string, string] = [edit.id, edit.other]
+    const isOpen = pair.some(
+      (id) =>
+        !side.view.has(id) ||
+        reorders(other, id) ||
+        [side, other].some((one) => moves(one, id, ['time', 'kind'])),
+    )
+    return isOpen ? [] : [comesBefore(side.view, ...pair) ? pair : [edit.other, edit.id]]
+  })
+}
+
+export function expectedOf(base: View, ours: Version, theirs: Version): Expected {
+  const expected: Expected = {
+    theirs: new Map(),
+    ours: new Map(),
+    clashes: [],
+    doubts: new Set(),
+    unjudged: new Set(),
+    order: [...ordersOf(ours, theirs), ...ordersOf(theirs, ours)],
+  }
+  for (const [id, old] of base)
+    (ours.view.has(id) && theirs.view.has(id) ? addKept : addDeleted)(expected, id, old, ours, theirs)
+  for (const [id, { values }] of [...ours.view, ...theirs.view])
+    if (!base.has(id)) for (const rows of [expected.theirs, expected.ours]) rows.set(id, values)
+  return expected
+}
+
+/** Where a view is not as expected: a description for each row and field. */
+export function differences(expected: Expected, side: 'ours' | 'theirs', view: View): Map<string, string> {
+  const found = new Map<string, string>()
+  for (const id of new Set([...expected[side].keys(), ...view.keys()])) {
+    const [wanted, actual] = [expected[side].get(id), view.get(id)?.values]
+    if (expected.unjudged.has(id) || (!wanted && !actual)) continue
+    if (!actual) found.set(id, `${id} is lost`)
+    else if (!wanted) found.set(id, `${id} is ${wanted === null ? 'brought back' : 'a row too many'}`)
+    else
+      for (const field of FIELDS) {
+        const [want, is] = [wanted[field], actual[field]]
+        if (want !== undefined && is !== undefined && want !== is)
+          found.set(`${id}: ${field}`, `${id}: ${field} is “${is}”, not “${want}”`)
+      }
+  }
+  for (const [first, second] of expected.order)
+    if (view.has(first) && view.has(second) && !comesBefore(view, first, second))
+      found.set(`${first}: order`, `${first} is no longer before ${second}`)
+  return found
+}

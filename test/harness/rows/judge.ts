@@ -1,0 +1,145 @@
+/** Compares what a merge or a late suggestion gave with what was expected. */
+import type * as Y from 'yjs'
+import { fork } from '../merge/replicas.ts'
+import { budgetSections, staleTotals, wrongNumbers } from './arithmetic.ts'
+import type { Base } from './base.ts'
+import { differences, type Expected, expectedOf } from './expected.ts'
+import type { Version } from './member.ts'
+import { acceptLate, chooseMine, mergeOnReturn } from './product.ts'
+import { viewOf } from './view.ts'
+
+/**
+ * - `wrong`: a row is wrong, and no card offers the right value.
+ * - `stale`: a 小计 or 合计 is not the sum of its lines. `numbers`: rows are misnumbered.
+ * - `needless`: more conflicts, or refused suggestions, than the edits call for.
+ * - `lossy`: a choice loses another value. `joined`: one conflict stands for the clashes of several rows.
+ * - `stuck`: Use mine does not apply without force.
+ */
+export const FAULTS = ['wrong', 'stale', 'numbers', 'needless', 'lossy', 'joined', 'stuck'] as const
+export type Fault = { kind: (typeof FAULTS)[number]; detail: string }
+
+export type Judged = {
+  result: Version
+  faults: Fault[]
+  clashes: number
+  /** The conflicts or refusals, and the text after Use mine. */
+  questions: string[]
+  mine?: Version
+}
+
+const faultsOf = (kind: Fault['kind'], details: Iterable<string>, when = ''): Fault[] =>
+  Array.from(details, (detail) => ({ kind, detail: when + detail }))
+
+function versionOf(base: Base, doc: Y.Doc, ours: Version, theirs: Version): Version {
+  const [text, names] = [base.read(doc), [...new Set([...theirs.names, ...ours.names])]]
+  return { doc, text, names, view: viewOf(text, names), edits: [...theirs.edits, ...ours.edits] }
+}
+
+/** Only what was right for both members is charged to the merge. */
+function arithmeticFaults(result: Version, sides: readonly Version[], when = ''): Fault[] {
+  const ifNew = (check: (version: Version) => string[]): string[] => {
+    const found = check(result)
+    return found.length > 0 && sides.some((side) => check(side).length > 0) ? [] : found
+  }
+  const doubled = ifNew(({ text }) => (budgetSections(text.blocks) > 1 ? ['two budget sections'] : []))
+  return [
+    ...faultsOf('wrong', doubled, when),
+    ...faultsOf(
+      'stale',
+      ifNew(({ text, view }) => staleTotals(text.blocks, view)),
+      when,
+    ),
+    ...faultsOf(
+      'numbers',
+      ifNew(({ text }) => wrongNumbers(text.blocks)),
+      when,
+    ),
+  ]
+}
+
+const clashKeys = ({ clashes }: Expected): string[] =>
+  clashes.map(({ id, field }) => (field === null ? id : `${id}: ${field}`))
+
+const unasked = (expected: Expected): Fault[] =>
+  faultsOf('wrong', clashKeys(expected), 'nobody is asked about ')
+
+export function judgeMerge(base: Base, ours: Version, theirs: Version): Judged {
+  const expected = expectedOf(base.view, ours, theirs)
+  const { doc, conflicts } = mergeOnReturn(base.doc, ours.doc, theirs.doc)
+  const result = versionOf(base, doc, ours, theirs)
+  const kept = differences(expected, 'theirs', result.view)
+  const faults = arithmeticFaults(result, [ours, theirs])
+  const judged = {
+    result,
+    faults,
+    clashes: expected.clashes.length,
+    questions: conflicts.map(
+      (one) => `${one.kind} ${one.field ?? ''}: “${one.base}” → theirs “${one.theirs}”, ours “${one.ours}”`,
+    ),
+  }
+  if (conflicts.length === 0) {
+    faults.push(...faultsOf('wrong', kept.values()), ...unasked(expected))
+    return judged
+  }
+
+  const chosen = fork(300, doc)
+  for (const conflict of conflicts) {
+    const outcome = chooseMine(chosen, conflict)
+    if (outcome === 'applied' || outcome === 'unchanged') continue
+    faults.push({ kind: 'stuck', detail: `Use mine answers ${outcome}` })
+    chooseMine(chosen, conflict, true)
+  }
+  const mine = versionOf(base, chosen, ours, theirs)
+  const after = differences(expected, 'ours', mine.view)
+  // A fair question about a move may bring its row back, or put it elsewhere.
+  for (const id of expected.doubts)
+    for (const found of [kept, after]) {
+      if (expected.ours.get(id) === null && !clashKeys(expected).includes(id)) found.delete(id)
+      found.delete(`${id}: order`)
+    }
+  for (const [key, detail] of kept) faults.push({ kind: after.has(key) ? 'wrong' : 'lossy', detail })
+  for (const [key, detail] of after) {
+    const kind = clashKeys(expected).includes(key) ? 'wrong' : 'lossy'
+    if (!kept.has(key)) faults.push({ kind, detail: `after Use mine, ${detail}` })
+  }
+  faults.push(...arithmeticFaults(mine, [ours, theirs, result], 'after Use mine, '))
+  const count = `${conflicts.length} conflicts for ${expected.clashes.length} clashes`
+  if (conflicts.length > expected.clashes.length + expected.doubts.size)
+    faults.push({ kind: 'needless', detail: count })
+  if (conflicts.length < new Set(expected.clashes.map(({ id }) => id)).size)
+    faults.push({ kind: 'joined', detail: count })
+  return { ...judged, mine }
+}
+
+/** A refused suggestion leaves its values as the text had them. The accepted ones must still be right. */
+export function judgeSuggestions(base: Base, draft: Version, theirs: Version): Judged {
+  const expected = expectedOf(base.view, draft, theirs)
+  const doc = fork(300, theirs.doc)
+  const refusals = acceptLate(base.doc, draft.doc, doc).filter(
+    ({ outcome }) => outcome !== 'applied' && outcome !== 'unchanged',
+  )
+  const result = versionOf(base, doc, draft, theirs)
+  const found = differences(expected, 'theirs', result.view)
+  const faults = arithmeticFaults(result, [draft, theirs])
+  if (refusals.length === 0) faults.push(...faultsOf('wrong', found.values()), ...unasked(expected))
+  else {
+    const rows = new Map([...theirs.view].map(([id, { values }]) => [id, values]))
+    const changed = differences({ ...expected, theirs: rows, order: [] }, 'theirs', result.view)
+    // Some of a row's suggestions may be accepted and others not, which gives a title that nobody saw.
+    const isWrong = (key: string): boolean => changed.has(key) && !key.endsWith(': title')
+    faults.push(
+      ...faultsOf(
+        'wrong',
+        [...found].flatMap(([key, detail]) => (isWrong(key) ? detail : [])),
+      ),
+    )
+    if (expected.clashes.length + expected.doubts.size === 0)
+      faults.push({ kind: 'needless', detail: `${refusals.length} refused without a clash` })
+  }
+  return {
+    result,
+    faults,
+    clashes: expected.clashes.length,
+    questions: refusals.map((one) => JSON.stringify(one)),
+  }
+}
