@@ -28,6 +28,13 @@ export const setCell = (row: number, column: number, text: string, author?: stri
     return xml.replace(CELL, (own) => (at++ === index ? cellOf(content) : own))
   })
 
+/** What stands between two lines of the text that `setCell` writes. */
+export const CELL_BREAKS = {
+  paragraphs: '</w:t></w:r></w:p><w:p><w:r><w:t>',
+  'a line break': '</w:t><w:br/><w:t>',
+  'a tab': '</w:t><w:tab/><w:t>',
+}
+
 export const addRow = (after: number, ...cells: string[]): XmlEdit =>
   editRow(after, (xml) => `${xml}<w:tr>${cells.map((text) => cellOf(run(text))).join('')}</w:tr>`)
 

@@ -5,7 +5,7 @@ import { BlockId } from '#shared/plan/ids.ts'
 import type { Entry } from '#shared/reading/budget/total.ts'
 import { FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
 import { type AnnexColumn, uncapitalised } from '#shared/reading/render/annex.ts'
-import { changedFields, rowWords, unitIn } from '#shared/reading/table/rowWords.ts'
+import { cellLine, changedFields, rowWords, unitIn } from '#shared/reading/table/rowWords.ts'
 import { type Leaf, leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'
 import { type Node, sameList, sameNode, withoutSource } from '#shared/text/merge/node.ts'
@@ -119,7 +119,11 @@ function* rowChanges(
   if (unsaid.delete('title'))
     yield changeOf(
       ['title'],
-      withTitle(file, entry, ...titlesInText(entryOf(file, row), before.title, after.title)),
+      withTitle(
+        file,
+        entry,
+        ...titlesInText(entryOf(file, row), before.title, cellLine(after, 'title', reading.plan.lang)),
+      ),
     )
   for (const { columns, fields } of CELL_FIELDS) {
     const edited = columns.filter((column) => authors.has(column))

@@ -7,6 +7,7 @@ import { parseMoney } from '../reader/values/money.ts'
 import { costsNothing } from '../reader/values/open.ts'
 import type { AnnexColumn } from '../render/annex.ts'
 import { moneyWithUnit, showAmount } from '../render/notes.ts'
+import { onOneLine } from './cells.ts'
 import { PRINTED_WORDS } from './printedRows.ts'
 import { TABLE_WORDS } from './words.ts'
 
@@ -21,6 +22,18 @@ export type RowWords = Partial<Record<FieldName | 'outdated', string>> & { remar
 
 /** 15000 NT$, which a text writes as NT$15000. */
 const SIGN_AFTER = /(\d[\d,.–—]*) ([A-Z]+\$)/u
+
+const BREAK = /\s*[\n\t]\s*/gu
+const BREAK_BETWEEN_FIGURES = /(?<=\p{N})\s*[\n\t]\s*(?=\p{N})/gu
+
+/** A cell's words on one line. 300 above 200 becomes a list, because 300 200 would read as one number. */
+export function cellLine(cells: RowCells, column: AnnexColumn, lang: Lang): string {
+  const lines = (cells[column] ?? '')
+    .trim()
+    .replace(column === 'owners' ? BREAK : BREAK_BETWEEN_FIGURES, lang === 'en' ? ', ' : '、')
+    .replace(BREAK, '\n')
+  return column === 'title' ? onOneLine(lines) : lines.replaceAll('\n', ' ')
+}
 
 /** Stands for a value in a pattern of `PRINTED_WORDS`. */
 const VALUE = '\0'
@@ -90,9 +103,7 @@ function budgetWords(figure: string, note: string, unit: string, lang: Lang): Ro
 export function rowWords(cells: RowCells, isGoal: boolean, unit: string, lang: Lang): RowWords {
   const { separator, leftOut } = PRINTED_WORDS[lang]
   const cell = (column: AnnexColumn): string => {
-    const text = (cells[column] ?? '')
-      .trim()
-      .replace(/\s*\n\s*/gu, column === 'owners' ? (lang === 'en' ? ', ' : '、') : ' ')
+    const text = cellLine(cells, column, lang)
     return isBlank(text) ? '' : text
   }
   const notes = cell('notes').split(separator)
