@@ -6,12 +6,12 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import type { Verdict } from '#shared/plan/verdicts.ts'
 import { fieldLinesBelow, MAX_FIELD_LINES } from '#shared/reading/reader/fields/readFields.ts'
-import { kindOf, quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
+import { kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import type { CellContext } from '#shared/reading/reader/items/cells.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
-import type { Span } from '#shared/reading/reader/text/clauses.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { indexAtWords } from '#shared/reading/table/matchRows.ts'
 import { applyStep, type Step, type Text } from './change.ts'
 import { excerptAround } from './excerpt.ts'
 import { spanAfter } from './fields/blockText.ts'
@@ -55,18 +55,6 @@ function passageAfter(passage: Passage, step: Step): Passage {
 const rowsById = memoizeWeak(
   ({ text }: PlanReading) => new Map(Array.from(text.cells, ([{ id }, row]) => [id, row])),
 )
-
-/** The reading that shares most of these words. Of several with the same words, the one nearest to `index`. */
-export function bestMatch(readings: readonly Reading[], words: Span, index: number): number {
-  const scores = readings.map((reading, at) => {
-    const { start, end } = quoteSpan(reading)
-    const shared = Math.min(end, words.end) - Math.max(start, words.start)
-    const share = shared / (Math.max(end, words.end) - Math.min(start, words.start))
-    return shared > 0 ? share + 1e-6 / (1 + Math.abs(at - index)) : 0
-  })
-  const best = Math.max(0, ...scores)
-  return best === 0 ? -1 : scores.indexOf(best)
-}
 
 function foundIn({ sourceOf }: PlanReading, block: BlockId, since: number): Found[] {
   const { goals = [], monthly = [] } = sourceOf(block)?.reading ?? {}
@@ -176,7 +164,7 @@ export class WorkingCopy {
     const words = this.passageNow({ block, start, end: start + endOfWords(quote) }, since)
     const alike = this.entriesIn(words.block).filter((one) => kindOf(one.reading) === kindOf(reading))
     const readings = alike.map((one) => one.reading)
-    return alike[bestMatch(readings, words, index)]
+    return alike[indexAtWords(readings, words, index)]
   }
 
   /** The words of an entry that was found in the text as it is now. */

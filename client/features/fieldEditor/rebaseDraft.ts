@@ -2,12 +2,15 @@
 import type { Block } from '#shared/plan/block.ts'
 import { isFieldLine } from '#shared/plan/fields.ts'
 import { kindOf } from '#shared/reading/reader/fields/spans.ts'
+import type { Span } from '#shared/reading/reader/text/clauses.ts'
+import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { indexAtWords, matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
+import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { spanAfter } from '#shared/writing/fields/blockText.ts'
-import { placedOf } from '#shared/writing/fields/entry.ts'
+import { isWholeBlock } from '#shared/writing/fields/entry.ts'
 import type { EntryRef } from '#shared/writing/operations.ts'
-import { bestMatch } from '#shared/writing/workingCopy.ts'
 import { readingsIn } from '../../editor/readings/entryRefs.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import type { Engine } from '../../sync/merge/loadEngine.ts'
@@ -32,31 +35,45 @@ function partsOf({ block, typed }: OpenedEntry, { text: { blocks } }: TypedPlanS
     .filter(({ id, text }) => id === block || !isFieldLine(text))
 }
 
-/** The entry that has most of the opened one's words now. */
-function locate(opened: OpenedEntry, now: TypedPlanState): EntryRef | null {
-  const { block, kind, index, span, entry } = opened
-  const own = span ?? placedOf(entry)
-  const countIn = ({ plan }: TypedPlanState): number => readingsIn(plan, block).length
-  if (own === undefined || (!isRewritten(opened, now) && (span || countIn(now) === countIn(opened.typed))))
-    return { block, kind, index, ...(span && { span }) }
+/** Where the opened words are now, which were no entry. A colleague may have made them one. */
+function locateWords(opened: OpenedEntry, span: Span, now: TypedPlanState): EntryRef | null {
+  const { kind, index, entry } = opened
   const parts = partsOf(opened, now)
-  const words = editsTo(entry.block.text, parts.map(({ text }) => text).join('\n')).reduce(spanAfter, own)
-  let offset = 0
-  const candidates = parts.flatMap(({ id, text }) => {
-    const shift = offset
-    offset += text.length + 1
-    const readings = readingsIn(now.plan, id).filter((one) => kindOf(one) === kind)
-    return { id, shift, text, readings: readings.map((one) => ({ ...one, start: one.start + shift })) }
-  })
-  const all = candidates.flatMap(({ readings }) => readings)
-  // A new entry with like words can be taken for a part of this one, so its unchanged words count first.
-  const same = all.filter(({ quote }) => quote === opened.reading?.quote)
-  const best = same[bestMatch(same, words, index)] ?? all[bestMatch(all, words, index)]
-  const part = candidates.findLast(({ id, shift }) => (best ? id === best.block : shift <= words.start))
-  if (part === undefined) return null
-  if (best !== undefined) return { block: part.id, kind, index: part.readings.indexOf(best) }
-  const [start, end] = [words.start - part.shift, Math.min(words.end - part.shift, part.text.length)]
-  return span ? { block: part.id, kind, index, span: { start, end } } : null
+  let { start, end } = editsTo(entry.block.text, parts.map(({ text }) => text).join('\n')).reduce(
+    spanAfter,
+    span,
+  )
+  for (const { id: block, text } of parts) {
+    if (start <= text.length) {
+      const words = { start, end: Math.min(end, text.length) }
+      const made = indexAtWords(
+        readingsIn(now.plan, block).filter((one) => kindOf(one) === kind),
+        words,
+        index,
+      )
+      return made < 0 ? { block, kind, index, span: words } : { block, kind, index: made }
+    }
+    start -= text.length + 1
+    end -= text.length + 1
+  }
+  return null
+}
+
+/** An entry in a review of past work can be opened too, although the table leaves it out. */
+const rowsOf = ({ plan, blocks }: TypedPlanState): TaskRow[] =>
+  taskTableOf({ ...plan, review: [] }, withoutStruck(blocks)).rows
+
+function locate(opened: OpenedEntry, now: TypedPlanState): EntryRef | null {
+  const { block, kind, index, span, entry, reading, typed } = opened
+  if (span) return isRewritten(opened, now) ? locateWords(opened, span, now) : { block, kind, index, span }
+  const countIn = ({ plan }: TypedPlanState): number => readingsIn(plan, block).length
+  if (reading === undefined || (!isRewritten(opened, now) && countIn(now) === countIn(typed)))
+    return { block, kind, index }
+  for (const [row, { old, by }] of matchRowsWithEvidence(rowsOf(typed), rowsOf(now)))
+    // A block that is one entry stays that entry, however it is reworded.
+    if (old.entry === reading && row.kind === kind && (by !== 'elimination' || isWholeBlock(entry)))
+      return { block: row.block, kind, index: row.index }
+  return null
 }
 
 const treeOf = (text: string): Tree => ({

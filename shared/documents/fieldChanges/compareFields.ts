@@ -1,16 +1,19 @@
 /** What a change does to the typed plan, for suggestions, conflicts and comparisons: "Summer fair, month: June → May". */
 import type { Block } from '#shared/plan/block.ts'
-import { type Pair, pairData } from '#shared/plan/dataChanges.ts'
 import type { Change } from '#shared/plan/difference.ts'
 import { withoutLabelled } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { startOfText } from '#shared/plan/splitTokens.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
+import { cellsOf } from '#shared/reading/table/cells.ts'
+import { matchRows } from '#shared/reading/table/matchRows.ts'
 import { splitClauses } from '../review/align.ts'
 
 const NAME_LENGTH = 40
 
 type Entry = Goal | MonthlyItem
+/** One goal or item in two versions; null where it does not exist. */
+type Pair = { before: Entry | null; after: Entry | null }
 export type ChangedField =
   | 'figure'
   | 'deadline'
@@ -40,15 +43,15 @@ export const entryName = (entry: Entry): string =>
   startOfText((splitClauses(titleOf(entry))[0] ?? '').replace(/[，。；,.;\s]+$/u, ''), NAME_LENGTH)
 
 /** Most entries are unchanged, and wording their values would be slow. */
-const isUntouched = ({ before, after }: Pair<Entry>): boolean =>
+const isUntouched = ({ before, after }: Pair): boolean =>
   before === after ||
   (before !== null &&
     after !== null &&
     JSON.stringify({ ...before, start: 0 }) === JSON.stringify({ ...after, start: 0 }))
 
-function changesOf(pair: Pair<Entry>, { valuesOf }: Comparison): FieldChange[] {
+function changesOf(pair: Pair, { valuesOf }: Comparison): FieldChange[] {
   const subject = pair.before ?? pair.after
-  if (subject === null || isUntouched(pair)) return []
+  if (subject === null) return []
   const valuesIn = (entry: Entry | null): Map<ChangedField, string> => (entry ? valuesOf(entry) : new Map())
   const [old, now] = [valuesIn(pair.before), valuesIn(pair.after)]
   return [...new Set([...old.keys(), ...now.keys()])]
@@ -61,6 +64,25 @@ function changesOf(pair: Pair<Entry>, { valuesOf }: Comparison): FieldChange[] {
     .filter(({ before, after }) => before !== after)
 }
 
+/** Returns a lookup of a block's entries, each paired with its earlier version. */
+function pairEntries(before: Entry[], after: Entry[], lang: Plan['lang']): (change: Change) => Pair[] {
+  const [old, now] = [before, after].map((entries) => Map.groupBy(entries, ({ block }) => block))
+  const rowOf = (entry: Entry) => ({ entry, cells: cellsOf(entry, lang) })
+  return (change) => {
+    const was = (change.kind !== 'added' && old?.get(change.before.id)) || []
+    const is = (change.kind !== 'removed' && now?.get(change.after.id)) || []
+    const inOrder = is.map((entry, at) => ({ before: was[at] ?? null, after: entry }))
+    if (was.length === is.length && inOrder.every(isUntouched)) return inOrder
+    const [olds, rows] = [was.map(rowOf), is.map(rowOf)]
+    const matches = matchRows(olds, rows)
+    const kept = new Set(matches.values())
+    return [
+      ...rows.map((row) => ({ before: matches.get(row)?.entry ?? null, after: row.entry })),
+      ...olds.filter((row) => !kept.has(row)).map(({ entry }) => ({ before: entry, after: null })),
+    ]
+  }
+}
+
 /** Returns a lookup of the fields in which a block's entries differ between two plans. */
 export function compareFields(
   before: Plan,
@@ -69,10 +91,11 @@ export function compareFields(
 ): (change: Change) => FieldChange[] {
   const { lang, withNew = false } = comparison
   const headingMonths = ({ months = [] }: Block): string => formatMonths(months, null, lang)
-  const pairsOf = pairData(before, after)
+  const goalsOf = pairEntries(before.goals, after.goals, lang)
+  const itemsOf = pairEntries(before.monthly, after.monthly, lang)
   return (change) => {
-    const { goals, items } = pairsOf(change)
-    const pairs = [...goals, ...items].filter((pair) => withNew || (pair.before && pair.after))
+    const items = itemsOf(change)
+    const pairs = [...goalsOf(change), ...items].filter((pair) => withNew || (pair.before && pair.after))
     const fields = pairs.flatMap((pair) => changesOf(pair, comparison))
     if (change.kind !== 'changed' || fields.some(({ field }) => field === 'months')) return fields
     // An item that states its own date keeps its month under another heading.

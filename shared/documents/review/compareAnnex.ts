@@ -1,7 +1,7 @@
 /** Finds a reviewer's edits of the annex. A row is known by its words, so it may have been moved or renumbered. */
-import { pairBy } from '#shared/plan/pairBy.ts'
 import { similarity } from '#shared/plan/similarity.ts'
 import type { AnnexColumn } from '#shared/reading/render/annex.ts'
+import { matchRowsWithEvidence, type Row } from '#shared/reading/table/matchRows.ts'
 import { type RowCells, unitIn } from '#shared/reading/table/rowWords.ts'
 import { at } from '#shared/text/merge/node.ts'
 import { alignTexts } from './align.ts'
@@ -19,11 +19,10 @@ export type RowEdit = {
 export type TableEdit = { row: number | undefined; before: string; after: string; authors: string[] }
 type AuthorsOf = (added: readonly WordBlock[], removed: string) => string[]
 
-/** A row whose title was reworded keeps this much of it. */
-const SAME_TITLE = 0.4
-
 const rowText = (cells: readonly string[]): string => cells.filter(Boolean).join(' | ')
-const isSame = (a = '', b = ''): boolean => squeeze(a) === squeeze(b)
+/** Spaces do not count, except between two digits: 1 above 2 is not 12. */
+const wordsOf = (text: string): string => squeeze(text.replace(/(?<=\d)\s+(?=\d)/gu, '|'))
+const isSame = (a = '', b = ''): boolean => wordsOf(a) === wordsOf(b)
 const blocksOf = (cells: readonly WordCell[]): WordBlock[] => cells.flatMap(({ blocks }) => blocks)
 
 /** The table whose header is most like the annex's, even if all its rows were edited. */
@@ -42,29 +41,13 @@ function textsOf(rows: readonly WordCell[][]): string[][] {
   )
 }
 
-/** For each row of `after`, its index in `before`, or -1. Both have a number and then a title in their first cells. */
-function pairRows(before: readonly string[][], after: readonly string[][]): number[] {
-  const pairs = pairBy(before, after, [
-    (cells) => [squeeze(cells.slice(1).join('|'))],
-    ([number, title]) => [squeeze(`${number}|${title}`)],
-    ([, title = '']) => [squeeze(title)],
-  ])
-  const free = new Set(before.keys())
-  for (const index of pairs) free.delete(index)
-  return pairs.map((index, row) => {
-    if (index >= 0) return index
-    const [number, title = ''] = at(after, row)
-    const likeness = (old: number): number => {
-      const [oldNumber, oldTitle = ''] = at(before, old)
-      // A total has a name in place of a number.
-      if (oldNumber === number && !/\d/u.test(number ?? '0')) return 1
-      return similarity(oldTitle, title) + (oldNumber === number ? 0.1 : 0)
-    }
-    const [best = -1] = [...free]
-      .filter((old) => likeness(old) >= SAME_TITLE)
-      .sort((a, b) => likeness(b) - likeness(a))
-    free.delete(best)
-    return best
+function rowsOf(texts: readonly string[][], columns: readonly AnnexColumn[]): (Row & { place: number })[] {
+  return texts.map((row, place) => {
+    const { number = '', ...cells }: RowCells = Object.fromEntries(
+      columns.map((name, column) => [name, squeeze(row[column] ?? '')]),
+    )
+    // A total has a name in place of a number.
+    return { place, number, cells: /\p{L}/u.test(number) && !/\d/u.test(number) ? { title: number } : cells }
   })
 }
 
@@ -89,7 +72,13 @@ export class AnnexComparison {
     const after = texts.map((cells) =>
       cells.length === header.length ? oldHeader.map((_, column) => cells[placeOf(column)] ?? '') : cells,
     )
-    const pairs = pairRows(before, after)
+    const rows = rowsOf(after, annex.columns)
+    const matches = matchRowsWithEvidence(rowsOf(before, annex.columns), rows)
+    const pairs = rows.map((row) => {
+      const match = matches.get(row)
+      // A row that is left over was retyped only if it kept its number.
+      return match && (match.by !== 'elimination' || match.old.number === row.number) ? match.old.place : -1
+    })
     const isInOrder = pairs.length === before.length && pairs.every((old, row) => old === row)
     for (const [index, old] of pairs.entries()) {
       const [cells, now] = [at(table, index + 1), at(texts, index)]

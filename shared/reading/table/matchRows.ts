@@ -4,6 +4,8 @@
  */
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords, dice, gramsOf } from '#shared/plan/similarity.ts'
+import { at } from '#shared/text/merge/node.ts'
+import { quoteSpan, type Reading } from '../reader/fields/spans.ts'
 import type { Span } from '../reader/text/clauses.ts'
 import type { Cells } from './cells.ts'
 
@@ -16,6 +18,8 @@ export type Row = {
   words?: Span
   /** Among its block's entries. It tells apart those that share their `words`. */
   index?: number
+  /** 序号. It counts least, because rows may have been renumbered. */
+  number?: string
 }
 
 /**
@@ -31,7 +35,7 @@ export type Evidence = 'words' | 'title' | 'order' | 'likeness' | 'cells' | 'eli
 export type RowMatch<Old> = { old: Old; by: Evidence }
 
 /** A reworded title keeps this much of its characters and their pairs. */
-const MIN_LIKENESS = 0.5
+const MIN_LIKENESS = 0.55
 const VALUES = ['target', 'frequency', 'owners', 'budget'] as const
 const COLUMNS = ['title', 'time', ...VALUES] as const
 
@@ -39,13 +43,20 @@ export const hasSameCells = (a: Cells, b: Cells): boolean => COLUMNS.every((name
 
 const titleOf = ({ cells: { title = '' } }: Row): string => bareWords(title) || title
 const titleGrams = memoizeWeak((row: Row) => gramsOf(titleOf(row)))
-const likeness = (a: Row, b: Row): number => dice(titleGrams(a), titleGrams(b))
+const bareCells = memoizeWeak(({ cells }: Row) =>
+  COLUMNS.map((name) => cells[name] && bareWords(cells[name])),
+)
 
-/** From 0 to 1. The time outweighs all other cells, because a repeated task is known by its month. */
+/** From 1 to 2. The time outweighs all other cells, because a repeated task is known by its month. */
 function agreement(a: Row, b: Row): number {
-  const agrees = (name: keyof Cells): boolean =>
-    a.cells[name] !== undefined && a.cells[name] === b.cells[name]
-  return (5 * Number(agrees('time')) + VALUES.filter(agrees).length + Number(a.kind === b.kind)) / 10
+  const [, time, ...values] = bareCells(a).map((own, at) => own !== undefined && own === bareCells(b)[at])
+  const isSameNumber = a.number !== undefined && a.number === b.number
+  return 1 + (10 * Number(time) + 2 * values.filter(Boolean).length + Number(isSameNumber)) / 20
+}
+
+function likeness(a: Row, b: Row): number {
+  const score = dice(titleGrams(a), titleGrams(b))
+  return score < MIN_LIKENESS ? 0 : score + agreement(a, b) / 10
 }
 
 function sharedWords({ words: a, index = 0 }: Row, { words: b, index: other = 0 }: Row): number {
@@ -55,101 +66,104 @@ function sharedWords({ words: a, index = 0 }: Row, { words: b, index: other = 0 
   return shared > 0 ? share + 1e-6 / (1 + Math.abs(index - other)) : 0
 }
 
-class Matching<Old extends Row, New extends Row> {
-  readonly matches = new Map<New, RowMatch<Old>>()
-  readonly oldLeft: Set<Old>
-  readonly newLeft: Set<New>
+/** A pass pairs the rows that have one key, other than '', by the positions that its `pair` gives. */
+type Pass = [by: Exclude<Evidence, 'order'>, keyOf: (row: Row) => unknown, pair: Pairing]
+type Pairing = (olds: Row[], rows: Row[]) => { from: number; to: number; isTied?: boolean }[]
 
-  constructor(before: readonly Old[], after: readonly New[]) {
-    this.oldLeft = new Set(before)
-    this.newLeft = new Set(after)
-  }
+const inOrder: Pairing = (olds, rows) =>
+  olds.length === rows.length ? rows.map((_, to) => ({ from: to, to })) : []
+const ifAlone: Pairing = (olds, rows) => (rows.length === 1 ? inOrder(olds, rows) : [])
 
-  private add(old: Old | undefined, row: New, by: Evidence): void {
-    if (old === undefined || !this.oldLeft.delete(old)) return
-    this.newLeft.delete(row)
-    this.matches.set(row, { old, by })
-  }
-
-  /** The unmatched rows of both sides that have one key. A row whose key is '' is in no group. */
-  private groups(keyOf: (row: Row) => unknown): [Old[], New[]][] {
-    const olds = Map.groupBy(this.oldLeft, keyOf)
-    olds.delete('')
-    return Array.from(Map.groupBy(this.newLeft, keyOf), ([key, rows]) => [olds.get(key) ?? [], rows])
-  }
-
-  /** Pairs the rows of each group in order, if both sides have equally many. */
-  inOrder(keyOf: (row: Row) => unknown, by: Evidence, most = Infinity): void {
-    for (const [olds, rows] of this.groups(keyOf))
-      if (olds.length === rows.length && rows.length <= most)
-        for (const [at, row] of rows.entries()) this.add(olds[at], row, by)
-  }
-
-  /** Pairs the rows of each group from the highest score down, and equal scores in order. A score of 0 is no match. */
-  byScore(keyOf: (row: Row) => unknown, by: Evidence, scoreOf: (old: Row, row: Row) => number): void {
-    for (const [olds, rows] of this.groups(keyOf)) {
-      const pairs = olds
-        .flatMap((old, from) =>
-          rows.map((row, to) => ({ old, row, score: scoreOf(old, row), shift: Math.abs(from - to) })),
-        )
-        .filter(({ score }) => score > 0)
-        .sort((a, b) => b.score - a.score || a.shift - b.shift)
-      const certain = new Set<Row>()
-      for (const { old, row, score } of pairs) {
-        if (!this.oldLeft.has(old) || !this.newLeft.has(row)) continue
-        const isTied =
-          by === 'title' &&
-          (olds.some((other) => other !== old && !certain.has(other) && scoreOf(other, row) >= score) ||
-            rows.some((other) => other !== row && !certain.has(other) && scoreOf(old, other) >= score))
-        if (!isTied) certain.add(old).add(row)
-        this.add(old, row, isTied ? 'order' : by)
-      }
-    }
+/** From the highest score down, and equal scores in order. A score of 0 is no match. */
+function byScore(scoreOf: (old: Row, row: Row) => number): Pairing {
+  return (olds, rows) => {
+    const candidates = olds
+      .flatMap((old, from) => rows.map((row, to) => ({ old, row, from, to, score: scoreOf(old, row) })))
+      .filter(({ score }) => score > 0)
+      .sort((a, b) => b.score - a.score || Math.abs(a.from - a.to) - Math.abs(b.from - b.to))
+    const [taken, certain] = [new Set<Row>(), new Set<Row>()]
+    return candidates.flatMap(({ old, row, from, to, score }) => {
+      if (taken.has(old) || taken.has(row)) return []
+      const isTied =
+        olds.some((other) => other !== old && !certain.has(other) && scoreOf(other, row) >= score) ||
+        rows.some((other) => other !== row && !certain.has(other) && scoreOf(old, other) >= score)
+      taken.add(old).add(row)
+      if (!isTied) certain.add(old).add(row)
+      return { from, to, isTied }
+    })
   }
 }
 
-/** For each row of `after` that was there before, its row in `before` and the evidence for that. */
+/** From the surest evidence to the weakest. */
+function passesFor(sides: (readonly Row[])[]): Pass[] {
+  const [hasBlocks, hasKinds] = (['block', 'kind'] as const).map((name) =>
+    sides.flat().every((row) => row[name]),
+  )
+  const columns = COLUMNS.filter((name) => sides.every((rows) => rows.some(({ cells }) => name in cells)))
+  const blockOf = ({ block }: Row): string => `in ${hasBlocks && block}`
+  const kindOf = ({ kind }: Row): string => `a ${hasKinds && kind}`
+  const valuesOf = ({ cells }: Row): string =>
+    columns.map((name) => name !== 'title' && cells[name]).join('\n')
+  const allOf = (row: Row): string => `${blockOf(row)} ${kindOf(row)} ${valuesOf(row)}`
+  const titleAnd = (keyOf: (row: Row) => string) => (row: Row) =>
+    titleOf(row) && `${titleOf(row)} ${keyOf(row)}`
+  const ifFilled = (names: readonly (keyof Cells)[]) => (row: Row) =>
+    names.some((name) => columns.includes(name) && row.cells[name]) ? allOf(row) : ''
+  return [
+    ['words', (row) => (row.words ? blockOf(row) : ''), byScore(sharedWords)],
+    // Most rows are untouched, and the reader keeps their cells as the same objects.
+    ['title', ({ cells }) => cells, inOrder],
+    ['title', titleAnd(allOf), inOrder],
+    ['title', titleAnd(blockOf), byScore((a, b) => Number(a.kind === b.kind) + agreement(a, b))],
+    // The row was moved, or its paragraph was split or joined.
+    ['title', titleAnd(valuesOf), inOrder],
+    ['title', titleAnd(kindOf), byScore(agreement)],
+    ['likeness', blockOf, byScore(likeness)],
+    // A goal's title may hold its target: 发展会员20人.
+    ['likeness', (row) => (row.cells.target ? titleOf(row).replace(/\d/gu, '') : ''), byScore(agreement)],
+    ['cells', ifFilled(VALUES), ifAlone],
+    ['elimination', ifFilled(['time']), ifAlone],
+    ['elimination', blockOf, inOrder],
+  ]
+}
+
+/** For each row of `after` that was there before, its row in `before`. No evidence beyond `weakest` is looked for. */
 export function matchRowsWithEvidence<Old extends Row, New extends Row>(
   before: readonly Old[],
   after: readonly New[],
+  weakest: Pass[0] = 'elimination',
 ): Map<New, RowMatch<Old>> {
-  const matching = new Matching(before, after)
-  const all = [...before, ...after]
-  const hasBlocks = all.every(({ block }) => block !== undefined)
-  const hasKinds = all.every(({ kind }) => kind !== undefined)
-  const columns = COLUMNS.filter((name) => all.every(({ cells }) => cells[name] !== undefined))
-  const blockOf = ({ block }: Row): string => `in ${hasBlocks ? block : 'any'}`
-  const kindOf = ({ kind }: Row): string => `a ${hasKinds ? kind : 'row'}`
-  const cellsOf = ({ cells }: Row): string => columns.map((name) => cells[name]).join('\n')
-  const valuesOf = (row: Row): string =>
-    `${blockOf(row)} ${kindOf(row)} ${cellsOf({ cells: { ...row.cells, title: '' } })}`
-  const isFilled = ({ cells }: Row): boolean => VALUES.some((name) => columns.includes(name) && cells[name])
-  const namesakes = (old: Row, row: Row): number => 1 + agreement(old, row)
-  const alike = (old: Row, row: Row): number => {
-    const score = likeness(old, row)
-    return score < MIN_LIKENESS ? 0 : score + agreement(old, row) / 10
+  const matches = new Map<New, RowMatch<Old>>()
+  const [oldLeft, newLeft] = [new Set(before), new Set(after)]
+  const passes = passesFor([before, after])
+  for (const [by, keyOf, pair] of passes.slice(0, passes.findLastIndex(([one]) => one === weakest) + 1)) {
+    if (oldLeft.size === 0 || newLeft.size === 0) break
+    const groups = Map.groupBy(oldLeft, keyOf)
+    for (const [key, rows] of Map.groupBy(newLeft, keyOf)) {
+      const olds = (key !== '' && groups.get(key)) || []
+      for (const { from, to, isTied } of pair(olds, rows)) {
+        const [old, row] = [at(olds, from), at(rows, to)]
+        matches.set(row, { old, by: isTied && by === 'title' ? 'order' : by })
+        oldLeft.delete(old)
+        newLeft.delete(row)
+      }
+    }
+    if (by === 'words') for (const old of before) if (old.words) oldLeft.delete(old)
   }
-
-  matching.byScore((row) => (row.words ? blockOf(row) : ''), 'words', sharedWords)
-  for (const old of before) if (old.words) matching.oldLeft.delete(old)
-  // Most rows are untouched, and the reader keeps their cells as the same objects.
-  matching.inOrder(({ cells }) => cells, 'title')
-  matching.inOrder((row) => titleOf(row) && `${blockOf(row)} ${kindOf(row)} ${cellsOf(row)}`, 'title')
-  matching.byScore((row) => titleOf(row) && `${blockOf(row)} ${titleOf(row)}`, 'title', namesakes)
-  // The row was moved, or its paragraph was split or joined.
-  matching.inOrder((row) => titleOf(row) && cellsOf(row), 'title')
-  matching.byScore((row) => titleOf(row) && `${kindOf(row)} ${titleOf(row)}`, 'title', namesakes)
-  matching.byScore(blockOf, 'likeness', alike)
-  // A goal's title may hold its target: 发展会员20人.
-  matching.byScore((row) => (row.cells.target ? titleOf(row).replace(/\d/gu, '') : ''), 'likeness', namesakes)
-  matching.inOrder((row) => (isFilled(row) ? valuesOf(row) : ''), 'cells', 1)
-  matching.inOrder(valuesOf, 'elimination', 1)
-  matching.inOrder(blockOf, 'elimination')
-  return matching.matches
+  return matches
 }
 
-/** For each row of `after` that was there before, its row in `before`. Guesses are included. */
+/** The same without the evidence. */
 export const matchRows = <Old extends Row, New extends Row>(
   before: readonly Old[],
   after: readonly New[],
-): Map<New, Old> => new Map(Array.from(matchRowsWithEvidence(before, after), ([row, { old }]) => [row, old]))
+  weakest?: Pass[0],
+): Map<New, Old> =>
+  new Map(Array.from(matchRowsWithEvidence(before, after, weakest), ([row, { old }]) => [row, old]))
+
+/** The index of the reading that has an entry's `words`, or -1. `index` is the one that the entry had. */
+export function indexAtWords(readings: readonly Reading[], words: Span, index: number): number {
+  const rows = readings.map((reading, at) => ({ cells: {}, words: quoteSpan(reading), index: at }))
+  const [row] = matchRows([{ cells: {}, words, index }], rows).keys()
+  return row?.index ?? -1
+}

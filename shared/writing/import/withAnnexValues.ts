@@ -5,17 +5,17 @@ import { ceilingOf } from '#shared/plan/plan.ts'
 import { quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { type EntryKind, FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
 import { PRINTED_WORDS, printedRows } from '#shared/reading/table/printedRows.ts'
-import { changedFields, type RowWords, rowWords } from '#shared/reading/table/rowWords.ts'
+import { cellLine, changedFields, type RowWords, rowWords } from '#shared/reading/table/rowWords.ts'
 import { applyChange, type Step, type Text } from '../change.ts'
 import type { Changes } from '../fields/rewrite.ts'
 import type { Operation } from '../operations.ts'
 import type { ReadText } from '../workingCopy.ts'
 import { readText, write } from '../write.ts'
-import { type Match, matchRows } from './matchRows.ts'
+import { type RowSource, rowSources } from './rowSources.ts'
 import type { Annex } from './takeAnnex.ts'
 
 /** A row has a target exactly if it is a goal, unless the annex has no such column. */
-function kindOf({ cells: { target }, entry }: Match): EntryKind {
+function kindOf({ cells: { target }, entry }: RowSource): EntryKind {
   if (target) return 'goal'
   return entry && (target === undefined || entry.cells.target === '') ? entry.kind : 'monthlyItem'
 }
@@ -29,9 +29,9 @@ const changesTo = (kind: EntryKind, before: RowWords, after: RowWords): Changes 
 
 /** What each row says, and what its entry's row would say without the annex. */
 function wordsOf(
-  matches: readonly Match[],
+  matches: readonly RowSource[],
   { unit, lang }: Annex,
-): (Match & { listed: RowWords; read: RowWords })[] {
+): (RowSource & { listed: RowWords; read: RowWords })[] {
   const entries = matches.flatMap(({ entry }) => entry ?? [])
   const printed = new Map(printedRows(entries, lang).map((row, at) => [entries[at], row]))
   return matches.map((match) => {
@@ -47,7 +47,7 @@ function wordsOf(
 }
 
 /** The operations that give every row an entry of its kind. A row that matches no words becomes a new one. */
-function missingEntries(matches: readonly Match[], annex: Annex, newId: () => BlockId): Operation[] {
+function missingEntries(matches: readonly RowSource[], annex: Annex, newId: () => BlockId): Operation[] {
   return wordsOf(matches, annex).flatMap((match): Operation[] => {
     const { cells, entry, passage, listed, read } = match
     const kind = kindOf(match)
@@ -59,7 +59,14 @@ function missingEntries(matches: readonly Match[], annex: Annex, newId: () => Bl
     }
     if (passage) return [{ type: 'kind', of: passage, kind }]
     if (entry === undefined)
-      return [{ type: 'add', id: newId(), kind, changes: { what: cells.title ?? '', ...changes } }]
+      return [
+        {
+          type: 'add',
+          id: newId(),
+          kind,
+          changes: { what: cellLine(cells, 'title', annex.lang), ...changes },
+        },
+      ]
     return entry.kind === kind
       ? []
       : [{ type: 'kind', of: { block: entry.block, kind: entry.kind, index: entry.index }, kind }]
@@ -70,7 +77,7 @@ function missingEntries(matches: readonly Match[], annex: Annex, newId: () => Bl
 function remarkSteps(text: ReadText, annex: Annex): Step[] {
   const { aside, notes } = PRINTED_WORDS[annex.lang]
   const label = notes + (annex.lang === 'en' ? ': ' : '：')
-  const steps = wordsOf(matchRows(text, annex.rows), annex).flatMap(({ entry, listed, read }) => {
+  const steps = wordsOf(rowSources(text, annex.rows), annex).flatMap(({ entry, listed, read }) => {
     if (entry === undefined || listed.remark === '' || listed.remark === read.remark) return []
     const at = quoteSpan(entry.entry).start + endOfWords(entry.entry.quote)
     return {
@@ -93,10 +100,10 @@ export function withAnnexValues(body: Text, annex: Annex, newId: () => BlockId):
   const rows = annex.rows.map((row) => ({ ...row, title: row.title || PRINTED_WORDS[lang].pending }))
   const named = { lang, unit, rows }
   const first = readText(body)
-  const matches = matchRows(first, rows)
+  const matches = rowSources(first, rows)
   const complete = readText(after(first, missingEntries(matches, named, newId)))
   const remarked = readText(applyChange(complete, { steps: remarkSteps(complete, named), verdicts: {} }))
-  const found = wordsOf(matchRows(remarked, rows), named)
+  const found = wordsOf(rowSources(remarked, rows), named)
   const operations = found.flatMap(({ entry, listed, read }): Operation[] => {
     if (entry === undefined) return []
     const { block, kind, index } = entry

@@ -196,6 +196,14 @@ function compared(doc: Y.Doc, edit: Edit): string[] {
 }
 
 describe('a comparison', () => {
+  test('follows goals that were reworded and changed places', () => {
+    const [before, after] = ['举办培训4期；发展会员20人', '发展新会员30人；举办业务培训4期']
+    const doc = importDoc(`# 工会2027年工作计划\n## 一、工作目标\n1、${before}。`)
+    expect(compared(doc, replace(before, after))).toEqual([
+      expect.stringMatching(/^[^,]*会员[^,]*, figure: 20 人 → 30 人$/u),
+    ])
+  })
+
   test('has both months of an item that moved, and nothing about the one that took over its heading', () => {
     expect(compared(englishPlan(), toMonth('Summer fair', 5))).toEqual(['Summer fair, months: June → May'])
   })

@@ -148,6 +148,36 @@ describe('when a colleague edits while the fields are open', () => {
     expect(author.lines()[2]).toBe('在西区建成书屋2个，方便职工就近借阅（负责人：王芳）。')
   })
 
+  test('it follows its goal when the goals are reworded and change places', async () => {
+    const author = withGoal('举办培训4期；发展会员20人。')
+    const draft = draftOf(open(author, '培训'), { target: '6期' })
+    const colleague = author.colleague()
+    colleague.selectAfter('', '举办培训4期；发展会员20人')
+    colleague.type('发展新会员30人；举办业务培训4期')
+    expect(await saveFields(author.editor, draft)).toBeNull()
+    expect(author.lines()[2]).toBe('发展新会员30人；举办业务培训6期。')
+  })
+
+  test('an unrelated goal in the place of the opened one does not get its value', async () => {
+    const author = withGoal(TWO)
+    const draft = draftOf(open(author, '驿站'), { budget: '900' })
+    const colleague = author.colleague()
+    colleague.selectAfter('2个，', '建成驿站3个')
+    colleague.type('发展会员20人')
+    expect(await saveFields(author.editor, draft)).toEqual({ reason: 'gone' })
+    expect(author.lines()[2]).toBe('建成书屋2个，发展会员20人。')
+  })
+
+  test('a goal that is all of its block stays open when it is rewritten', async () => {
+    const author = withGoal('建成书屋2个。')
+    const draft = draftOf(open(author), { owners: '王芳' })
+    const colleague = author.colleague()
+    colleague.selectAfter('', '建成书屋2个')
+    colleague.type('开设阅览室3间')
+    expect(await saveFields(author.editor, draft)).toBeNull()
+    expect(author.lines()[2]).toBe('开设阅览室3间（负责人：王芳）。')
+  })
+
   test('a deleted entry is reported', async () => {
     const author = withGoal(`${TWO}\n2、发展会员9名。`)
     const draft = draftOf(open(author), { target: '5' })

@@ -9,6 +9,7 @@ import { annexDoc, CHINESE, ENGLISH, exportDraft } from '../../fixtures/review/a
 import {
   addRow,
   BUDGET,
+  CELL_BREAKS,
   inTurn,
   NOTES,
   OWNER,
@@ -120,12 +121,29 @@ test('edited cells and sentences hold', async () => {
   expect(omitted).toEqual([{ kind: 'annex', text: '400元×20' }])
 })
 
+test.each(Object.entries(CELL_BREAKS))('two figures in a cell with %s are kept as words', async (_, gap) => {
+  const edit = inTurn(
+    setCell(5, BUDGET, `300${gap}200`),
+    addRow(8, '9', `开展植树${gap}活动`, '3月', '', '', ''),
+  )
+  const { plan, doc } = await imported(saved(exported, edit))
+  expect(storedText(doc)).toContain('走访退休教师（经费：300、200）\n开展植树活动\n')
+  expect(plan.monthly.flatMap(({ amount }) => amount?.value ?? [])).toEqual([8000, 3000])
+})
+
 test('a row that matches no sentence becomes an entry', async () => {
   const { doc } = await imported(
     saved(exported, addRow(8, '9', '开展植树活动', '3月12日', '赵磊', '500', '自带工具')),
   )
   expect(paperOf(doc)).toContain('开展植树活动\t3月12日\t赵磊\t500\t')
   expect(paperOf(doc)).toContain('4、开展植树活动（备注：自带工具）\n四月份')
+})
+
+test('a new row does not take the words of another activity', async () => {
+  const source = CHINESE.replace('委员要按岗位职责开展工作', '开展读书活动')
+  const row = addRow(1, '2', '开展植树活动', '3月', '赵磊', '500', '')
+  const { doc } = await imported(saved(await exportDraft(annexDoc(source)), row))
+  expect(storedText(doc)).toContain('开展植树活动（负责人：赵磊；经费：500元）')
 })
 
 test('a file that LibreOffice saved gives each entry once', async () => {

@@ -13,6 +13,7 @@ import { annexDoc, CHINESE, ENGLISH, exportDraft } from '../../fixtures/review/a
 import {
   addRow,
   BUDGET,
+  CELL_BREAKS,
   editRow,
   inTurn,
   NOTES,
@@ -272,6 +273,27 @@ test.each<[string, XmlEdit, string[][]]>([
   const plan = reviewed(edit)
   expect(plan.suggestions).toEqual([])
   expect(remarks(plan)).toEqual(expected)
+})
+
+describe.each(Object.entries(CELL_BREAKS))('a cell with %s', (_, gap) => {
+  const SOURCE = CHINESE.replace('负责人：李明；', '目标：12个；$&')
+  const TARGET = 2
+
+  test.each<[string, XmlEdit, string, string]>([
+    ['two sums as words', setCell(2, BUDGET, `300${gap}200`), '6000元', '300、200'],
+    ['two targets as words', setCell(2, TARGET, `20${gap}100个`), '12个', '20、100个'],
+    ['the digits of its old figure apart', setCell(2, TARGET, `1${gap}2个`), '12个', '1、2个'],
+    ['two days apart', setCell(7, TIME, `4月1${gap}5日`), '17日', '1、5日'],
+    ['a figure with its unit', setCell(2, BUDGET, `3${gap}万`), '6000元', '30000元'],
+    ['a title on one line', setCell(7, TITLE, `组织春游${gap}踏青`), '春游', '春游踏青'],
+  ])('keeps %s', async (_name, edit, from, to) => {
+    const plan = reviewed(edit, await exportDraft(annexDoc(SOURCE)), annexDoc(SOURCE))
+    expect(accepted(plan)).toBe(storedText(annexDoc(SOURCE)).replace(from, to))
+  })
+})
+
+test('a short title that is retyped in its row is a rename', () => {
+  expect(accepted(reviewed(setCell(5, TITLE, '送温暖')))).toBe(TEXT.replace('走访退休教师', '送温暖'))
 })
 
 test('a deleted annex or column clears no field', () => {

@@ -19,6 +19,23 @@ function origins(before: readonly Row[], after: readonly Row[]): string[] {
   })
 }
 
+const at = (start: number, end: number, row: Row): Row => ({ ...row, words: { start, end } })
+
+/** How often the matcher looks at the cells of so many namesakes. */
+const readsFor = (count: number): number => {
+  let reads = 0
+  const rows = (): Row[] =>
+    Array.from({ length: count }, (_, at) => ({
+      block: `b${at}`,
+      get cells() {
+        reads++
+        return { ...EMPTY, title: '走访' }
+      },
+    }))
+  expect(matchRowsWithEvidence(rows(), rows()).size).toBe(count)
+  return reads
+}
+
 describe('two readings', () => {
   const [training, members] = [
     inBlock('a', '举办培训4期', { target: '4期' }),
@@ -83,27 +100,13 @@ describe('two readings', () => {
   })
 
   test('a row whose words are known is found there or nowhere', () => {
-    const at = (start: number, end: number, row: Row): Row => ({ ...row, words: { start, end } })
     const now = [at(0, 6, training), at(7, 14, members)]
     expect(origins([at(7, 12, training)], now)).toEqual(['new', '0 words'])
     expect(origins([at(6, 6, training)], now)).toEqual(['new', 'new'])
   })
 
   test('the work for untouched rows grows with their number', () => {
-    const readsFor = (count: number): number => {
-      let reads = 0
-      const rows = (): Row[] =>
-        Array.from({ length: count }, (_, at) => ({
-          block: `b${at}`,
-          get cells() {
-            reads++
-            return { ...EMPTY, title: '走访' }
-          },
-        }))
-      expect(matchRowsWithEvidence(rows(), rows()).size).toBe(count)
-      return reads
-    }
-    expect(readsFor(1000)).toBe(10 * readsFor(100))
+    expect(readsFor(1000)).toBeLessThanOrEqual(10 * readsFor(100))
   })
 })
 

@@ -1,17 +1,17 @@
 /** Finds the entry, or else the words, that each row of an imported annex was made from. */
 import type { Block } from '#shared/plan/block.ts'
-import { pairBy } from '#shared/plan/pairBy.ts'
-import { bareWords, similarity } from '#shared/plan/similarity.ts'
+import { bareWords } from '#shared/plan/similarity.ts'
 import { overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { clausesOf, sentencesIn } from '#shared/reading/reader/text/clauses.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { uncapitalised } from '#shared/reading/render/annex.ts'
+import { matchRows } from '#shared/reading/table/matchRows.ts'
 import type { RowCells } from '#shared/reading/table/rowWords.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import type { Passage } from '../operations.ts'
 import type { ReadText } from '../workingCopy.ts'
 
-export type Match = {
+export type RowSource = {
   cells: RowCells
   entry?: TaskRow
   /** The row's words, if they are read as no entry, or as one that ends too early. */
@@ -22,21 +22,20 @@ export type Match = {
   isReworded?: boolean
 }
 
-/** A sentence or a title that was edited in Word is still this much like the other. */
-const SAME_WORDS = 0.55
-
 const titleOf = ({ title = '' }: RowCells): string => bareWords(title)
 
-/** Rows with the same title pair in order. If some of them are gone, their times tell them apart. */
-function pairByTitle(entries: readonly RowCells[], rows: readonly RowCells[]): number[] {
-  const [listed, read] = [Map.groupBy(rows, titleOf), Map.groupBy(entries, titleOf)]
-  const isComplete = (title: string): boolean => listed.get(title)?.length === read.get(title)?.length
-  return pairBy(entries, rows, [
-    (cells) => (isComplete(titleOf(cells)) ? [titleOf(cells)] : []),
-    (cells) => [`${titleOf(cells)} ${bareWords(cells.time ?? '')}`],
-    (cells) => (cells.target ? [titleOf(cells)] : []),
-    (cells) => [titleOf(cells)],
-  ])
+/** Each row with the entry that has its title. */
+function withEntries(rows: readonly RowCells[], entries: readonly TaskRow[]): RowSource[] {
+  const [listed, read] = [Map.groupBy(rows, titleOf), Map.groupBy(entries, ({ cells }) => titleOf(cells))]
+  // The text lacks the values that only the annex prints, so cells count only if a namesake is gone.
+  const known = (cells: RowCells): RowCells => {
+    const title = titleOf(cells)
+    return listed.get(title)?.length === read.get(title)?.length ? { title } : cells
+  }
+  const before = entries.map((entry) => ({ entry, cells: known(entry.cells) }))
+  const after = rows.map((own) => ({ own, cells: known(own) }))
+  const matches = matchRows(before, after, 'title')
+  return after.map((row) => ({ ...matches.get(row), cells: row.own }))
 }
 
 /** Every place of a title, whose spaces and line breaks may have changed. */
@@ -53,21 +52,13 @@ function placesOf(title: string, blocks: readonly Block[]): Passage[] {
   })
 }
 
-/** The sentences and clauses that are much like a title, the most alike first. */
-function placesLike(title: string, blocks: readonly Block[]): Passage[] {
-  const scored = blocks.flatMap(({ id, text }) =>
+/** Each block, sentence and clause, as a row that a reworded title may have been made from. */
+const clauseRows = (blocks: readonly Block[]): { place: Passage; cells: RowCells }[] =>
+  blocks.flatMap(({ id, text }) =>
     [{ start: 0, end: text.length }, ...sentencesIn(text), ...clausesOf(text, 'comma')].map(
-      ({ start, end }) => ({
-        passage: { block: id, start, end },
-        score: similarity(bareWords(title), bareWords(text.slice(start, end))),
-      }),
+      ({ start, end }) => ({ place: { block: id, start, end }, cells: { title: text.slice(start, end) } }),
     ),
   )
-  return scored
-    .filter(({ score }) => score >= SAME_WORDS)
-    .sort((a, b) => b.score - a.score)
-    .map(({ passage }) => passage)
-}
 
 const meets = (a: Passage | undefined, b: Passage): boolean => a?.block === b.block && overlap(a, b)
 
@@ -77,24 +68,19 @@ function toEndOfClause(place: Passage, blocks: readonly Block[]): Passage {
   return { ...place, end: place.end + (/^[\p{L}\p{N} ]*[\p{L}\p{N}]/u.exec(rest)?.[0].length ?? 0) }
 }
 
-export function matchRows(text: ReadText, rows: readonly RowCells[]): Match[] {
+export function rowSources(text: ReadText, rows: readonly RowCells[]): RowSource[] {
   const blocks = text.blocks.filter(({ level }) => level !== 0)
   const entries = taskTableOf(text.plan, withoutStruck(text.blocks)).rows
-  const pairs = pairByTitle(
-    entries.map(({ cells }) => cells),
-    rows,
-  )
-  const matches = rows.map((cells, row): Match => {
-    const entry = entries[pairs[row] ?? -1]
-    return entry ? { cells, entry } : { cells }
-  })
+  const matches = withEntries(rows, entries)
   const order = new Map(blocks.map(({ id }, index) => [id, index]))
-  const wordsOf = ({ entry, passage }: Match): Passage | undefined =>
+  const wordsOf = ({ entry, passage }: RowSource): Passage | undefined =>
     entry ? { block: entry.block, ...quoteSpan(entry.entry) } : passage
   const freeEntryAt = (place: Passage): TaskRow | undefined =>
     entries.find(
       (entry) => meets(wordsOf({ cells: {}, entry }), place) && matches.every((one) => one.entry !== entry),
     )
+  const isFree = (place: Passage): boolean => matches.every((one) => !meets(wordsOf(one), place))
+  const isOpen = (place: Passage): boolean => freeEntryAt(place) !== undefined || isFree(place)
   for (const isReworded of [false, true])
     for (const [row, match] of matches.entries()) {
       if (wordsOf(match) !== undefined) continue
@@ -108,16 +94,15 @@ export function matchRows(text: ReadText, rows: readonly RowCells[]): Match[] {
       )
       const title = match.cells.title ?? ''
       const between = blocks.slice(from, to + 1)
-      const places = isReworded
-        ? placesLike(title, between)
-        : [between, blocks].flatMap((range) =>
-            [title, uncapitalised(title)].flatMap((one) => placesOf(one, range)),
-          )
-      const isFree = (place: Passage): boolean => matches.every((one) => !meets(wordsOf(one), place))
-      const place = places.find((one) => freeEntryAt(one) ?? isFree(one))
+      const places = (isReworded ? [] : [between, blocks]).flatMap((range) =>
+        [title, uncapitalised(title)].flatMap((one) => placesOf(one, range)),
+      )
+      const clauses = isReworded ? clauseRows(between).filter((one) => isOpen(one.place)) : []
+      const [alike] = matchRows(clauses, [{ cells: { title } }], 'likeness').values()
+      const place = alike?.place ?? places.find(isOpen)
       const isOfGoals = (words: Passage): boolean =>
         matches.every((one) => !meets(wordsOf(one), words) || one.entry?.kind === 'goal')
-      const shared = place || isReworded || match.cells.target ? undefined : places.find(isOfGoals)
+      const shared = place || match.cells.target ? undefined : places.find(isOfGoals)
       if (shared) Object.assign(match, { passage: shared, isShared: true })
       if (place === undefined) continue
       const entry = freeEntryAt(place)
