@@ -173,6 +173,24 @@ test('an input method starts in a cell that is not open, and its Enter does not 
   await expect.poll(() => editor.lines()).toContain('慰问女职工（负责人：王芳；经费：100元×40人）')
 })
 
+test.each([
+  ['a selected cell', []],
+  ['an open cell', ['F2', 'Shift+ArrowLeft', 'Shift+ArrowLeft']],
+])('cancelling a composition in %s keeps the words that it replaced', async (_name, keys) => {
+  const plan = await mountTable()
+  const { table, editor } = plan
+  const before = await editor.lines()
+  await table.row('慰问女职工').select('budget')
+  await plan.press(...keys)
+  await editor.compose('wu')
+  await expect.poll(() => table.input.inputValue()).toContain('wu')
+  await editor.compose('')
+  await expect.poll(() => table.input.inputValue()).toBe('100元×40人')
+  await table.row('春游').select('time')
+  await table.input.waitFor({ state: 'detached' })
+  expect(await editor.lines()).toEqual(before)
+})
+
 test('by owner, Enter works down the rows without one, as each leaves for its owner', async () => {
   const plan = await mountTable()
   const { table } = plan

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
@@ -77,6 +78,8 @@ export function CellEditor({ journal, content, isOpen, onOpen, onClose }: CellEd
   const [obstacle, setObstacle] = useState<Obstacle | null>(null)
   const afterSubmit = useRef<Move>('stay')
   const isLeaving = useRef(false)
+  /** The selected words that an input method's composition replaces. */
+  const replaced = useRef<{ words: Typed['words']; start: number; end: number } | null>(null)
   const typed = draft.value
   const value = typed.words ?? initial
 
@@ -128,6 +131,20 @@ export function CellEditor({ journal, content, isOpen, onOpen, onClose }: CellEd
   const pick = (words: string): void => {
     type({ words })
     void save('stay', { ...typed, words })
+  }
+  const startComposition = ({ selectionStart: start, selectionEnd: end }: HTMLInputElement): void => {
+    replaced.current =
+      start !== null && end !== null && start < end ? { words: typed.words, start, end } : null
+    // The cell opens with what it shows: earlier words would break the composition.
+    type({})
+  }
+  /** A composition that is cancelled ends with no words, and the browser does not bring back those it replaced. */
+  const endComposition = (chosen: string): void => {
+    const before = replaced.current
+    replaced.current = null
+    if (chosen !== '' || before === null) return
+    flushSync(() => type({ words: before.words }))
+    input.current?.setSelectionRange(before.start, before.end)
   }
 
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -181,11 +198,14 @@ export function CellEditor({ journal, content, isOpen, onOpen, onClose }: CellEd
         autoComplete="off"
         enterKeyHint={needsSum ? 'next' : 'done'}
         value={value}
-        // The cell opens with what it shows: earlier words would break the composition.
-        onCompositionStart={() => type({})}
+        onCompositionStart={({ currentTarget }) => startComposition(currentTarget)}
+        onCompositionEnd={({ data }) => endComposition(data)}
         onChange={({ target }) => type({ words: target.value })}
-        // React reports no change if a paste or an input method replaces the words by the same.
-        onInput={({ currentTarget }) => currentTarget.value === value && type({ words: value })}
+        // React reports no change if a paste or an input method replaces the words by the same. Firefox also sends
+        // an empty `input` after a cancelled composition.
+        onInput={({ currentTarget, nativeEvent }) =>
+          currentTarget.value === value && nativeEvent.data !== '' && type({ words: value })
+        }
       />
       {isOpen && (
         <div ref={panel} className="stack gap-2 task-preview">
