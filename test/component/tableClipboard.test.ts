@@ -107,6 +107,23 @@ test('a merged owner holds for each of its rows, a merged sum counts once, and a
     )
 })
 
+test('a number that its column shows rounded is taken from the plain text', async () => {
+  const { table } = await mountTable()
+  const cases = [
+    ['1235', '1234.56', '1,234.56元'],
+    ['¥1,300', '1299.5', '1,299.5元'],
+    ['1.2E+05', '123456', '123,456元'],
+    ['###', '2500', '2,500元'],
+    // This is no rounded form, so the HTML holds.
+    ['800', '0.08', '800元'],
+  ] as const
+  await table.row('春游').select('owners')
+  for (const [shown, exact, sum] of cases) {
+    await table.paste({ html: fromWorkbook([['陈静', shown]]).html, text: `陈静\t${exact}\r\n` })
+    await expect.poll(() => table.group('4月').sum.textContent()).toBe(sum)
+  }
+})
+
 test('an open cell takes one cell without its quotation marks, and passes several on to the table', async () => {
   const plan = await mountTable()
   const { table, editor } = plan
@@ -165,7 +182,7 @@ test('a paste that does not fit is refused whole, with the reason', async () => 
     ['春游', 'owners', column('陈静', '800'), '“800”不像“生日慰问”的负责人'],
     ['春游', 'time', column('5月', '46454'), '“46454”不像“生日慰问”的时间'],
     ['春游', 'title', column('秋游', '#REF!'), '“#REF!”不像'],
-    ['春游', 'title', column('秋游', ''), '“生日慰问”的内容不能为空'],
+    ['春游', 'title', { text: ' \r\n' }, '“春游”的内容不能为空'],
     ['志愿服务', 'budget', column('100', '200'), '“志愿服务”在表里出现了几次'],
     ['春游', 'budget', { text: '1\t1\n'.repeat(2501) }, '一次最多粘贴5000格'],
     ['发展新会员', 'title', { html: workbookHtml('<tr><td>1'.repeat(5001)) }, '一次最多粘贴5000格'],
@@ -222,6 +239,7 @@ test('a new title replaces only the words that the cell showed, and ticked rows 
   const { text } = await table.copy()
   expect(cellsOfText(text)).toEqual([[expect.stringContaining('职工运动会'), '5月', '', '3000']])
   await table.paste({ text: text.replace('职工运动会', '趣味运动会').replace('3000', '2500') })
+  await table.pastePreview.submit()
   await expect.poll(() => editor.lines()).toContain('5月举办趣味运动会，经费2500元。')
 })
 
@@ -243,6 +261,7 @@ test('costs take a title and a sum, over their rows and at their ＋, and nothin
   expect(await editor.lines()).toEqual(before)
 
   await table.paste({ text: '办公用品\t¥600.00\n培训费\t900' })
+  await table.pastePreview.submit()
   await expect.poll(costs).toEqual(['办公用品 600元', '培训费 900元'])
   await table.grid.locator('[data-group=costs] [data-cell=add]').click()
   await table.paste({ text: '报刊费\t200\n场地费\t1,000' })

@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright-core'
+import { Dialog } from './dialogs.ts'
 import { type Name, Region } from './region.ts'
 import { Screen } from './screen.ts'
 import { Shell } from './shell.ts'
@@ -78,6 +79,36 @@ export class TaskGroup extends Region {
   }
 }
 
+/** What a paste with titles would do. */
+export class PastePreview extends Dialog {
+  readonly summary = this.root.locator('.dialog-description')
+
+  /** Each row that it asks about, as its title and where it goes. */
+  answers(): Promise<string[]> {
+    return this.root
+      .locator('.paste-question')
+      .evaluateAll((rows) =>
+        rows.map((row) =>
+          ['strong', '.select'].map((part) => row.querySelector(part)?.textContent).join(' → '),
+        ),
+      )
+  }
+
+  async answer(title: string, choice: Name): Promise<void> {
+    await this.root.getByRole('combobox', { name: title }).click()
+    await this.page.getByRole('option', { name: choice }).click()
+  }
+
+  /** The changes to the rows that their titles name. */
+  updates(): Promise<string[]> {
+    return this.root.locator('.paste-update').allTextContents()
+  }
+
+  leftOut(): Promise<string[]> {
+    return this.root.locator('.paste-left-out li').allTextContents()
+  }
+}
+
 /** 任务表, as a tab or as the panel beside the text. */
 export class TaskTable extends Screen {
   readonly grid = this.root.getByRole('grid')
@@ -93,6 +124,7 @@ export class TaskTable extends Screen {
   readonly status = this.root.locator('.task-footer [aria-live]')
   readonly warning = this.root.locator('.task-footer [role=alert]')
   readonly deleteQuestion = new Region(this.page.getByRole('alertdialog'))
+  readonly pastePreview = new PastePreview(this.page)
   /** The list below the rows, and its heading with the answers for the ticked lines. */
   readonly leftovers = new Screen(this.root.locator('.leftovers'))
   readonly leftoversHead = new Screen(this.root.locator('.leftovers-head'))

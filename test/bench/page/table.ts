@@ -151,7 +151,11 @@ async function measureBulk(
   ).join('\n')
   await rowAt(0).select(isCost ? 'title' : 'owners')
   await pause(KEY_MS)
-  const pasteMs = await costOf(() => table.paste({ text }), isPasted)
+  const pasteMs = await costOf(async () => {
+    await table.paste({ text })
+    // New titles are previewed first.
+    if (isCost) await table.pastePreview.root.locator('.primary').click()
+  }, isPasted)
 
   await rowAt(0).checkbox.click()
   await rowAt(BULK_ROWS - 1).checkbox.click({ modifiers: ['Shift'] })

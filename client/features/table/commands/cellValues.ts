@@ -12,6 +12,10 @@ import type { DataColumn } from '../cursor.ts'
 import type { ShownRow } from '../rows.ts'
 import type { CopiedCell } from './clipboardFormats.ts'
 
+export type CellValue = { row: ShownRow; column: DataColumn; value: string }
+/** What each cell said when it was last copied, by its row's id. */
+export type Copied = ReadonlyMap<string, ReadonlyMap<DataColumn, CopiedCell>>
+
 /** A sum as a spreadsheet formats it: 1,200 or ¥1,200.00. */
 const FORMATTED_SUM = /^(\p{Sc}?) ?(\d{1,3}(?:,\d{3})+|\d+)(\.\d{1,2})?$/u
 /** #REF!, #N/A, or the ### of a narrow column. */
@@ -51,6 +55,13 @@ export function typedForm(value: string, column: DataColumn, typed: TypedPlanSta
 
 const withoutSpaces = (words: string): string => words.replace(/\s/gu, '')
 
+/** The figure of 4,000.00元 or 0.4万元. Undefined for words that say more, as 40元×100人 and 约4000元 do. */
+function plainSum(value: string, typed: TypedPlanState): number | undefined {
+  const amount = /^\p{Sc}?[\d,.]+\D{0,3}$/u.test(value) ? parseMoney(value) : null
+  const isPlain = amount?.comparator === '=' && !amount.per && isPlanCurrency(amount.unit, typed)
+  return isPlain ? amount.value : undefined
+}
+
 /** Whether a value in its `typedForm` is what this cell says, or what a spreadsheet makes of that. */
 export const isSameValue = (
   value: string,
@@ -58,9 +69,20 @@ export const isSameValue = (
   column: DataColumn,
   typed: TypedPlanState,
 ): boolean =>
-  value === sum?.toString() || withoutSpaces(value) === withoutSpaces(typedForm(words, column, typed))
+  (sum !== undefined && (value === sum.toString() || plainSum(value, typed) === sum)) ||
+  withoutSpaces(value) === withoutSpaces(typedForm(words, column, typed))
 
-/** Whether a value is plainly another column's. A cell takes any typed words, but a paste has no preview. */
+/** A value that comes back as it was copied must not undo what a colleague has written since. */
+export function isAsCopied(
+  { row, column, value }: CellValue,
+  copied: Copied | null,
+  typed: TypedPlanState,
+): boolean {
+  const before = copied?.get(row.id)?.get(column)
+  return before !== undefined && isSameValue(value, before, column, typed)
+}
+
+/** Whether a value is plainly another column's. A cell takes any typed words, but a paste may have no preview. */
 export function isMisplaced(value: string, column: DataColumn, people: ReadonlySet<string>): boolean {
   if (SHEET_ERROR.test(value)) return true
   if (value === '' || column === 'title' || isOpenAnswer(value)) return false

@@ -98,6 +98,33 @@ function textSheet(text: string): Sheet {
   return sheet
 }
 
+/** A figure as a column shows it, with any sign or unit around it: ¥1,235 or 1.23E+07. */
+const SHOWN_FIGURE = /^(\D*?)(\d[\d,]*(?:\.(\d+))?(?:E([+-]\d+))?)(\D*)$/u
+
+/** `shown` with the figure of `plain`, if it is only a rounded form of that, or the ### of a narrow column. */
+function unrounded(shown: string, plain: string): string {
+  const [, , exact] = SHOWN_FIGURE.exec(plain.trim()) ?? []
+  if (exact === undefined) return shown
+  if (/^#+$/u.test(shown)) return plain
+  const [, before, figure, decimals = '', exponent = 0, after] = SHOWN_FIGURE.exec(shown) ?? []
+  const valueOf = (digits = ''): number => Number(digits.replaceAll(',', ''))
+  // In units of the last digit that is shown.
+  const error = Math.abs(valueOf(exact) - valueOf(figure)) / 10 ** (Number(exponent) - decimals.length)
+  return figure !== undefined && Number(error.toFixed(6)) <= 0.5 ? `${before}${exact}${after}` : shown
+}
+
+/** Excel's HTML has a number as its column shows it, and the plain text has its value. */
+function withExactNumbers(sheet: Sheet, text: string): Sheet {
+  // A cell that begins with a quotation mark can make the text read as fewer cells.
+  const unquoted = text.replace(/\r?\n$/u, '').split(/\r?\n/u)
+  const plain = [textSheet(text), unquoted.map((line) => line.split('\t'))].find(
+    (rows) => rows.length === sheet.length && rows.every((row, at) => row.length === sheet[at]?.length),
+  )
+  return sheet.map((row, down) =>
+    row.map((shown, across) => shown && unrounded(shown, plain?.[down]?.[across] ?? '')),
+  )
+}
+
 export type PastedSheet = { sheet: Sheet; isOwn: boolean }
 
 /**
@@ -108,6 +135,7 @@ export function readClipboard(event: ClipboardEvent): PastedSheet | null {
   const content = clipboardContent(event)
   if (isTooLong(content)) return null
   const own = ownSheet(event.clipboardData?.getData(OWN_TYPE) ?? '')
-  const sheet = own ?? htmlSheet(content.html) ?? textSheet(content.text)
+  const html = own ? null : htmlSheet(content.html)
+  const sheet = own ?? (html ? withExactNumbers(html, content.text) : textSheet(content.text))
   return sheet.flat().length > MAX_CELLS ? null : { sheet, isOwn: own !== null }
 }

@@ -18,6 +18,7 @@ export const commandWords = messages({
     tooLong: (rows: number, room: number) =>
       `要粘贴${rows}行，这里只有${room}行。要添加新行，请在 ＋ 上粘贴。`,
     tooWide: (columns: number, room: number) => `要粘贴${columns}列，这里只有${room}列。`,
+    columnNumber: (column: number) => `第${column}列`,
     noSuchCell: (title: string, column: string) => `“${title}”的${column}不能在这里填写。`,
     wrongValue: (title: string, column: string, value: string) =>
       `“${value}”不像“${title}”的${column}。请核对各列，或在这一格里直接输入。`,
@@ -60,6 +61,7 @@ export const commandWords = messages({
     noPlace: '請先選一格；要新增一列，請在 ＋ 上貼上。',
     tooLong: (rows, room) => `要貼上${rows}列，這裡只有${room}列。要新增，請在 ＋ 上貼上。`,
     tooWide: (columns, room) => `要貼上${columns}欄，這裡只有${room}欄。`,
+    columnNumber: (column) => `第${column}欄`,
     wrongValue: (title, column, value) =>
       `「${value}」不像「${title}」的${column}。請核對各欄，或在這一格裡直接輸入。`,
     noTitle: (row) => `第${row}列沒有內容。`,
@@ -80,6 +82,7 @@ export const commandWords = messages({
     tooLong: (rows, room) =>
       `The paste has ${rows} rows, and there is room for ${room}. Paste at ＋ to add rows.`,
     tooWide: (columns, room) => `The paste has ${columns} columns, and there is room for ${room}.`,
+    columnNumber: (column) => `Column ${column}`,
     noSuchCell: (title, column) => `${column} cannot be set here for “${title}”.`,
     wrongValue: (title, column, value) =>
       `“${value}” does not fit under ${column} for “${title}”. Check the columns, or type it into the cell.`,

@@ -10,11 +10,9 @@ import { changesOfCell, isEditable } from '../cellFields.ts'
 import type { DataColumn } from '../cursor.ts'
 import { linesOf, rowsOf } from '../lines.ts'
 import type { ShownRow } from '../rows.ts'
-import { copyOf, isMisplaced, isSameValue, typedForm, wordsIn } from './cellValues.ts'
+import { type CellValue, copyOf, isMisplaced, isSameValue, typedForm, wordsIn } from './cellValues.ts'
 import { commandWords } from './messages.ts'
 import { type Command, Refused, refOf, type RowOperation } from './runCommand.ts'
-
-export type CellValue = { row: ShownRow; column: DataColumn; value: string }
 
 export const columnName = (column: DataColumn): string => TABLE_WORDS[currentLanguage()].columns[column]
 
@@ -57,7 +55,7 @@ export function changesOfCells(
 }
 
 /** The cells whose value is new, each once and in its `typedForm`. */
-export function changedCells({ typed }: Command, cells: readonly CellValue[]): CellValue[] {
+export function changedCells({ typed }: Pick<Command, 'typed'>, cells: readonly CellValue[]): CellValue[] {
   const seen = new Map<string, string | null>()
   return cells.flatMap(({ row, column, value: given }) => {
     const words = typedForm(given, column, typed)

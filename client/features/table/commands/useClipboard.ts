@@ -1,13 +1,16 @@
-import { useEffect, useEffectEvent, useRef } from 'react'
+import { type ReactNode, useEffect, useEffectEvent, useRef } from 'react'
 import { MAX_CELLS } from '../../../editor/paste/visibleHtml.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { isDataCell } from '../cursor.ts'
 import type { GridContext } from '../gridContext.ts'
-import { copyOf, typedForm } from './cellValues.ts'
+import { type Copied, copyOf, typedForm } from './cellValues.ts'
 import { readClipboard, writeClipboard } from './clipboardFormats.ts'
 import { commandWords } from './messages.ts'
-import { type Copied, pasteOver, pasteRows, selectedLines } from './paste.ts'
+import { pasteOver, selectedLines } from './paste.ts'
 import { Refused, type RunCommand } from './runCommand.ts'
+import { titledSheet } from './sheetColumns.ts'
+import { preparePaste } from './titledPaste.ts'
+import { useTitledPaste } from './useTitledPaste.tsx'
 
 /** Safari sends `copy`, `cut` and `paste` outside an input only if the event before it is cancelled. */
 const EVENTS = ['copy', 'cut', 'paste', 'beforecopy', 'beforecut', 'beforepaste']
@@ -15,11 +18,15 @@ const EVENTS = ['copy', 'cut', 'paste', 'beforecopy', 'beforecut', 'beforepaste'
 /**
  * Copy, cut and paste, through the events that plain http has too. The browser aims them at the text selection, which
  * a cell without an input does not hold, so the document listens. `remove` clears or deletes the selection.
+ * Returns the preview of a paste, while there is one.
  */
-export function useClipboard(grid: GridContext, run: RunCommand, remove: () => void): void {
+export function useClipboard(grid: GridContext, run: RunCommand, remove: () => void): ReactNode {
   const { typed, selection, cells, notices } = grid
   const words = useMessages(commandWords)
   const copied = useRef<Copied | null>(null)
+  const titled = useTitledPaste(grid, run, () => {
+    copied.current = null
+  })
 
   const copy = (event: ClipboardEvent): void => {
     const rows = selectedLines(grid).map(({ row }) => ({
@@ -55,12 +62,13 @@ export function useClipboard(grid: GridContext, run: RunCommand, remove: () => v
     run((command) => {
       if (pasted === null) throw new Refused(words.tooMany(MAX_CELLS))
       if (only === undefined) throw new Refused(words.noCells)
-      if (isOnAdd && group) return pasteRows(command, pasted.sheet, group)
-      const status = pasteOver(
-        command,
-        pasted.sheet,
-        pasted.isOwn || other === undefined ? null : copied.current,
-      )
+      const { sheet, isOwn } = pasted
+      const addingTo = isOnAdd && group ? group : null
+      // One value goes where it is put, as if it were typed.
+      const isSingle = other === undefined
+      const rows = isSingle && !addingTo ? null : titledSheet(command, sheet, addingTo)
+      if (rows) return titled.start(command, preparePaste(command, rows, addingTo, copied.current, isOwn))
+      const status = pasteOver(command, sheet, isOwn || isSingle ? null : copied.current)
       copied.current = null
       return status
     })
@@ -85,4 +93,5 @@ export function useClipboard(grid: GridContext, run: RunCommand, remove: () => v
       document.addEventListener(name, listener, { capture: true, signal: stop.signal })
     return () => stop.abort()
   }, [])
+  return titled.preview
 }

@@ -41,7 +41,7 @@ export function useCommands(grid: GridContext): Commands {
   // A row cannot be left without any words, so clearing all its cells deletes it.
   const remove = (): void =>
     selection.columns.length === columns.length ? deleteRows(rows) : run(clearCells)
-  useClipboard(grid, run, remove)
+  const pastePreview = useClipboard(grid, run, remove)
 
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, altKey, shiftKey, ctrlKey, metaKey, target } = event
@@ -87,6 +87,6 @@ export function useCommands(grid: GridContext): Commands {
         <Button onClick={() => deleteRows(rows)}>{words.delete}</Button>
       </>
     ),
-    dialog,
+    dialog: dialog ?? pastePreview,
   }
 }

@@ -1,0 +1,151 @@
+/** Finds the table's row for each pasted row, and says which of them the author must confirm. */
+import { isTotalRow } from '#shared/reading/reader/items/tables.ts'
+import { parseMoney } from '#shared/reading/reader/values/money.ts'
+import { matchRowsWithEvidence, type Row } from '#shared/reading/table/matchRows.ts'
+import type { DataColumn } from '../cursor.ts'
+import { linesOf, rowsOf } from '../lines.ts'
+import type { ShownGroup, ShownRow } from '../rows.ts'
+import { type Copied, copyOf, typedForm } from './cellValues.ts'
+import type { CopiedCell } from './clipboardFormats.ts'
+import type { Command } from './runCommand.ts'
+import type { SheetRow } from './sheetColumns.ts'
+
+/** Where a pasted row goes. */
+export type Destination = ShownRow | 'new' | 'skip'
+
+export type MatchedRow = SheetRow & {
+  to: Destination
+  /** Why she is asked; null if the title leaves no doubt. `gone` is a row that was deleted after she copied it. */
+  doubt: 'title' | 'namesake' | 'gone' | null
+  /** The row that it may be, although `to` is another destination. */
+  guess?: ShownRow | undefined
+}
+
+export type SheetMatch = {
+  rows: MatchedRow[]
+  /** The rows that the sheet was expected to have: those that were copied or selected, or else all. */
+  expected: readonly ShownRow[]
+}
+
+/** `row` is undefined for one that is gone. */
+type Known = Row & { row: ShownRow | undefined; title: string }
+type Pasted = Row & { own: SheetRow }
+
+/** A value without what a spreadsheet or an export may change, so that equal values are equal strings. */
+function comparable(value: string, column: DataColumn): string {
+  if (column === 'budget') return parseMoney(value)?.value.toString() ?? value
+  return column === 'title' ? value : value.replace(/[\s,]/gu, '')
+}
+
+const pastedRow = (own: SheetRow): Pasted => ({
+  own,
+  cells: Object.fromEntries(own.values.map(({ column, value }) => [column, comparable(value, column)])),
+})
+
+/** The table's rows as the sheet knows them. A colleague may have renamed, moved or deleted one since it was copied. */
+function knownRows({ grid, typed }: Command, pasted: readonly Pasted[], copied: Copied | null): Known[] {
+  const columns = [...new Set(pasted.flatMap(({ own }) => own.values.map(({ column }) => column)))]
+  const titles = new Set(pasted.map(({ own }) => own.title))
+  const known = (row: ShownRow | undefined, copy?: ReadonlyMap<DataColumn, CopiedCell>): Known => {
+    const cells: Row['cells'] = {}
+    for (const column of columns) {
+      const { words = '', sum } = copy?.get(column) ?? (row ? copyOf(row, column, typed) : {})
+      cells[column] = sum?.toString() ?? comparable(typedForm(words, column, typed), column)
+    }
+    return { row, cells, title: cells.title ?? '' }
+  }
+  const copies = new Map(
+    [...(copied ?? [])].filter(([, copy]) => {
+      const title = copy.get('title')
+      return title !== undefined && titles.has(typedForm(title.words, 'title', typed))
+    }),
+  )
+  const rows = rowsOf(linesOf(grid.groups))
+  const ids = new Set(rows.map(({ id }) => id))
+  return [
+    ...rows.map((row) => known(row, copies.get(row.id))),
+    ...[...copies].flatMap(([id, copy]) => (ids.has(id) ? [] : known(undefined, copy))),
+  ]
+}
+
+/** A row of several months or owners is in a copy once for each. Those become one, with the values of all. */
+function withoutRepeats(pasted: readonly Pasted[], byTitle: ReadonlyMap<string, Known[]>): Pasted[] {
+  const groups = Map.groupBy(pasted, (one) => {
+    const namesakes = byTitle.get(one.own.title) ?? []
+    const inTime = namesakes.filter(({ cells }) => cells.time === one.cells.time)
+    const [only, other] = inTime.length > 0 ? inTime : namesakes
+    const repeats = only?.row && Math.max(only.row.months.length, only.row.entry?.owners.length ?? 0) > 1
+    return repeats && !other ? `${one.own.title}\n${one.cells.time}` : one
+  })
+  return [...groups.values()].flatMap((same) =>
+    same.slice(0, 1).map(({ own, cells }) => ({
+      cells,
+      own: { ...own, values: same.flatMap((one) => one.own.values) },
+    })),
+  )
+}
+
+function expectedRows(
+  { grid }: Command,
+  named: readonly ShownRow[],
+  count: number,
+  copied: Copied | null,
+): readonly ShownRow[] {
+  const all = rowsOf(linesOf(grid.groups))
+  const { rows: selected } = grid.selection
+  const sources = [
+    named.length > 0 ? all.filter(({ id }) => copied?.get(id)?.has('title')) : [],
+    selected.length > 1 || count === 1 ? selected : [],
+  ]
+  const source = sources.find((rows) => rows.length > 0 && named.every((row) => rows.includes(row)))
+  // A measure is only prose, and no export has it.
+  return source ?? all.filter(({ span }) => span === undefined)
+}
+
+/** At the ＋ of `group` she means to add rows, so there only a title names an existing one. */
+export function matchSheet(
+  command: Command,
+  sheet: readonly SheetRow[],
+  group: ShownGroup | null,
+  copied: Copied | null,
+): SheetMatch {
+  const all = sheet.map(pastedRow)
+  const known = knownRows(command, all, copied)
+  const byTitle = Map.groupBy(known, ({ title }) => title)
+  const pasted = withoutRepeats(all, byTitle)
+  // Any row can be named by its title, but only an expected one is taken to be reworded.
+  const titles = new Set(sheet.map(({ title }) => title))
+  const sameTitles = matchRowsWithEvidence(
+    known.filter(({ title }) => titles.has(title)),
+    pasted.filter(({ own }) => byTitle.has(own.title)),
+  )
+  const named = new Map([...sameTitles].filter(([{ own }, { old }]) => own.title === old.title))
+  const taken = new Set([...named.values()].flatMap(({ old }) => old.row ?? []))
+  const expected = group ? [] : expectedRows(command, [...taken], pasted.length, copied)
+  const free = new Set(expected.filter((row) => !taken.has(row)))
+  const isUnnamed = ({ own }: Pasted): boolean => own.title === '' || isTotalRow(own.title)
+  const guesses = matchRowsWithEvidence(
+    known.filter(({ row }) => row && free.has(row)),
+    pasted.filter((one) => !named.has(one) && !isUnnamed(one)),
+  )
+  const rows = pasted.map((one): MatchedRow => {
+    const { own } = one
+    const { old, by } = named.get(one) ?? guesses.get(one) ?? {}
+    if (old === undefined) return { ...own, to: isUnnamed(one) && !group ? 'skip' : 'new', doubt: 'title' }
+    const { row } = old
+    if (row === undefined) return { ...own, to: group ? 'new' : 'skip', doubt: 'gone' }
+    const hasSameTime = one.cells.time === old.cells.time
+    // Work of another month is more likely other work, and adding it overwrites nothing.
+    if (!named.has(one)) return { ...own, to: hasSameTime ? row : 'new', doubt: 'title', guess: row }
+    if (group) {
+      const isThere = one.cells.time ? hasSameTime : group.rows.includes(row)
+      return { ...own, to: isThere ? row : 'new', doubt: 'namesake', guess: row }
+    }
+    const isAlone = byTitle.get(own.title)?.length === 1
+    const isSame = own.values.every(({ column }) => one.cells[column] === old.cells[column])
+    const isInTime = hasSameTime && one.cells.time !== undefined
+    const isSure = (isSame && isInTime) || (by === 'title' && (isAlone || isSame || isInTime))
+    return { ...own, to: row, doubt: isSure ? null : 'namesake', guess: row }
+  })
+  return { rows, expected }
+}

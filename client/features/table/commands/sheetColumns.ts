@@ -1,0 +1,152 @@
+/** Works out which of the table's columns a pasted sheet has, and whether its titles are among them. */
+import { parseField } from '#shared/reading/reader/fields/values.ts'
+import { parseMoney } from '#shared/reading/reader/values/money.ts'
+import { PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
+import { TABLE_WORDS } from '#shared/reading/table/words.ts'
+import { currentLanguage } from '../../../i18n/language.ts'
+import { messagesNow } from '../../../i18n/messages.ts'
+import { type DataColumn, dataColumns } from '../cursor.ts'
+import { linesOf, rowsOf } from '../lines.ts'
+import type { ShownGroup, ShownRow } from '../rows.ts'
+import { newRowIn } from '../useCellEditing.tsx'
+import { typedForm } from './cellValues.ts'
+import type { Sheet } from './clipboardFormats.ts'
+import { commandWords } from './messages.ts'
+import { type Command, Refused } from './runCommand.ts'
+import { columnName } from './setCells.ts'
+
+/** A value is in its `typedForm`. */
+export type PastedValue = { column: DataColumn; value: string }
+/** `number` counts the pasted rows from 1. */
+export type SheetRow = { number: number; title: string; values: readonly PastedValue[] }
+
+export type TitledSheet = {
+  rows: SheetRow[]
+  /** It is laid out like the exported 任务分解表, whose budgets are only the figures that count. */
+  isExport: boolean
+  /** The headings of filled columns that the table does not have. */
+  ignored: string[]
+}
+
+/** The columns that a kind of row does not have. */
+export const LACKING: Record<ShownRow['kind'], readonly DataColumn[]> = {
+  goal: [],
+  monthlyItem: ['target'],
+  cost: ['target', 'time', 'owners'],
+}
+
+/** The unit in a heading: 经费（万元）. */
+const UNIT = /\s*[（(](.*)[）)]$/u
+
+export const widthOf = (sheet: Sheet): number => Math.max(0, ...sheet.map(({ length }) => length))
+
+export function checkWidth(sheet: Sheet, columns: readonly DataColumn[]): void {
+  const width = widthOf(sheet)
+  if (width > columns.length) throw new Refused(messagesNow(commandWords).tooWide(width, columns.length))
+}
+
+/** A sheet may have only the columns that its kind of row has. A copy of the screen has blanks in the others. */
+function columnsFor(
+  sheet: Sheet,
+  shown: readonly DataColumn[],
+  own: readonly DataColumn[],
+): readonly DataColumn[] {
+  if (own.length === shown.length || widthOf(sheet) > own.length) return shown
+  const under = (column: DataColumn): string[] => sheet.flatMap((row) => row[shown.indexOf(column)] || [])
+  const times = under('time')
+  const fitsScreen =
+    shown.every((column) => own.includes(column) || under(column).length === 0) &&
+    (times.length === 0 || times.some((text) => parseField('monthlyItem', 'due', text))) &&
+    !under('owners').some((text) => parseMoney(text))
+  return fitsScreen ? shown : own
+}
+
+/** The column that a heading names, in any language. */
+export function columnNamed(heading: string | null): DataColumn | undefined {
+  const name = heading?.trim().replace(UNIT, '')
+  return dataColumns(true).find((column) =>
+    Object.values(TABLE_WORDS).some(({ columns }) => columns[column] === name),
+  )
+}
+
+/** A merged time or owner holds for each of its rows. A merged sum is spent once. */
+export function unmerged(sheet: Sheet, columns: readonly (DataColumn | undefined)[]): string[][] {
+  const rows: string[][] = []
+  const repeats = (at: number): boolean => columns[at] === 'time' || columns[at] === 'owners'
+  for (const row of sheet)
+    rows.push(row.map((text, at) => text ?? ((repeats(at) && rows.at(-1)?.[at]) || '')))
+  return rows
+}
+
+/** A lone 内容 is a heading only at the top, since it may be a title too. */
+function isHeader(row: Sheet[number], at: number, sheet: Sheet): boolean {
+  const named = row.flatMap((text) => columnNamed(text) ?? [])
+  return named.includes('title') && (named.length > 1 || (at === 0 && sheet.length > 1))
+}
+
+/** Reads the rows under these headings. Sorting may have moved the header itself among them. */
+function readRows({ typed }: Command, sheet: Sheet, header: Sheet[number]): TitledSheet {
+  const headings = Array.from({ length: widthOf([header, ...sheet]) }, (_, at) => header[at]?.trim() ?? '')
+  const columns = headings.map(columnNamed).map((one, at, all) => (all.indexOf(one) === at ? one : undefined))
+  const serial = headings.findIndex((text) => Object.values(PRINTED_WORDS).some((own) => own.number === text))
+  const [, unit = ''] = UNIT.exec(headings[columns.indexOf('budget')] ?? '') ?? []
+  const valueOf = (text: string, column: DataColumn): string => {
+    const value = typedForm(text, column, typed)
+    const isScaled = column === 'budget' && parseMoney(value, unit)?.value !== parseMoney(value)?.value
+    return isScaled ? value + unit : value
+  }
+  const top = sheet.indexOf(header)
+  const isEntry = (texts: string[], at: number): boolean => {
+    const filled = texts.filter((text) => text.trim() !== '').length
+    // An export has its groups' names and its totals under 序号, and its own name above the header.
+    const isSum = serial >= 0 && !texts[columns.indexOf('title')]?.trim() && !Number(texts[serial])
+    return filled > (at < top ? 1 : 0) && !isSum && !isHeader(texts, at, sheet)
+  }
+  const entries = [...unmerged(sheet, columns).entries()].filter(([at, texts]) => isEntry(texts, at))
+  const isIgnored = (at: number): boolean =>
+    columns[at] === undefined && at !== serial && entries.some(([, texts]) => texts[at]?.trim())
+  return {
+    rows: entries.map(([at, texts]) => {
+      const values = texts.flatMap((text, across) => {
+        const column = columns[across]
+        return column ? { column, value: valueOf(text, column) } : []
+      })
+      return { number: at + 1, title: values.find(({ column }) => column === 'title')?.value ?? '', values }
+    }),
+    isExport: serial >= 0,
+    ignored: headings.flatMap((text, at) =>
+      isIgnored(at) ? text || messagesNow(commandWords).columnNumber(at + 1) : [],
+    ),
+  }
+}
+
+/**
+ * Null if the sheet has no titles. It has them under a heading, in a column that names the table's rows, or where it is
+ * pasted at a title or at the ＋ of `group`.
+ */
+export function titledSheet(command: Command, sheet: Sheet, group: ShownGroup | null): TitledSheet | null {
+  const { grid, typed } = command
+  const header = sheet.find(isHeader)
+  if (header) return readRows(command, sheet, header)
+  const rows = rowsOf(linesOf(grid.groups))
+  const byTitle = new Map(rows.map((row) => [typedForm(row.cells.title, 'title', typed), row]))
+  const namedIn = (at: number): ShownRow[] =>
+    sheet.flatMap((texts) => (texts[at] && byTitle.get(typedForm(texts[at], 'title', typed))) || [])
+  const named = namedIn(0)
+  const width = widthOf(sheet)
+  const isNumbered = sheet.some(([first]) => Number(first) > 0)
+  if (named.length === 0 && isNumbered && namedIn(1).length > 0) {
+    const exported = dataColumns(rows.some(({ cells }) => cells.target !== '')).map(columnName)
+    return readRows(command, sheet, [PRINTED_WORDS[currentLanguage()].number, ...exported])
+  }
+  const { kind, columns: selected, cursor, rows: chosen } = grid.selection
+  const left = kind === 'rows' && width === 1 ? cursor?.column : (selected[0] ?? cursor?.column)
+  if (group === null && left !== 'title' && (width === 1 || named.length * 2 < sheet.length)) return null
+  const kinds = (named.length > 0 ? named : group ? [newRowIn(group, typed.plan.lang)] : chosen).map(
+    (row) => row.kind,
+  )
+  const own = grid.columns.filter((column) => kinds.some((one) => !LACKING[one].includes(column)))
+  const columns = columnsFor(sheet, grid.columns, own)
+  checkWidth(sheet, columns)
+  return readRows(command, sheet, columns.map(columnName))
+}
