@@ -101,13 +101,14 @@ function textSheet(text: string): Sheet {
 /** A figure as a column shows it, with any sign or unit around it: ¥1,235 or 1.23E+07. */
 const SHOWN_FIGURE = /^(\D*?)(\d[\d,]*(?:\.(\d+))?(?:E([+-]\d+))?)(\D*)$/u
 
+const valueOf = (digits = ''): number => Number(digits.replaceAll(',', ''))
+
 /** `shown` with the figure of `plain`, if it is only a rounded form of that, or the ### of a narrow column. */
 function unrounded(shown: string, plain: string): string {
   const [, , exact] = SHOWN_FIGURE.exec(plain.trim()) ?? []
   if (exact === undefined) return shown
   if (/^#+$/u.test(shown)) return plain
   const [, before, figure, decimals = '', exponent = 0, after] = SHOWN_FIGURE.exec(shown) ?? []
-  const valueOf = (digits = ''): number => Number(digits.replaceAll(',', ''))
   // In units of the last digit that is shown.
   const error = Math.abs(valueOf(exact) - valueOf(figure)) / 10 ** (Number(exponent) - decimals.length)
   return figure !== undefined && Number(error.toFixed(6)) <= 0.5 ? `${before}${exact}${after}` : shown

@@ -102,6 +102,9 @@ function expectedRows(
   return source ?? all.filter(({ span }) => span === undefined)
 }
 
+/** A sheet's own total has no title, or one like 合计. */
+const isUnnamed = ({ own }: Pasted): boolean => own.title === '' || isTotalRow(own.title)
+
 /** At the ＋ of `group` she means to add rows, so there only a title names an existing one. */
 export function matchSheet(
   command: Command,
@@ -123,7 +126,6 @@ export function matchSheet(
   const taken = new Set([...named.values()].flatMap(({ old }) => old.row ?? []))
   const expected = group ? [] : expectedRows(command, [...taken], pasted.length, copied)
   const free = new Set(expected.filter((row) => !taken.has(row)))
-  const isUnnamed = ({ own }: Pasted): boolean => own.title === '' || isTotalRow(own.title)
   const guesses = matchRowsWithEvidence(
     known.filter(({ row }) => row && free.has(row)),
     pasted.filter((one) => !named.has(one) && !isUnnamed(one)),
