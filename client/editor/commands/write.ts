@@ -1,32 +1,33 @@
 /** Runs the writer's operations (shared/writing) on the editor's text. */
 import type { Editor } from '@tiptap/core'
-import { ySyncPluginKey } from '@tiptap/y-tiptap'
-import type { Verdicts } from '#shared/plan/verdicts.ts'
 import { FRONT } from '#shared/text/schema.ts'
-import { writeVerdicts } from '#shared/text/verdicts.ts'
-import type { Change } from '#shared/writing/change.ts'
+import type { Change, Step } from '#shared/writing/change.ts'
+import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import type { Operation, Refusal } from '#shared/writing/operations.ts'
 import { write } from '#shared/writing/write.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
-import { undoManagerOf } from '../yjs/binding.ts'
-import { asOneUndo } from '../yjs/undo.ts'
-import { applySteps } from './applySteps.ts'
+import { bindingOf, undoManagerOf } from '../yjs/binding.ts'
+import { editDirectly } from '../yjs/editDirectly.ts'
 
-function storeVerdicts(editor: Editor, verdicts: Verdicts): void {
-  const undoManager = undoManagerOf(editor.state)
-  if (undoManager === undefined || Object.keys(verdicts).length === 0) return
-  const { doc } = undoManager
-  undoManager.addToScope(doc.getMap(FRONT))
-  doc.transact(() => writeVerdicts(doc, verdicts), ySyncPluginKey)
+/** The cursor goes to the end of the last new goal or item. */
+function selectNewEntry(editor: Editor, steps: readonly Step[]): void {
+  const entry = steps
+    .flatMap((step) => (step.type === 'insert' ? step.blocks.slice(-1) : []))
+    .findLast(({ kind }) => kind !== 'paragraph')
+  if (entry === undefined) return
+  editor.state.doc.forEach(({ attrs, nodeSize }, position) => {
+    if (attrs['id'] === entry.id) editor.commands.setTextSelection(position + nodeSize - 1)
+  })
 }
 
 /** Applies a change that was made for the editor's current text, as one undo step. */
-export function applyToEditor(editor: Editor, { steps, verdicts }: Change): void {
-  asOneUndo(editor, () => {
-    applySteps(editor, steps)
-    storeVerdicts(editor, verdicts)
-  })
+export function applyToEditor(editor: Editor, change: Change): void {
+  const doc = bindingOf(editor.state)?.doc
+  if (doc === undefined) throw new Error('The editor has no document')
+  if (Object.keys(change.verdicts).length > 0) undoManagerOf(editor.state)?.addToScope(doc.getMap(FRONT))
+  editDirectly(editor, doc, () => applyToDoc(doc, change, newBlockId))
+  selectNewEntry(editor, change.steps)
 }
 
 /** Does the operations as one undo step. Returns those that were refused, by their index. */

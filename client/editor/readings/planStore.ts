@@ -5,6 +5,7 @@ import { ReplaceStep } from '@tiptap/pm/transform'
 import { useSyncExternalStore } from 'react'
 import { createObservable, type Observable } from '../../lib/observable.ts'
 import { isLong } from '../layout/longText.ts'
+import { isInOneUndo } from '../yjs/undo.ts'
 import { Pacer, PAUSE_MS } from './pacer.ts'
 import { shownPlanOf, typedPlanOf, type TypedPlanState } from './typedPlan.ts'
 
@@ -20,6 +21,7 @@ type PlanStore = Observable<TypedPlanState | null> & {
 /** An edit by a key, such as a block split or joined, or text typed in a table. */
 const isTyping = (editor: Editor, transaction: Transaction): boolean =>
   editor.isFocused &&
+  !isChangeOrigin(transaction) &&
   transaction.getMeta('uiEvent') === undefined &&
   transaction.steps.every((step) => step instanceof ReplaceStep)
 
@@ -47,7 +49,7 @@ function createPlanStore(editor: Editor): PlanStore {
     if (state.doc === latest.doc && shownPlanOf(state) === shownPlanOf(latest)) return
     latest = state
     pendingSince ??= performance.now()
-    const isRemote = isChangeOrigin(transaction)
+    const isRemote = isChangeOrigin(transaction) && !isInOneUndo(editor)
     const waits = isRemote
       ? performance.now() - pendingSince < MAX_REMOTE_WAIT_MS
       : transaction.docChanged && (isTyping(editor, transaction) || isLong(editor.state.doc.childCount))

@@ -4,6 +4,7 @@ import { Plugin, PluginKey } from '@tiptap/pm/state'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import type * as Y from 'yjs'
 import { isLocalEdit, undoManagerOf } from './binding.ts'
+import { isInOneUndo } from './undo.ts'
 
 /** The meta key with which ProseMirror marks the transactions of a composition. */
 export const COMPOSITION = 'composition'
@@ -18,6 +19,7 @@ const key = new PluginKey<boolean>('compositionUndo')
 export const CompositionUndo = Extension.create({
   name: 'compositionUndo',
   addProseMirrorPlugins() {
+    const { editor } = this
     let hasStep = false
     let isStarting = false
     return [
@@ -47,7 +49,9 @@ export const CompositionUndo = Extension.create({
           const group = ({ origin, changed }: Y.Transaction): void => {
             if (changed.size === 0) return
             if (origin === manager) hasStep = false
-            const isComposed = isStarting || view.composing || key.getState(view.state) === true
+            // A command that writes to Yjs directly comes before its transaction, so the state is still the last key's.
+            const wasComposed = key.getState(view.state) === true && !isInOneUndo(editor)
+            const isComposed = isStarting || view.composing || wasComposed
             if (origin !== ySyncPluginKey || !isComposed) return
             manager.lastChange = hasStep ? Date.now() : 0
             hasStep = true

@@ -4,7 +4,7 @@ import { isCurrent, type NewVersion, type Scope, writeVersion } from '#shared/do
 import type { ReviewItem } from '#shared/documents/review/review.ts'
 import { defaultAudience } from '#shared/record/permissions.ts'
 import { suggestedText } from '#shared/record/threads.ts'
-import { editDirectly } from '../../editor/yjs/restoreText.ts'
+import { editDirectly } from '../../editor/yjs/editDirectly.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { joinWords } from '../../lib/joinWords.ts'
 import type { PlanSession } from '../../sync/planSession.ts'

@@ -1,4 +1,4 @@
-/** Applies the writer's change to a Yjs document without an editor. Formats, images and comments' anchors stay. */
+/** Applies the writer's change to a Yjs document, for the editor and the server alike. Formats, images and comments' anchors stay. */
 import * as Y from 'yjs'
 import type { Block } from '#shared/plan/block.ts'
 import { parseFix } from '#shared/plan/fix.ts'
@@ -6,22 +6,22 @@ import { fixChanges } from '#shared/plan/fixAttributes.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { coveredBy } from '#shared/text/fromDoc.ts'
-import { at, createNode, type Node, withoutSource } from '#shared/text/merge/node.ts'
-import { readElement, readTree, SCHEMA_ATTRIBUTES } from '#shared/text/merge/tree.ts'
-import { writeTree } from '#shared/text/merge/write.ts'
+import { at } from '#shared/text/merge/node.ts'
+import { SCHEMA_ATTRIBUTES } from '#shared/text/merge/tree.ts'
 import { placeCells } from '#shared/text/placeCells.ts'
 import { BODY, NODES } from '#shared/text/schema.ts'
-import { elementOf as yjsElementOf, nodesOfBlocks } from '#shared/text/toDoc.ts'
+import { elementOf, nodesOfBlocks } from '#shared/text/toDoc.ts'
 import { writeVerdicts } from '#shared/text/verdicts.ts'
 import type { Attributes, Change, Step } from '../change.ts'
-import { BlockWords, runsOf } from './blockWords.ts'
-import { attach, detach, EditableTree, type Element, elementOf, indexOf, parentOf } from './editableTree.ts'
+import { BlockWords } from './blockWords.ts'
+import { charactersOf } from './characters.ts'
+import { attach, detach, EditableTree, Element, indexOf, parentOf } from './editableTree.ts'
 
 /** New blocks go through a scratch document, so that they are stored as an import stores them. */
 function elementsOf(blocks: readonly Block[], scratch: Y.Doc): Element[] {
-  const elements = nodesOfBlocks(blocks).map(yjsElementOf)
+  const elements = nodesOfBlocks(blocks).map(elementOf)
   scratch.getXmlFragment(BODY).insert(0, elements)
-  return elements.map((element) => elementOf(withoutSource(readElement(element))))
+  return elements.map((element) => Element.read(element))
 }
 
 function setAttributes(block: Element, { fix, months, rows, ...plain }: Attributes): void {
@@ -30,9 +30,12 @@ function setAttributes(block: Element, { fix, months, rows, ...plain }: Attribut
     ...(rows === undefined ? [] : Object.entries({ rowspan: rows > 1 ? rows : null })),
     ...(fix === undefined ? [] : fixChanges(block.attrs, parseFix(fix))),
   ]
-  for (const [name, value] of changes)
-    if ((value ?? null) === null || value === SCHEMA_ATTRIBUTES[block.type]?.[name]) delete block.attrs[name]
+  for (const [name, value] of changes) {
+    const usual = SCHEMA_ATTRIBUTES[block.type]?.[name] ?? null
+    if ((value ?? usual) === (block.attrs[name] ?? usual)) continue
+    if ((value ?? usual) === usual) delete block.attrs[name]
     else block.attrs[name] = value
+  }
 }
 
 /** A cell that is merged with the rows below moves down to the next. */
@@ -44,13 +47,10 @@ function removeRow(table: Element, index: number): void {
     )
     const merged = cells.filter((one) => one.row === index && one.rows)
     for (const { cell, rows = 1 } of merged) setAttributes(cell, { rows: rows - 1 })
-    const below = [...merged, ...cells.filter((one) => one.row === index + 1)]
-    next.children = []
-    attach(
-      next,
-      0,
-      below.sort((a, b) => a.column - b.column).map(({ cell }) => cell),
+    const below = [...merged, ...cells.filter((one) => one.row === index + 1)].sort(
+      (a, b) => a.column - b.column,
     )
+    for (const [place, one] of below.entries()) if (one.row === index) attach(next, place, [one.cell])
   }
   detach(row)
 }
@@ -59,10 +59,7 @@ function applySteps(tree: EditableTree, steps: readonly Step[]): void {
   const scratch = new Y.Doc()
   const wordsIn = memoizeWeak((block: Element) => new BlockWords(block, tree.newId))
   const wordsOf = (id: BlockId): BlockWords => wordsIn(tree.block(id))
-  const paragraph = (text: string): Node => ({
-    ...createNode(NODES.paragraph, { id: tree.newId() }),
-    runs: runsOf(text),
-  })
+  const paragraph = (text: string): Element => Element.paragraph({ id: tree.newId() }, charactersOf(text))
   const tableOf = (cell: BlockId): Element => parentOf(parentOf(tree.block(cell)))
   /** The list item with this id, or the row of the cell. */
   const lineOf = (id: BlockId): Element =>
@@ -88,8 +85,8 @@ function applySteps(tree: EditableTree, steps: readonly Step[]): void {
       }
       case 'insertItem': {
         const above = tree.block(step.block)
-        const item = createNode(NODES.listItem, { id: step.item.id }, [paragraph(step.item.text)])
-        return tree.insert(parentOf(above), indexOf(above) + 1, [elementOf(item)])
+        const item = Element.create(NODES.listItem, { id: step.item.id }, [paragraph(step.item.text)])
+        return tree.insert(parentOf(above), indexOf(above) + 1, [item])
       }
       case 'moveBeside': {
         const [own, other] = [lineOf(step.block), lineOf(step.other)]
@@ -104,9 +101,9 @@ function applySteps(tree: EditableTree, steps: readonly Step[]): void {
       }
       case 'insertRow': {
         const cells = step.cells.map(({ id, text }) =>
-          createNode(NODES.tableCell, { id }, text.split('\n').map(paragraph)),
+          Element.create(NODES.tableCell, { id }, text.split('\n').map(paragraph)),
         )
-        return tree.insert(tableOf(step.block), step.row, [elementOf(createNode(NODES.tableRow, {}, cells))])
+        return tree.insert(tableOf(step.block), step.row, [Element.create(NODES.tableRow, {}, cells)])
       }
       case 'removeRow':
         return removeRow(tableOf(step.block), step.row)
@@ -117,11 +114,10 @@ function applySteps(tree: EditableTree, steps: readonly Step[]): void {
 
 /** `change` must have been made for the document's current text. It is written in one transaction. */
 export function applyToDoc(doc: Y.Doc, { steps, verdicts }: Change, newId: () => BlockId): void {
-  const { front, body } = readTree(doc)
-  const tree = new EditableTree(body, newId)
+  const tree = new EditableTree(doc.getXmlFragment(BODY), newId)
   applySteps(tree, steps)
   doc.transact(() => {
-    writeTree(doc, { front, body: tree.body() })
+    tree.root.write()
     writeVerdicts(doc, verdicts)
   })
 }

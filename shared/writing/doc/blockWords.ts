@@ -1,36 +1,23 @@
 /** Edits a block's words by offsets in `Block.text`. A cell or a list item has them in several paragraphs. */
 import type { BlockId } from '#shared/plan/ids.ts'
 import { READ_AS, type ReadAs } from '#shared/plan/readAs.ts'
+import { sharedEnd, sharedStart } from '#shared/text/findQuote.ts'
 import { decodeMarks, encodeMarks } from '#shared/text/merge/marks.ts'
-import { appendRun, at, createNode, HARD_BREAK, type Run } from '#shared/text/merge/node.ts'
+import { at, HARD_BREAK } from '#shared/text/merge/node.ts'
 import { holdsWords } from '#shared/text/passages.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { attach, detach, type Element, elementOf, indexOf, isList, parentOf } from './editableTree.ts'
-
-const BREAK: Run = { text: '\n', marks: HARD_BREAK }
-
-const lengthOf = (runs: readonly Run[]): number => runs.reduce((sum, { text }) => sum + text.length, 0)
-
-function slice(runs: readonly Run[], from: number, to = Infinity): Run[] {
-  let offset = 0
-  return runs.flatMap(({ text, marks }) => {
-    const part = text.slice(Math.max(0, from - offset), Math.max(0, to - offset))
-    offset += text.length
-    return part === '' ? [] : { text: part, marks }
-  })
-}
-
-function joined(runs: readonly Run[]): Run[] {
-  const all: Run[] = []
-  for (const { text, marks } of runs) appendRun(all, text, marks)
-  return all
-}
-
-export const runsOf = (text: string, marks = ''): Run[] =>
-  text.split(/(\n)/u).flatMap((part) => (part === '' ? [] : part === '\n' ? BREAK : { text: part, marks }))
+import { type Character, charactersOf, textOf, withoutOrigin } from './characters.ts'
+import { attach, detach, Element, indexOf, isList, parentOf } from './editableTree.ts'
 
 const paragraphsIn = (element: Element): Element[] =>
   holdsWords(element.type) ? [element] : element.children.flatMap(paragraphsIn)
+
+/** How many units both texts have at their start and at their end, without half of a surrogate pair. */
+function sharedEnds(old: string, text: string): [start: number, end: number] {
+  const start = old.slice(0, sharedStart(old, text)).replace(/[\uD800-\uDBFF]$/u, '').length
+  const end = sharedEnd(old.slice(start), text.slice(start))
+  return [start, old.slice(old.length - end).replace(/^[\uDC00-\uDFFF]/u, '').length]
+}
 
 export class BlockWords {
   private readonly isCell: boolean
@@ -45,17 +32,20 @@ export class BlockWords {
     const all = isItem
       ? block.children.filter((one) => !isList(one)).flatMap(paragraphsIn)
       : paragraphsIn(block)
-    const counted = all.filter(({ runs }) => isItem || runs.length > 0)
+    const counted = all.filter(({ characters }) => isItem || characters.length > 0)
     this.lines = counted.length > 0 ? counted : all.slice(0, 1)
     if (this.lines.length > 0) return
     // A merge can leave a cell without a line.
-    this.lines = [elementOf(createNode(NODES.paragraph, { id: newId() }))]
+    this.lines = [Element.paragraph({ id: newId() }, [])]
     attach(block, 0, this.lines)
   }
 
-  slice(from: number, to: number): Run[] {
-    const runs = this.lines.flatMap(({ runs: own }, index) => (index === 0 ? own : [BREAK, ...own]))
-    return slice(runs, from, to)
+  /** A copy of some words, with their formats. */
+  slice(from: number, to: number): Character[] {
+    return this.lines
+      .flatMap(({ characters }, index) => (index === 0 ? characters : [...charactersOf('\n'), ...characters]))
+      .slice(from, to)
+      .map(withoutOrigin)
   }
 
   /** New words take the formats of the first character that they replace, or else of the one before them. */
@@ -67,44 +57,51 @@ export class BlockWords {
     for (const name of to > from ? [] : ['link', READ_AS])
       if (from === 0 || JSON.stringify(marksAt(from)[name]) !== JSON.stringify(marks[name]))
         delete marks[name]
-    this.splice(from, to, runsOf(text, encodeMarks(marks)))
+    // What the old and the new words share at their ends stays, with the comments on it.
+    const [start, end] = sharedEnds(textOf(this.slice(from, to)), text)
+    const encoded = encodeMarks(marks)
+    this.format(from, to, () => encoded)
+    this.splice(from + start, to - end, charactersOf(text.slice(start, text.length - end), encoded))
   }
 
   mark(from: number, to: number, readAs: ReadAs): void {
-    const marked = (run: Run): Run =>
-      run.marks === HARD_BREAK ? run : { ...run, marks: encodeMarks({ ...decodeMarks(run.marks), readAs }) }
-    let start = 0
-    for (const line of this.lines) {
-      const { runs } = line
-      const [own, end] = [from - start, to - start]
-      line.runs = joined([...slice(runs, 0, own), ...slice(runs, own, end).map(marked), ...slice(runs, end)])
-      start += lengthOf(runs) + 1
-    }
+    this.format(from, to, (marks) => encodeMarks({ ...decodeMarks(marks), readAs }))
   }
 
-  /** In a cell, a line break in `runs` starts a paragraph. */
-  splice(from: number, to: number, runs: readonly Run[]): void {
+  /** In a cell, a line break in `words` starts a paragraph. */
+  splice(from: number, to: number, words: readonly Character[]): void {
     const [start, end] = [this.locate(from), this.locate(to)]
-    const first = at(this.lines, start.line)
-    const parts: Run[][] = [slice(first.runs, 0, start.offset)]
-    for (const run of runs)
-      if (this.isCell && run.marks === HARD_BREAK) parts.push([])
-      else parts.at(-1)?.push(run)
-    parts.at(-1)?.push(...slice(at(this.lines, end.line).runs, end.offset))
-    const [own = [], ...later] = parts.map(joined)
+    const [first, last] = [at(this.lines, start.line), at(this.lines, end.line)]
+    const parts = [first.characters.slice(0, start.offset)]
+    for (const character of words)
+      if (this.isCell && character.marks === HARD_BREAK) parts.push([])
+      else parts.at(-1)?.push(character)
+    const [own = [], ...later] = parts.with(-1, [
+      ...at(parts, parts.length - 1),
+      ...last.characters.slice(end.offset),
+    ])
     const added = later.map((line) =>
-      elementOf({ ...createNode(first.type, { ...first.attrs, id: this.newId() }), runs: line }),
+      Element.paragraph({ ...first.attrs, id: this.newId() }, line, first.type),
     )
-    first.runs = own
+    first.characters = own
     for (const gone of this.lines.splice(start.line + 1, end.line - start.line, ...added)) detach(gone)
     if (added.length > 0) attach(parentOf(first), indexOf(first) + 1, added)
   }
 
+  private format(from: number, to: number, change: (marks: string) => string): void {
+    let start = 0
+    for (const { characters } of this.lines) {
+      for (const one of characters.slice(Math.max(0, from - start), Math.max(0, to - start)))
+        if (one.marks !== HARD_BREAK) one.marks = change(one.marks)
+      start += characters.length + 1
+    }
+  }
+
   private locate(offset: number): { line: number; offset: number } {
     let rest = offset
-    for (const [line, { runs }] of this.lines.entries()) {
-      if (rest <= lengthOf(runs)) return { line, offset: rest }
-      rest -= lengthOf(runs) + 1
+    for (const [line, { characters }] of this.lines.entries()) {
+      if (rest <= characters.length) return { line, offset: rest }
+      rest -= characters.length + 1
     }
     throw new RangeError(`The block has no offset ${offset}`)
   }

@@ -1,30 +1,102 @@
-/** A mutable copy of a document's body, in which blocks are found by their ids. */
+/** A mutable view of a document's body, in which blocks are found by their ids. It reads and writes only what steps touch. */
+import * as Y from 'yjs'
 import { BlockId } from '#shared/plan/ids.ts'
 import { idOfPlace } from '#shared/text/fromDoc.ts'
-import { flattenLists, nestLists } from '#shared/text/merge/lists.ts'
-import type { Node, Run } from '#shared/text/merge/node.ts'
+import { changedKeys } from '#shared/text/merge/node.ts'
 import { holdsWords, namesItsText } from '#shared/text/passages.ts'
 import { NODES } from '#shared/text/schema.ts'
+import { type Character, readCharacters, type Stored, withoutOrigin, writeCharacters } from './characters.ts'
 
-export type Element = Pick<Node, 'type' | 'source'> & {
-  attrs: Record<string, unknown>
-  runs: Run[]
-  children: Element[]
-  parent: Element | null
+type Attrs = Record<string, unknown>
+
+export class Element {
+  readonly type: string
+  parent: Element | null = null
+  /** Null for a new or a moved element, which is written anew. */
+  private stored: Y.XmlFragment | null = null
+  /** Each part is read from `stored` when it is first used. */
+  private readonly parts: { attrs?: Attrs; characters?: Character[]; children?: Element[] } = {}
+
+  private constructor(type: string) {
+    this.type = type
+  }
+
+  static read(stored: Y.XmlFragment, parent: Element | null = null): Element {
+    const element = new Element(stored instanceof Y.XmlElement ? stored.nodeName : NODES.doc)
+    element.stored = stored
+    element.parent = parent
+    return element
+  }
+
+  static create(type: string, attrs: Attrs, children: readonly Element[] = []): Element {
+    const element = new Element(type)
+    element.parts.attrs = attrs
+    attach(element, 0, children)
+    return element
+  }
+
+  static paragraph(attrs: Attrs, characters: readonly Character[], type: string = NODES.paragraph): Element {
+    const element = Element.create(type, attrs)
+    element.characters = characters.map(withoutOrigin)
+    return element
+  }
+
+  get id(): unknown {
+    const { parts, stored } = this
+    return parts.attrs || !(stored instanceof Y.XmlElement) ? this.attrs['id'] : stored.getAttribute('id')
+  }
+
+  get attrs(): Attrs {
+    return (this.parts.attrs ??= this.stored instanceof Y.XmlElement ? this.stored.getAttributes() : {})
+  }
+
+  get characters(): Character[] {
+    return (this.parts.characters ??= this.stored ? readCharacters(this.stored) : [])
+  }
+
+  set characters(characters: Character[]) {
+    this.parts.characters = characters
+  }
+
+  get children(): Element[] {
+    return (this.parts.children ??= (holdsWords(this.type) ? [] : (this.stored?.toArray() ?? []))
+      .filter((child) => child instanceof Y.XmlElement)
+      .map((child) => Element.read(child, this)))
+  }
+
+  /** Yjs cannot move an element, so one that moves is copied. The others keep their identity. */
+  copy(): Element {
+    const children = this.children.map((child) => child.copy())
+    Object.assign(this.parts, { attrs: this.attrs, characters: this.characters.map(withoutOrigin), children })
+    this.stored = null
+    return this
+  }
+
+  write(): Y.XmlFragment {
+    const { attrs, characters, children } = this.parts
+    const target = this.stored ?? new Y.XmlElement(this.type)
+    if (attrs && target instanceof Y.XmlElement)
+      for (const name of changedKeys(this.stored ? target.getAttributes() : {}, attrs))
+        if (attrs[name] === undefined) target.removeAttribute(name)
+        // Yjs types attributes as strings but stores any JSON value.
+        else target.setAttribute(name, attrs[name] as string)
+    const wanted = holdsWords(this.type)
+      ? characters && writeCharacters(target, characters)
+      : children?.map((child) => child.write()).filter((child) => child instanceof Y.XmlElement)
+    if (wanted) writeChildren(target, wanted)
+    return target
+  }
+}
+
+/** The children that the parent has already must be in their old order. */
+function writeChildren(parent: Y.XmlFragment, wanted: readonly Stored[]): void {
+  if (parent.doc === null) return parent.insert(0, [...wanted])
+  const [old, staying] = [parent.toArray(), new Set<unknown>(wanted)]
+  for (const [index, child] of [...old.entries()].toReversed()) if (!staying.has(child)) parent.delete(index)
+  for (const [index, child] of wanted.entries()) if (child.doc === null) parent.insert(index, [child])
 }
 
 export const isList = ({ type }: Element): boolean => type === NODES.bulletList || type === NODES.orderedList
-
-export function elementOf(node: Node, parent: Element | null = null): Element {
-  const element: Element = { ...node, attrs: { ...node.attrs }, runs: [...node.runs], children: [], parent }
-  element.children = node.children.map((child) => elementOf(child, element))
-  return element
-}
-
-const nodeOf = ({ parent: _parent, children, ...node }: Element): Node => ({
-  ...node,
-  children: children.map(nodeOf),
-})
 
 export function parentOf({ parent }: Element): Element {
   if (parent === null) throw new Error('The element is not in the text')
@@ -38,8 +110,9 @@ export function detach(element: Element): void {
   element.parent = null
 }
 
+/** Inserts new elements, or moves detached ones. */
 export function attach(parent: Element, index: number, elements: readonly Element[]): void {
-  for (const element of elements) element.parent = parent
+  for (const element of elements) element.copy().parent = parent
   parent.children.splice(index, 0, ...elements)
 }
 
@@ -59,12 +132,12 @@ export class EditableTree {
   readonly newId: () => BlockId
   private readonly byId = new Map<BlockId, Element>()
 
-  constructor(body: readonly Node[], newId: () => BlockId) {
-    this.root = elementOf({ type: NODES.doc, attrs: {}, runs: [], children: nestLists(body) })
+  constructor(body: Y.XmlFragment, newId: () => BlockId) {
+    this.root = Element.read(body)
     this.newId = newId
     const blocks = this.root.children.flatMap((child) => blocksIn(child, true))
     for (const [place, block] of blocks.entries()) {
-      const id = BlockId.safeParse(block.attrs['id']).data ?? idOfPlace(place)
+      const id = BlockId.safeParse(block.id).data ?? idOfPlace(place)
       if (!this.byId.has(id)) this.byId.set(id, block)
     }
   }
@@ -81,7 +154,7 @@ export class EditableTree {
   insert(parent: Element, index: number, elements: readonly Element[]): void {
     attach(parent, index, elements)
     const own = elements.flatMap((one) => (one.type === NODES.tableRow ? one.children : blocksIn(one, true)))
-    for (const block of own) this.byId.set(BlockId.parse(block.attrs['id']), block)
+    for (const block of own) this.byId.set(BlockId.parse(block.id), block)
   }
 
   /** The index of the top-level element that holds a block. Null is the end of the text. */
@@ -90,9 +163,5 @@ export class EditableTree {
     let element = this.block(id)
     while (element.parent !== this.root) element = parentOf(element)
     return indexOf(element)
-  }
-
-  body(): Node[] {
-    return flattenLists(this.root.children.map(nodeOf))
   }
 }

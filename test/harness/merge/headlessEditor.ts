@@ -80,6 +80,8 @@ export class HeadlessEditor {
     unmounted.updateState(
       EditorState.create({ doc: content, plugins: [...editor.extensionManager.plugins, ...patches] }),
     )
+    // In the app, the carets' provider keeps the id extension from giving ids when Yjs changes the text.
+    Object.assign(Reflect.get(editor.storage, 'uniqueID') as object, { needsInitialIdGeneration: false })
     const views: ReturnType<NonNullable<Plugin['spec']['view']>>[] = []
     for (const plugin of [ySyncPluginKey.get(view.state), yUndoPluginKey.get(view.state), ...patches])
       if (plugin?.spec.view) views.push(plugin.spec.view(view))

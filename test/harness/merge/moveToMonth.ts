@@ -2,9 +2,9 @@ import type { Editor } from '@tiptap/core'
 import { DEFAULT_NUMBERING } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { readText, write } from '#shared/writing/write.ts'
-import { applySteps } from '../../../client/editor/commands/applySteps.ts'
 import { blocksOfEditor } from '../../../client/editor/readings/blocks.ts'
 import { testId } from '../ids.ts'
+import { applyToEditor } from './clientModules.ts'
 
 const FRONT = { title: null, organisation: null, period: null, kind: null, numbering: DEFAULT_NUMBERING }
 
@@ -18,6 +18,6 @@ export function moveToMonth(editor: Editor, block: BlockId, months: readonly num
     [{ type: 'move', entry, months }],
     testId,
   )
-  applySteps(editor, change.steps)
+  applyToEditor(editor, { steps: change.steps, verdicts: {} })
   return refused.size === 0
 }

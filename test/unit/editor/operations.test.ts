@@ -8,10 +8,12 @@ import { passagesOfDoc, wordsOfSpan } from '#shared/text/passages.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { applyChange } from '#shared/writing/change.ts'
-import type { Operation } from '#shared/writing/operations.ts'
+import type { Operation, SetFields } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { asOneUndo } from '../../../client/editor/yjs/undo.ts'
+import { changesStructure } from '../../../client/sync/yjs/changedBlocks.ts'
+import { changesFigure } from '../../../client/sync/yjs/structStore.ts'
 import { testId } from '../../harness/ids.ts'
 import { applyToEditor, markSelection, runOperations } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
@@ -155,6 +157,77 @@ test('a comment between two edits of a sentence keeps its words, and the cursor 
   const now = passagesOfDoc(doc)
   const held = anchor && heldSpan(doc, now, anchor)
   expect(held && wordsOfSpan(now.passages, held)).toBe('礼堂')
+})
+
+test('a comment keeps its words when a task before it that has the same words is deleted', () => {
+  const doc = docOf(`${TITLE}## 一、主要措施\n4月开展春季职工培训，7月开展职工体检。`)
+  const author = new HeadlessEditor(doc)
+  const anchor = anchorOn(passagesOfDoc(doc), {
+    from: { passage: 2, offset: 13 },
+    to: { passage: 2, offset: 19 },
+  })
+  runOperations(author.editor, [{ type: 'delete', entry: entryWith(typedOf(author), '培训') }])
+  const now = passagesOfDoc(doc)
+  const held = anchor && heldSpan(doc, now, anchor)
+  expect([author.lines()[2], held && wordsOfSpan(now.passages, held)]).toEqual([
+    '7月开展职工体检。',
+    '开展职工体检',
+  ])
+})
+
+describe('the cursor', () => {
+  test.each(Object.entries({ 'an item block': BLOCKS, 'a row': MERGED.replace('^', '3月') }))(
+    'goes with %s that moves',
+    (_name, source) => {
+      const author = new HeadlessEditor(docWithCells(source))
+      author.selectAfter('组织')
+      const changes = { due: '6月', owners: '陈静' }
+      runOperations(author.editor, [{ type: 'set', entry: entryWith(typedOf(author), '春游'), changes }])
+      author.type('家属')
+      expect(rowsOf(author).at(-1)?.cells).toMatchObject({ title: '组织家属春游', owners: '陈静' })
+    },
+  )
+
+  test('goes to the end of a new item, and undo brings it back', () => {
+    const author = new HeadlessEditor(docOf(BLOCKS))
+    author.selectAfter('读书')
+    runOperations(author.editor, [
+      { type: 'add', id: testId(), kind: 'monthlyItem', months: [3], changes: { what: '举办棋赛' } },
+    ])
+    const { parent, parentOffset } = author.editor.state.selection.$head
+    expect([parent.textContent, parentOffset]).toEqual(['举办棋赛', 4])
+    author.editor.commands.undo()
+    author.type('分享')
+    expect(author.lines().at(-1)).toBe('读书分享活动')
+  })
+})
+
+const PRICED = `${TITLE}\n|月份|工作内容|负责人|经费（元）|\n|---|---|---|---|\n|3月|组织春游|王芳|900|\n|3月|职工体检|李红|1200|\n|5月|读书活动|||`
+const setOn =
+  (words: string, changes: SetFields['changes']) =>
+  (text: ReadText): Operation => ({ type: 'set', entry: entryWith(text, words), changes })
+
+test.each<[string, boolean, string, (text: ReadText) => Operation]>([
+  ['another budget', true, PRICED, setOn('体检', { budget: '1500元' })],
+  ['a cleared budget', true, PRICED, setOn('体检', { budget: '' })],
+  ['a row’s new month', true, PRICED, setOn('春游', { due: '6月' })],
+  ['an item’s new month', true, BLOCKS, setOn('春游', { due: '6月' })],
+  ['a deleted row', true, PRICED, (text) => ({ type: 'delete', entry: entryWith(text, '读书') })],
+  ['a first budget', false, PRICED, setOn('读书', { budget: '300元' })],
+  ['another owner', false, PRICED, setOn('体检', { owners: '陈静' })],
+  ['a cleared owner', false, PRICED, setOn('体检', { owners: '' })],
+  ['an item’s first owner', false, BLOCKS, setOn('体检', { owners: '陈静' })],
+])('%s is sent as an exclusive update: %s', (_name, expected, source, operationOn) => {
+  const doc = new Y.Doc()
+  Y.applyUpdate(doc, Y.encodeStateAsUpdate(docWithCells(source)))
+  const author = new HeadlessEditor(doc)
+  const updates: boolean[] = []
+  doc.on('afterTransaction', (transaction) => {
+    if (transaction.changed.size > 0)
+      updates.push(changesStructure(transaction) || changesFigure(transaction))
+  })
+  runOperations(author.editor, [operationOn(typedOf(author))])
+  expect(updates).toEqual([expected])
 })
 
 test.each([
