@@ -76,10 +76,8 @@ export class BlockWords {
     for (const character of words)
       if (this.isCell && character.marks === HARD_BREAK) parts.push([])
       else parts.at(-1)?.push(character)
-    const [own = [], ...later] = parts.with(-1, [
-      ...at(parts, parts.length - 1),
-      ...last.characters.slice(end.offset),
-    ])
+    parts.at(-1)?.push(...last.characters.slice(end.offset))
+    const [own = [], ...later] = parts
     const added = later.map((line) =>
       Element.paragraph({ ...first.attrs, id: this.newId() }, line, first.type),
     )

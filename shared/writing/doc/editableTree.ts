@@ -78,8 +78,7 @@ export class Element {
     if (attrs && target instanceof Y.XmlElement)
       for (const name of changedKeys(this.stored ? target.getAttributes() : {}, attrs))
         if (attrs[name] === undefined) target.removeAttribute(name)
-        // Yjs types attributes as strings but stores any JSON value.
-        else target.setAttribute(name, attrs[name] as string)
+        else target.setAttribute(name, attrs[name])
     const wanted = holdsWords(this.type)
       ? characters && writeCharacters(target, characters)
       : children?.map((child) => child.write()).filter((child) => child instanceof Y.XmlElement)
