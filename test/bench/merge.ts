@@ -1,4 +1,4 @@
-/** The same offline histories with Yjs alone and with the three-way merge, and the time of one large merge. */
+/** The same offline histories with Yjs alone and with the three-way merge, and the time of a merge. */
 import { readFileSync } from 'node:fs'
 import { registerHooks } from 'node:module'
 import type * as Y from 'yjs'
@@ -6,6 +6,7 @@ import { runEncounters } from '../harness/merge/encounters.ts'
 import { fork, plainYjs, threeWay } from '../harness/merge/replicas.ts'
 import { Writer } from '../harness/merge/words.ts'
 import { quantile } from './figures.ts'
+import { mergeCost } from './mergeCost.ts'
 import { mergesOf, replay } from './realMerges.ts'
 import { sized } from './quick.ts'
 
@@ -96,9 +97,10 @@ export async function merge({ repo, out, plans }: MergeOptions): Promise<void> {
       return { ...loaded, source: addTraditional(readFileSync(new URL(url), 'utf8'), url) }
     },
   })
+  const tooSlow = mergeCost()
   await speed()
   const { needlessQuestions } = await import('./needlessQuestions.ts')
-  const failures = [...needlessQuestions(plans), ...(await correctness())]
+  const failures = [...tooSlow, ...needlessQuestions(plans), ...(await correctness())]
   hooks.deregister()
   if (failures.length > 0) throw new Error(failures.join('; '))
 }

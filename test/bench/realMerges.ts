@@ -1,5 +1,6 @@
 /**
- * Replays the merge commits of a git repository's prose with git, with Yjs alone and with the three-way merge.
+ * Replays the merge commits of a git repository's prose with git, with Yjs alone, with the three-way merge of the
+ * words alone, and as a returning device merges them.
  * A heading is replayed as a paragraph. A chapter that one side translated and the other edited gives dozens of conflicts.
  */
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process'
@@ -9,10 +10,13 @@ import { join } from 'node:path'
 import { createPatch } from 'diff'
 import { documentsOf, linesOf } from '../harness/merge/prose.ts'
 import { plainYjs, threeWay } from '../harness/merge/replicas.ts'
+import { type Merged, mergeOnReturn } from '../harness/rows/product.ts'
 
 const PROSE = /\.(?:md|markdown|txt|rst|asc|adoc|asciidoc|tex)$/iu
 /** A longer file is a book or a data set, and not a plan. */
 const MAX_LINES = 3000
+/** Checking the rows may add a tenth to the questions. */
+const MAX_ASKING = 1.1
 
 /** One file that both parents of a merge commit changed. `chosen` is what the commit has. */
 export type RealMerge = Record<'base' | 'ours' | 'theirs' | 'chosen', string[]> & {
@@ -72,37 +76,51 @@ export function* mergesOf(repo: string): Generator<RealMerge> {
 const difference = (title: string, from: readonly string[], to: readonly string[]): string =>
   createPatch(title, `${from.join('\n')}\n`, `${to.join('\n')}\n`, '', '', { context: 1 })
 
+type Outcome = RealMerge['git']
+
+const outcomeOf = ({ doc, conflicts }: Merged): Outcome => ({
+  questions: conflicts.length,
+  lines: linesOf(doc),
+})
+
+const noCounts = () => ({
+  merges: 0,
+  'stops to ask': 0,
+  questions: 0,
+  "silent, not git's clean result": 0,
+  "silent, not the authors'": 0,
+})
+
+function count(
+  counts: ReturnType<typeof noCounts>,
+  { git, chosen }: RealMerge,
+  { questions, lines }: Outcome,
+): void {
+  counts.merges++
+  counts['stops to ask'] += Number(questions > 0)
+  counts.questions += questions
+  if (questions > 0) return
+  counts["silent, not git's clean result"] += Number(git.questions === 0 && !isSame(lines, git.lines))
+  counts["silent, not the authors'"] += Number(!isSame(lines, chosen))
+}
+
 /** With `out`, each silent result that is not what the authors chose is written there, to be read. */
 export function replay(merges: Iterable<RealMerge>, out?: string): void {
   if (out !== undefined) mkdirSync(out, { recursive: true })
-  const counts = Object.fromEntries(
-    ['git', 'Yjs alone', 'three-way'].map((name) => [
-      name,
-      {
-        merges: 0,
-        'stops to ask': 0,
-        questions: 0,
-        "silent, not git's clean result": 0,
-        "silent, not the authors'": 0,
-      },
-    ]),
-  )
-  for (const { name, base, ours, theirs, chosen, git } of merges) {
+  const counts = { git: noCounts(), 'Yjs alone': noCounts(), 'words alone': noCounts(), Gongni: noCounts() }
+  const failures: string[] = []
+  for (const merge of merges) {
+    const { name, base, ours, theirs, chosen, git } = merge
     const documents = documentsOf(base, ours, theirs)
-    const [yjs, own] = [plainYjs, threeWay].map((merge) => {
-      const { doc, conflicts } = merge(...documents)
-      return { questions: conflicts.length, lines: linesOf(doc) }
-    })
-    for (const [index, count] of Object.values(counts).entries()) {
-      const { questions, lines } = [git, yjs, own][index] ?? git
-      count.merges++
-      count['stops to ask'] += Number(questions > 0)
-      count.questions += questions
-      if (questions > 0) continue
-      count["silent, not git's clean result"] += Number(git.questions === 0 && !isSame(lines, git.lines))
-      count["silent, not the authors'"] += Number(!isSame(lines, chosen))
-    }
-    if (out === undefined || own?.questions !== 0 || isSame(own.lines, chosen)) continue
+    const [words, own] = [outcomeOf(threeWay(...documents)), outcomeOf(mergeOnReturn(...documents))]
+    count(counts.git, merge, git)
+    count(counts['Yjs alone'], merge, outcomeOf(plainYjs(...documents)))
+    count(counts['words alone'], merge, words)
+    count(counts.Gongni, merge, own)
+    if (own.questions > 0 || isSame(own.lines, chosen)) continue
+    if (words.questions > 0 || !isSame(own.lines, words.lines))
+      failures.push(`${name} is silent, and neither the authors' result nor that of the words alone`)
+    if (out === undefined) continue
     const parts = [
       difference('chosen by the authors, then merged', chosen, own.lines),
       difference('base, then first parent', base, theirs),
@@ -111,4 +129,8 @@ export function replay(merges: Iterable<RealMerge>, out?: string): void {
     writeFileSync(join(out, `${name}.diff`), parts.join('\n'))
   }
   console.table(counts)
+  for (const figure of ['stops to ask', 'questions'] as const)
+    if (counts.Gongni[figure] > MAX_ASKING * counts['words alone'][figure])
+      failures.push(`${figure}: over ${MAX_ASKING} times those of the words alone`)
+  if (failures.length > 0) throw new Error(failures.join('\n'))
 }

@@ -18,6 +18,8 @@ export type Expected = {
   unjudged: Set<string>
   /** Pairs of rows whose order one member set. */
   order: [first: string, second: string][]
+  /** Values that the text must keep although their row no longer shows them, as when it was dropped. */
+  unseen: string[]
 }
 
 const editsOf = ({ edits }: Version, id: string): Edit[] => edits.filter((edit) => edit.id === id)
@@ -50,6 +52,17 @@ function addDeleted(expected: Expected, id: string, old: Row, ours: Version, the
   expected.ours.set(id, (isClash && ours.view.get(id)?.values) || null)
 }
 
+/** The `changes` of one member to fields that `side` no longer sees. She may have set them before that. */
+function addUnseen(expected: Expected, id: string, side: Version, other: Version, changes: Values): void {
+  const own = editsOf(side, id).flatMap(fieldsOf)
+  for (const field of new Set(editsOf(other, id).flatMap(fieldsOf))) {
+    const value = changes[field]
+    if (side.view.get(id)?.values[field] !== undefined || field === 'counted') continue
+    if (own.includes(field)) expected.doubts.add(id)
+    else if (value && (field === 'owners' || field === 'budget')) expected.unseen.push(value)
+  }
+}
+
 function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs: Version): void {
   const [mine, other] = [changesOf(ours, id, old), changesOf(theirs, id, old)]
   const differ = FIELDS.filter((field) => field in mine && field in other && mine[field] !== other[field])
@@ -64,6 +77,8 @@ function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs
   else
     for (const field of differ)
       if (field !== 'counted' || !differ.includes('budget')) expected.clashes.push({ id, field })
+  addUnseen(expected, id, ours, theirs, other)
+  addUnseen(expected, id, theirs, ours, mine)
   if (reorders(ours, id) && (reorders(theirs, id) || 'time' in other)) expected.doubts.add(id)
   if (reorders(theirs, id) && 'time' in mine) expected.doubts.add(id)
 
@@ -100,6 +115,7 @@ export function expectedOf(base: View, ours: Version, theirs: Version): Expected
     clashes: [],
     doubts: new Set(),
     unjudged: new Set(),
+    unseen: [],
     order: [...ordersOf(ours, theirs), ...ordersOf(theirs, ours)],
   }
   for (const [id, old] of base)
@@ -110,7 +126,11 @@ export function expectedOf(base: View, ours: Version, theirs: Version): Expected
 }
 
 /** Where a view is not as expected: a description for each row and field. */
-export function differences(expected: Expected, side: 'ours' | 'theirs', view: View): Map<string, string> {
+export function differences(
+  expected: Expected,
+  side: 'ours' | 'theirs',
+  { view, text }: Version,
+): Map<string, string> {
   const found = new Map<string, string>()
   for (const id of new Set([...expected[side].keys(), ...view.keys()])) {
     const [wanted, actual] = [expected[side].get(id), view.get(id)?.values]
@@ -127,5 +147,8 @@ export function differences(expected: Expected, side: 'ours' | 'theirs', view: V
   for (const [first, second] of expected.order)
     if (view.has(first) && view.has(second) && !comesBefore(view, first, second))
       found.set(`${first}: order`, `${first} is no longer before ${second}`)
+  for (const words of expected.unseen)
+    if (!text.blocks.some((block) => block.text.includes(words)))
+      found.set(words, `${words} is not in the text`)
   return found
 }

@@ -67,7 +67,7 @@ export function judgeMerge(base: Base, ours: Version, theirs: Version): Judged {
   const expected = expectedOf(base.view, ours, theirs)
   const { doc, conflicts } = mergeOnReturn(base.doc, ours.doc, theirs.doc)
   const result = versionOf(base, doc, ours, theirs)
-  const kept = differences(expected, 'theirs', result.view)
+  const kept = differences(expected, 'theirs', result)
   const faults = arithmeticFaults(result, [ours, theirs])
   const judged = {
     result,
@@ -90,7 +90,7 @@ export function judgeMerge(base: Base, ours: Version, theirs: Version): Judged {
     chooseMine(chosen, conflict, true)
   }
   const mine = versionOf(base, chosen, ours, theirs)
-  const after = differences(expected, 'ours', mine.view)
+  const after = differences(expected, 'ours', mine)
   // A fair question about a move may bring its row back, or put it elsewhere.
   for (const id of expected.doubts)
     for (const found of [kept, after]) {
@@ -119,12 +119,12 @@ export function judgeSuggestions(base: Base, draft: Version, theirs: Version): J
     ({ outcome }) => outcome !== 'applied' && outcome !== 'unchanged',
   )
   const result = versionOf(base, doc, draft, theirs)
-  const found = differences(expected, 'theirs', result.view)
+  const found = differences(expected, 'theirs', result)
   const faults = arithmeticFaults(result, [draft, theirs])
   if (refusals.length === 0) faults.push(...faultsOf('wrong', found.values()), ...unasked(expected))
   else {
     const rows = new Map([...theirs.view].map(([id, { values }]) => [id, values]))
-    const changed = differences({ ...expected, theirs: rows, order: [] }, 'theirs', result.view)
+    const changed = differences({ ...expected, theirs: rows, order: [], unseen: [] }, 'theirs', result)
     // Some of a row's suggestions may be accepted and others not, which gives a title that nobody saw.
     const isWrong = (key: string): boolean => changed.has(key) && !key.endsWith(': title')
     faults.push(
@@ -133,7 +133,11 @@ export function judgeSuggestions(base: Base, draft: Version, theirs: Version): J
         [...found].flatMap(([key, detail]) => (isWrong(key) ? detail : [])),
       ),
     )
-    if (expected.clashes.length + expected.doubts.size === 0)
+    // A suggestion to delete a row may fairly answer that the row is gone.
+    const isGone = draft.edits.some(
+      ({ type, id }) => type === 'delete' && base.view.has(id) && !theirs.view.has(id),
+    )
+    if (expected.clashes.length + expected.doubts.size === 0 && !isGone)
       faults.push({ kind: 'needless', detail: `${refusals.length} refused without a clash` })
   }
   return {

@@ -6,15 +6,19 @@ import { applySuggestion, type SuggestionResult } from '#shared/text/merge/apply
 import { applyChoice, type ChoiceResult } from '#shared/text/merge/applying/resolve.ts'
 import { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
-import { mergeBacklog } from '../../../client/sync/merge/backlog.ts'
+import { mergeBacklog, type MergedBacklog } from '../../../client/sync/merge/backlog.ts'
 import { fork } from '../merge/replicas.ts'
 
 export type Merged = { doc: Y.Doc; conflicts: Conflict[] }
 
+/** Consumes `base`. */
+export const mergeUpdate = (base: Y.Doc, ours: Y.Doc, missed: Uint8Array): MergedBacklog =>
+  mergeBacklog(base, ours, [missed], 100 + ours.clientID)
+
 /** The device with `ours` returns to a server that has `theirs`. No argument is changed. */
 export function mergeOnReturn(base: Y.Doc, ours: Y.Doc, theirs: Y.Doc): Merged {
   const missed = Y.encodeStateAsUpdate(theirs, Y.encodeStateVector(base))
-  const { repair, conflicts } = mergeBacklog(fork(99, base), ours, [missed], 100 + ours.clientID)
+  const { repair, conflicts } = mergeUpdate(fork(99, base), ours, missed)
   const doc = fork(200 + ours.clientID, ours, theirs)
   if (repair !== null) Y.applyUpdate(doc, repair)
   return {

@@ -1,5 +1,6 @@
 /** What a member sees in the table. Each row is known by a word of its title, and never by `matchRows`. */
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { cellsOf } from '#shared/reading/table/cells.ts'
 import { costRows } from '#shared/reading/table/costRows.ts'
 import { taskTableOf } from '#shared/reading/table/table.ts'
 import { isTotalOfLines, sumsIn } from '#shared/writing/costs/sums.ts'
@@ -50,6 +51,8 @@ function listedRows({ plan, blocks }: ReadText): Row[] {
     )
     const values = {
       ...cells,
+      // The table shows a block's only goal with all of the block's words, those of a dropped goal included.
+      title: cellsOf(entry, plan.lang).title,
       kind,
       status: 'pending' in entry && entry.pending ? 'pending' : '',
       budget: cost ? String(cost.value) : own ? String(own.amount.value) : cells.budget,
