@@ -10,6 +10,7 @@ import { uint32 } from 'lib0/random'
 import * as Y from 'yjs'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
+import { EXCLUSIVE } from '#shared/text/exclusive.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import type { AccessMessage } from '#shared/wire/messages.ts'
 import { newId } from '../../lib/newId.ts'
@@ -303,7 +304,8 @@ export class Replica {
     const origin: unknown = transaction.origin
     const isOwn = !transaction.meta.has(FROM_DEVICE) && (origin === null || origin !== this.transport?.origin)
     if (!isOwn || transaction.changed.size === 0) return
-    const exclusive = origin === CHOSEN || changesStructure(transaction) || changesFigure(transaction)
+    const isDecision = origin === CHOSEN || transaction.meta.has(EXCLUSIVE)
+    const exclusive = isDecision || changesStructure(transaction) || changesFigure(transaction)
     this.changes.set(transaction, { places: changedBlockIds(transaction), exclusive })
   }
 

@@ -5,6 +5,7 @@ import { parseFix } from '#shared/plan/fix.ts'
 import { fixChanges } from '#shared/plan/fixAttributes.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { EXCLUSIVE } from '#shared/text/exclusive.ts'
 import { coveredBy } from '#shared/text/fromDoc.ts'
 import { at } from '#shared/text/merge/node.ts'
 import { SCHEMA_ATTRIBUTES } from '#shared/text/merge/tree.ts'
@@ -116,7 +117,8 @@ function applySteps(tree: EditableTree, steps: readonly Step[]): void {
 export function applyToDoc(doc: Y.Doc, { steps, verdicts }: Change, newId: () => BlockId): void {
   const tree = new EditableTree(doc.getXmlFragment(BODY), newId)
   applySteps(tree, steps)
-  doc.transact(() => {
+  doc.transact(({ meta }) => {
+    meta.set(EXCLUSIVE, true)
     tree.root.write()
     writeVerdicts(doc, verdicts)
   })
