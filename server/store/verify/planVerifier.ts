@@ -8,6 +8,7 @@ import { StoredVersion, versionChecksum } from '../history/versions.ts'
 import { applyAll, docOf } from '../text/apply.ts'
 import { unpackSnapshot } from '../text/snapshot.ts'
 import { RECOVERY_SESSION } from '../text/updateLog.ts'
+import { isStall } from './machineFault.ts'
 import type { Corruption } from './types.ts'
 
 // These schemas accept corrupt values, so that the verifier can name the row.
@@ -124,7 +125,8 @@ export class PlanVerifier {
       for (const client of Y.parseUpdateMeta(body).to.keys())
         if (!isCopy && !this.writers.has(client)) this.writers.set(client, author)
       applyAll(this.doc, [body])
-    } catch {
+    } catch (cause) {
+      if (isStall(cause)) throw cause
       return 'its update cannot be decoded'
     }
     return hasPendingUpdates(this.doc) ? 'its update lacks what came before it' : null
@@ -154,7 +156,8 @@ export class PlanVerifier {
       const same = isSame(doc, this.doc)
       doc.destroy()
       return same ? null : 'it is not what the log makes'
-    } catch {
+    } catch (cause) {
+      if (isStall(cause)) throw cause
       return 'its state cannot be decoded'
     }
   }

@@ -2,6 +2,7 @@ import { errorCode, errorMessage } from '../../lib/errors.ts'
 import type { Database } from '../database.ts'
 import { nativeHash } from '../files/files.ts'
 import type { Tables } from '../tables.ts'
+import { isMachineFault } from './machineFault.ts'
 import type { Corruption, Verification } from './types.ts'
 import { verifyRecord } from './verifyRecord.ts'
 import { verifyTexts } from './verifyTexts.ts'
@@ -36,7 +37,7 @@ export async function verifyStore(db: Database): Promise<Verification> {
       return { plans: await count('plans'), updates: await count('log'), events: await count('journal') }
     })
   } catch (cause) {
-    if (errorCode(cause) !== 'ERR_SQLITE_ERROR') throw cause
+    if (errorCode(cause) !== 'ERR_SQLITE_ERROR' || isMachineFault(cause)) throw cause
     return { corruption: corruptFile(errorMessage(cause)) }
   }
 }

@@ -2,6 +2,7 @@ import { type Kysely, sql } from 'kysely'
 import { PlanId } from '#shared/plan/ids.ts'
 import type { Database } from '../database.ts'
 import type { Tables } from '../tables.ts'
+import { isStall } from './machineFault.ts'
 import { PlanRows, PlanVerifier } from './planVerifier.ts'
 import type { Corruption } from './types.ts'
 
@@ -29,8 +30,20 @@ async function readPlanRows(query: Kysely<Tables & LogIndex>, plan: PlanId): Pro
       .innerJoin('plans', 'amends', 'plan')
       .select(['client', 'user'])
       .where('id', '=', plan)
+      // Emptying the trash removes an amendment's client ids with its text.
+      .where('purged_at', 'is', null)
       .execute(),
   })
+}
+
+/** Starts again after a stall, as when a laptop's lid was closed during the check. */
+function verifyPlan(plan: PlanId, rows: PlanRows, retries = 2): Corruption | null {
+  try {
+    return new PlanVerifier(plan).verify(rows)
+  } catch (cause) {
+    if (retries === 0 || !isStall(cause)) throw cause
+    return verifyPlan(plan, rows, retries - 1)
+  }
 }
 
 /** SQLite's row ids are consecutive across all plans, so a gap is a deleted row. */
@@ -65,7 +78,7 @@ export async function verifyTexts(db: Database): Promise<Corruption | null> {
   for (const { plan } of await referenced.orderBy('plan').execute()) {
     if (!PlanId.safeParse(plan).success || !existing.has(plan))
       return { table: 'plans', row: `id ${plan}`, why: 'there is no such plan' }
-    const corruption = new PlanVerifier(plan).verify(await readPlanRows(query, plan))
+    const corruption = verifyPlan(plan, await readPlanRows(query, plan))
     if (corruption !== null) return corruption
   }
   return db.engine === 'sqlite' ? findGap(db) : null

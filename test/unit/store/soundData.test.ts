@@ -1,6 +1,7 @@
 /** Sound data must never be called damaged. */
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { Script } from 'node:vm'
 import { gunzipSync } from 'node:zlib'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import * as Y from 'yjs'
@@ -13,6 +14,9 @@ import { writeDaily } from '../../../server/store/backup/writeDaily.ts'
 import { openStore } from '../../../server/store/open.ts'
 import { packSnapshot } from '../../../server/store/text/snapshot.ts'
 import { FRONT } from '#shared/text/schema.ts'
+import { PlanCreated } from '#shared/wire/api.ts'
+import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
+import { adopt } from '../../harness/adoption.ts'
 import { backupRoundTrip } from '../../harness/backupRoundTrip.ts'
 import { runCommand } from '../../harness/runCommand.ts'
 import { tempFolder } from '../../harness/tempFolder.ts'
@@ -100,4 +104,33 @@ test('[O4] a snapshot with the same clocks and another value is still damage', a
   other.getMap(FRONT).set('fields', 'inline')
   await app.store.texts.saveSnapshot(plan, 2, packSnapshot(other), app.clock)
   await expect(backupRoundTrip(app.folder)).rejects.toThrow('it is not what the log makes')
+})
+
+test('[O4] an amendment that was emptied from the trash is no damage', async () => {
+  const app = new TestApp()
+  const chair = await app.chair()
+  const plan = await chair.plan()
+  await adopt(chair, plan)
+  const { id } = (await chair.send('POST', `/plans/${plan}/amendment`)).as(PlanCreated).plan
+  for (const path of [`/plans/${id}`, `/trash/${id}`])
+    expect((await chair.send('DELETE', path)).said).toBe('200')
+  await backupRoundTrip(app.folder)
+})
+
+test('[O4] a computer that sleeps during the check is no damage', async () => {
+  const app = new TestApp()
+  await (await app.chair()).plan(SCHOOL_YEAR)
+  const run = vi.spyOn(Script.prototype, 'runInContext').mockImplementationOnce(() => {
+    throw Object.assign(new Error('timed out'), { code: 'ERR_SCRIPT_EXECUTION_TIMEOUT' })
+  })
+  onTestFinished(() => run.mockRestore())
+  expect(await app.store.verify()).toMatchObject({ plans: 1 })
+  expect(run).toHaveBeenCalledTimes(2)
+})
+
+test('[O4] a full disk fails the check, and is no verdict on the data', async () => {
+  const app = new TestApp()
+  const full = Object.assign(new Error('database or disk is full'), { code: 'ERR_SQLITE_ERROR', errcode: 13 })
+  vi.spyOn(app.store.maintenance, 'checkIntegrity').mockRejectedValue(full)
+  await expect(app.store.verify()).rejects.toBe(full)
 })
