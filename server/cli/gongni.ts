@@ -109,7 +109,7 @@ const COMMANDS: Record<string, Command> = {
     load: async () => (await import('./backup.ts')).backup,
   },
   restore: {
-    usage: ['FILE|FOLDER [--partial] [--data DIR]'],
+    usage: ['FILE|FOLDER [--partial] [--unverified] [--data DIR]'],
     summary: tr(
       '恢复备份，原来的数据另行保留；请先停止服务器',
       'Restore a backup and keep the previous data; stop the server first',

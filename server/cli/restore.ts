@@ -5,20 +5,33 @@ import { backupOwner, type MissingFile } from '#shared/wire/restore.ts'
 import { revokeAllApiTokens } from '../features/people/apiTokens.ts'
 import { errorMessage } from '../lib/errors.ts'
 import { bilingual, tr } from '../lib/locale.ts'
-import { listDailies } from '../store/backup/dailyList.ts'
+import { isUnverified, listDailies } from '../store/backup/dailyList.ts'
 import { findBackups } from '../store/backup/findBackups.ts'
 import { InvalidBackup, restoreBackup, restorePostgresBackup } from '../store/backup/restore.ts'
 import { createDataFolder, lockExclusive } from '../store/sqlite/folderLock.ts'
 import { command, prepareData, CliError } from './command.ts'
 import { confirmRestore, describeMissing } from './confirmRestore.ts'
 
-const OPTIONS = { partial: { type: 'boolean', default: false } } as const
+const OPTIONS = {
+  partial: { type: 'boolean', default: false },
+  unverified: { type: 'boolean', default: false },
+} as const
 
-/** The newest backup in a folder, unless it holds those of several installations. */
+/** The newest verified backup in a folder, unless it holds those of several installations. */
 async function newestIn(folder: string, data: string): Promise<string> {
-  const { backups: found } = await findBackups({ data, named: [folder], drives: [] })
+  const { backups: found, unverified } = await findBackups({ data, named: [folder], drives: [] })
   const newest = Array.from(Map.groupBy(found, backupOwner).values(), ([first]) => first ?? []).flat()
   const [only] = newest
+  const skipped = unverified.find(({ at }) => at > (only?.at ?? 0))?.file
+  if (skipped !== undefined)
+    console.error(
+      printable(
+        tr(
+          `${skipped} 是最新的一份，但没有通过检查，所以不选它。要用它，请写明这个文件并加上 --unverified。`,
+          `${skipped} is the newest, but failed its check and is passed over. To use it, name it and add --unverified.`,
+        ),
+      ),
+    )
   if (only === undefined)
     throw new CliError(
       tr(
@@ -48,8 +61,9 @@ async function requireFolder(file: string, missing: readonly MissingFile[]): Pro
 }
 
 /**
- * `restore FILE|FOLDER [--partial] [--data DIR]`: puts a backup in the place of the folder's data, which is kept beside it. It
- * begins a new epoch: what members' devices hold beyond the backup is set aside there, never mixed in.
+ * `restore FILE|FOLDER [--partial] [--unverified] [--data DIR]`: puts a backup in the place of the folder's data, which
+ * is kept beside it. It begins a new epoch: what members' devices hold beyond the backup is set aside there, never
+ * mixed in.
  */
 export const restore = command(OPTIONS, async ({ config, values, positionals: [given] }) => {
   if (given === undefined)
@@ -72,10 +86,15 @@ export const restore = command(OPTIONS, async ({ config, values, positionals: [g
     let revoked = 0
     const restoreInto = databaseUrl === null ? restoreBackup : restorePostgresBackup
     const { aside, lateError } = await restoreInto(name, databaseUrl ?? config.data, at, {
-      async confirm(undone, missing) {
+      async confirm(undone, missing, damage) {
         if (!values.partial) await requireFolder(name, missing)
+        if (damage !== null)
+          console.error(
+            tr(`注意：${damage}。损坏会一同恢复。`, `Warning: ${damage}. The damage is restored too.`),
+          )
         await confirmRestore(undone, undefined, missing)
       },
+      unverified: values.unverified,
       folders: config.backupDir === null ? [] : [config.backupDir],
       amend: async (store) => {
         revoked = await revokeAllApiTokens(store, at)
@@ -103,7 +122,10 @@ export const restore = command(OPTIONS, async ({ config, values, positionals: [g
         tr(
           `${name} 不是完好的备份：${cause.message}。原来的数据没有变，请用另一份备份。`,
           `${name} is not a valid backup: ${cause.message}. The data is unchanged; use another one.`,
-        ),
+        ) +
+          (isUnverified(name) && !values.unverified
+            ? tr('加上 --unverified 则连同损坏一起恢复。', ' --unverified restores it with its damage.')
+            : ''),
       )
     throw new CliError(
       tr(

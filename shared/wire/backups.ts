@@ -16,6 +16,8 @@ export const BackupStatus = z.object({
   failure: BackupFailure.nullable(),
   /** The last good one or the second copy is over three days old, or there is none and the last attempt failed. */
   isOverdue: z.boolean(),
+  /** While the data is damaged: when it was last saved all the same, as an unverified copy. */
+  unverifiedAt: z.number().optional(),
   /** The second copy alone, if a folder has been chosen for one. */
   copy: z
     .object({ lastGoodAt: z.number().nullable(), failure: CopyFailure.nullable(), isOverdue: z.boolean() })

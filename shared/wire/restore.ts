@@ -25,6 +25,8 @@ export const backupOwner = ({ installation, committees }: FoundBackup): string =
 /** Newest first. `canName`: the caller may name a folder. `unfinished`: the places that were too slow to search. */
 export const FoundBackups = z.object({
   backups: z.array(FoundBackup),
+  /** Daily copies that failed their check. */
+  unverified: z.array(FoundBackup).optional(),
   canName: z.boolean(),
   unfinished: z.array(z.string()).optional(),
 })
@@ -75,7 +77,9 @@ export const RestoreFailure = z.enum([
 ])
 export type RestoreFailure = z.infer<typeof RestoreFailure>
 
-export const BackupChoice = z.object({ file: Path })
+/** `unverified` accepts a backup that fails its check. */
+export const BackupChoice = z.object({ file: Path, unverified: z.boolean().optional() })
+export type BackupChoice = z.infer<typeof BackupChoice>
 
 export const BackupCheck = z.discriminatedUnion('state', [
   /** Ask again. */
@@ -86,6 +90,8 @@ export const BackupCheck = z.discriminatedUnion('state', [
     /** Null if the current data cannot be read. */
     undone: z.array(Undone).nullable(),
     missing: z.array(MissingFile).optional(),
+    /** It failed its check. Only a request with `unverified` gets this. */
+    isDamaged: z.literal(true).optional(),
     chairs: z.array(Chair),
   }),
 ])

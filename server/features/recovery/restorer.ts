@@ -3,6 +3,7 @@ import { dirname } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import type {
   BackupCheck,
+  BackupChoice,
   FoundBackups,
   RestoreFailure,
   RestoreRequest,
@@ -40,8 +41,7 @@ type Options = {
   onFault: (cause: unknown) => void
 }
 
-type Job = {
-  file: string
+type Job = BackupChoice & {
   staging: string
   check: Promise<BackupCheck>
   staged?: Staged
@@ -51,7 +51,7 @@ type Job = {
 const FAILURES: Record<string, RestoreFailure> = { ENOSPC: 'no-room', NEWER_SCHEMA: 'newer' }
 
 const isTrace = (name: string): boolean =>
-  name.startsWith(ASIDE_PREFIX) || /^(daily|rescued|before-upgrade)-.*\.sqlite$/.test(name)
+  name.startsWith(ASIDE_PREFIX) || /^(daily|unverified|rescued|before-upgrade)-.*\.sqlite$/.test(name)
 
 function namesIn(folder: string): string[] {
   try {
@@ -86,24 +86,32 @@ export class Restorer {
       folder !== undefined && isLocal
         ? { named: [typedPath(folder)], drives: [] }
         : { named: [data, copyFolder()], drives: isLocal ? drives : [] }
-    const { backups, unfinished } = await inWorker('findBackups', { data, ...places })
-    for (const { file } of backups) this.found.add(file)
-    return { backups, canName: isLocal, ...(unfinished.length > 0 && { unfinished }) }
+    const { backups, unverified, unfinished } = await inWorker('findBackups', { data, ...places })
+    for (const { file } of [...backups, ...unverified]) this.found.add(file)
+    return {
+      backups,
+      ...(unverified.length > 0 && { unverified }),
+      canName: isLocal,
+      ...(unfinished.length > 0 && { unfinished }),
+    }
   }
 
   /** Verifies a copy of the backup, and says what restoring it would undo. */
-  async check(file: string): Promise<BackupCheck> {
+  async check({ file, unverified }: BackupChoice): Promise<BackupCheck> {
     if (!this.found.has(file)) return { state: 'refused', failure: 'expired' }
-    const job = this.job?.file === file && !this.job.isAnswered ? this.job : this.begin(file)
+    const running = this.job?.isAnswered ? null : this.job
+    const job =
+      running?.file === file && running.unverified === unverified ? running : this.begin({ file, unverified })
     const check = await Promise.race([job.check, delay(ANSWER_MS, null, { ref: false })])
     job.isAnswered ||= check !== null
     return check ?? { state: 'checking' }
   }
 
-  async restore({ file, chair, partial }: RestoreRequest): Promise<RestoreResult> {
+  async restore({ file, chair, partial, unverified }: RestoreRequest): Promise<RestoreResult> {
     const { data, now, whileStopped, onFault } = this.options
     const { job } = this
     if (job?.file !== file || job.staged === undefined) return { failure: 'expired' }
+    if (job.staged.damage !== null && unverified !== true) return { failure: 'invalid' }
     if (job.staged.missing.length > 0 && partial !== true) return { failure: 'files-missing' }
     this.job = null
     const result: RestoreResult = { failure: null }
@@ -146,23 +154,24 @@ export class Restorer {
     }
   }
 
-  private begin(file: string): Job {
+  private begin(choice: BackupChoice): Job {
     this.discard()
     const { data, onFault } = this.options
     const staging = stagingIn(data).path
     const folders = [...new Set([...this.found].map((path) => dirname(path)))]
     const run = async (): Promise<BackupCheck> => {
-      const staged = await inWorker('stageBackup', { file, staging, data, folders })
+      const staged = await inWorker('stageBackup', { ...choice, staging, data, folders })
       const store = openStore(staging)
       const chairs = await listChairs(store).finally(store.maintenance.close)
       if (this.job !== job) return { state: 'refused', failure: 'expired' }
       job.staged = staged
       setTimeout(() => this.job === job && this.discard(), KEEP_MS).unref()
-      const { undone, missing } = staged
+      const { undone, missing, damage } = staged
       return {
         state: 'ready',
         undone,
         ...(missing.length > 0 && { missing }),
+        ...(damage !== null && { isDamaged: true }),
         chairs: chairs.map(({ chair }) => chair),
       }
     }
@@ -172,7 +181,7 @@ export class Restorer {
         return { state: 'refused', failure: FAILURES[failureCode(cause)] ?? 'invalid' }
       })
       .finally(() => job.staged ?? this.remove(job))
-    const job: Job = { file, staging, check }
+    const job: Job = { ...choice, staging, check }
     this.job = job
     return job
   }

@@ -36,10 +36,10 @@ export function startRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
   })
 
   handle(restoreApi.check, async ({ c, body }) => {
-    const { token, file } = await body()
+    const { token, ...choice } = await body()
     await requireEmpty(c, token)
     if (deps.restorer === undefined) throw new ApiError('not-found')
-    return deps.restorer.check(file)
+    return deps.restorer.check(choice)
   })
 
   handle(restoreApi.restore, async ({ c, body }) => {

@@ -1,6 +1,7 @@
-import { copyFileSync, existsSync, rmSync, statSync } from 'node:fs'
+import { copyFileSync, existsSync, rmSync, statSync, truncateSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { DatabaseSync } from 'node:sqlite'
+import { backup, DatabaseSync } from 'node:sqlite'
+import { errorMessage } from '../../lib/errors.ts'
 import { tr } from '../../lib/locale.ts'
 import { requireKnownSchema } from '../migrationFiles.ts'
 import { connectDatabase, openStore } from '../open.ts'
@@ -8,20 +9,26 @@ import { databaseFile, SqliteConnection } from '../sqlite/connection.ts'
 import { SCHEMA, schemaVersion } from '../sqlite/migrate.ts'
 import { SqliteDatabase } from '../sqlite/sqliteDatabase.ts'
 import { Store } from '../store.ts'
+import { isMachineFault } from '../verify/machineFault.ts'
 import { copyDatabase } from './copy.ts'
 import { renameWithRetry, requireRoom, syncDirectory, withinFileLimit, writeAtomically } from './disk.ts'
 import { stagingIn } from './staging.ts'
 
-class DamagedData extends Error {
+export class DamagedData extends Error {
   readonly code = 'DAMAGED'
 }
 
-/** Runs the checks of `verify-log` (RULES O4), and closes the store. */
-export async function requireIntact(store: Store): Promise<void> {
+/** Runs the checks of `verify-log` (RULES O4), and closes the store. Returns the first damage, or null. */
+export async function findDamage(store: Store): Promise<string | null> {
   const result = await store.verify().finally(store.maintenance.close)
-  if (!('corruption' in result)) return
+  if (!('corruption' in result)) return null
   const { table, row, why } = result.corruption
-  throw new DamagedData(`${tr('数据有损坏，', 'the data is damaged, ')}${table} (${row}): ${why}`)
+  return `${tr('数据有损坏，', 'the data is damaged, ')}${table} (${row}): ${why}`
+}
+
+async function requireIntact(store: Store): Promise<void> {
+  const damage = await findDamage(store)
+  if (damage !== null) throw new DamagedData(damage)
 }
 
 async function verifyCopy(file: string, schema: number, folder: string): Promise<void> {
@@ -38,27 +45,46 @@ async function verifyCopy(file: string, schema: number, folder: string): Promise
 const USED_BYTES = `SELECT (page_count - freelist_count) * page_size AS bytes
   FROM pragma_page_count, pragma_freelist_count, pragma_page_size`
 
-/**
- * Writes a consistent, verified copy of the database while others keep writing (RULES O3). `beforeRename` gets the
- * finished copy while an earlier `file` is still in place.
- */
-export function writeBackup(
-  folder: string,
-  file: string,
-  beforeRename?: (copy: string) => Promise<void>,
-): Promise<void> {
-  const copyTo = (part: string): number => {
-    using source = new DatabaseSync(databaseFile(folder), { timeout: 5_000 })
-    const bytes = Number(source.prepare(USED_BYTES).get()?.['bytes'])
-    requireRoom(dirname(file), bytes, folder)
-    withinFileLimit(dirname(file), bytes, () => void source.prepare('VACUUM INTO ?').run(part))
-    return schemaVersion(source)
-  }
-  return writeAtomically(file, async (part) => {
-    await verifyCopy(part, copyTo(part), folder)
-    await beforeRename?.(part)
-  })
+/** Copies one moment of the database into the empty file `part` while others keep writing. Returns its schema. */
+function copyInto(part: string, folder: string): number {
+  using source = new DatabaseSync(databaseFile(folder), { timeout: 5_000 })
+  const bytes = Number(source.prepare(USED_BYTES).get()?.['bytes'])
+  requireRoom(dirname(part), bytes, folder)
+  withinFileLimit(dirname(part), bytes, () => void source.prepare('VACUUM INTO ?').run(part))
+  return schemaVersion(source)
 }
+
+/** Copies in one step, because a write between two steps would start the copy again. */
+const ALL_PAGES = 2 ** 31 - 1
+
+/** Copies the pages as they are. Unlike VACUUM, this does not stop at a broken one. */
+async function copyPagesInto(part: string, folder: string): Promise<void> {
+  truncateSync(part)
+  requireRoom(dirname(part), statSync(databaseFile(folder)).size, folder)
+  using source = new DatabaseSync(databaseFile(folder), { timeout: 5_000 })
+  await backup(source, part, { rate: ALL_PAGES })
+  // In WAL mode, reading the copy would leave two more files beside it.
+  using copy = new DatabaseSync(part)
+  copy.exec('PRAGMA journal_mode=DELETE')
+}
+
+/** Fills the empty file `part` even from damaged data. Returns what is damaged, or null if the copy verifies. */
+export async function copyAndCheck(part: string, folder: string): Promise<string | null> {
+  let schema: number | undefined
+  try {
+    schema = copyInto(part, folder)
+    await verifyCopy(part, schema, folder)
+    return null
+  } catch (cause) {
+    if (isMachineFault(cause)) throw cause
+    if (schema === undefined) await copyPagesInto(part, folder)
+    return errorMessage(cause)
+  }
+}
+
+/** Writes a consistent, verified copy of the database, or nothing (RULES O3). */
+export const writeBackup = (folder: string, file: string): Promise<void> =>
+  writeAtomically(file, (part) => verifyCopy(part, copyInto(part, folder), folder))
 
 /** For a name that the next run may not use again, and so would not clear. */
 export async function writeNamedBackup(folder: string, file: string): Promise<void> {

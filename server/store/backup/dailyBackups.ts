@@ -6,14 +6,14 @@ import type { BackupFailure, BackupStatus, CopyFailure } from '#shared/wire/back
 import { failureCode } from '../../lib/errors.ts'
 import { Mutex } from '../../lib/mutex.ts'
 import type { Store } from '../store.ts'
-import { dailyAt, localBackups } from './dailyList.ts'
+import { dailyAt, localBackups, unverifiedAt } from './dailyList.ts'
 import { writeAtomically } from './disk.ts'
 import { inWorker } from './inWorker.ts'
 import type { DailyJob, DailyResult } from './writeDaily.ts'
 
 // What this computer remembers of the second copy while its drive is unplugged.
 
-const CopyRecord = z.object({ installation: z.string(), folder: z.string(), at: z.number() })
+const CopyRecord = z.object({ installation: z.string(), folder: z.string(), at: z.number().nullable() })
 type CopyRecord = z.infer<typeof CopyRecord>
 
 const recordFile = (data: string): string => join(data, 'second-copy.json')
@@ -50,6 +50,10 @@ type Options = {
 
 export type Chosen = { failure: CopyFailure | null; isShared?: boolean }
 
+/** `isWritten`: the folder has the day's backup, though perhaps an unverified one. */
+type Attempt = Chosen & { isWritten: boolean }
+type How = Pick<DailyJob, 'mayClaim' | 'ifDue'>
+
 const FAILURES: Record<string, CopyFailure> = {
   EFBIG: 'too-large',
   UNKNOWN_FOLDER: 'missing',
@@ -59,6 +63,10 @@ const FAILURES: Record<string, CopyFailure> = {
 
 const general = (failure: CopyFailure | null): BackupFailure | null =>
   failure === 'missing' || failure === 'too-large' ? 'unwritable' : failure
+
+/** Damage comes first, because the chair is told of it at once. */
+const worse = (local: CopyFailure | null, copy: CopyFailure | null): CopyFailure | null =>
+  copy === 'damaged' ? copy : (local ?? copy)
 
 /** Keeps one backup for each of the last `keep` days on which the server ran: beside the data, and in a chosen folder. */
 export class DailyBackups {
@@ -72,6 +80,8 @@ export class DailyBackups {
   private record: CopyRecord | null
   /** The newest local backup. After a restore, the database knows only an earlier one. */
   private newestAt: number | null = null
+  /** The last unverified copy, until the data verifies again. */
+  private unverifiedAt: number | undefined
 
   constructor(options: Options) {
     this.options = options
@@ -102,11 +112,11 @@ export class DailyBackups {
   async status(): Promise<BackupStatus> {
     const { store, keep } = this.options
     const own = this.age([this.newestAt, await store.meta.lastBackup()], this.failure)
-    if (keep === 0 || this.folder === this.local)
-      return { isDaily: keep > 0, ...own, failure: general(own.failure) }
-    const copy = this.age([this.record?.folder === this.folder ? this.record.at : null], this.copyFailure)
-    const failure = general(own.failure ?? copy.failure)
-    return { isDaily: true, ...own, failure, isOverdue: own.isOverdue || copy.isOverdue, copy }
+    const status = { isDaily: keep > 0, ...own, unverifiedAt: this.unverifiedAt }
+    if (keep === 0 || this.folder === this.local) return { ...status, failure: general(own.failure) }
+    const copy = this.age([this.copiedAt(this.folder)], this.copyFailure)
+    const failure = general(worse(own.failure, copy.failure))
+    return { ...status, failure, isOverdue: own.isOverdue || copy.isOverdue, copy }
   }
 
   /** Writes today's backups again, after one in progress. Returns why one failed, or null. */
@@ -120,8 +130,8 @@ export class DailyBackups {
       const refusal = await this.refusal()
       if (refusal !== null) return { failure: refusal }
       const folder = resolve(directory)
-      const chosen = await this.writeTo(folder, { mayClaim: true })
-      if (chosen.failure === null) [this.folder, this.copyFailure] = [folder, null]
+      const { isWritten, ...chosen } = await this.writeCopy(folder, { mayClaim: true })
+      if (isWritten) [this.folder, this.copyFailure] = [folder, chosen.failure]
       return chosen
     })
   }
@@ -148,35 +158,60 @@ export class DailyBackups {
     if (refusal !== null) return refusal
     // Backups are read from the file, which is then somebody else's copy.
     if (await store.maintenance.isReplaced()) return 'damaged'
-    const local = await this.writeTo(this.local, { mayClaim: true, ifDue: ifDue && this.failure === null })
-    this.failure = local.failure
+    await this.writeLocal(ifDue && this.failure === null)
     if (this.folder === this.local) return this.failure
     const { folder, record } = this
     const isNew = record?.folder !== folder || record.installation !== (await store.meta.installation())
     const mayClaim = isNew && (chosen ?? null) === null
-    const copy = await this.writeTo(folder, { mayClaim, ifDue: ifDue && this.copyFailure === null })
+    const copy = await this.writeCopy(folder, { mayClaim, ifDue: ifDue && this.copyFailure === null })
     this.copyFailure = copy.failure
-    return this.failure ?? this.copyFailure
+    return worse(this.failure, this.copyFailure)
   }
 
-  private async writeTo(directory: string, how: Pick<DailyJob, 'mayClaim' | 'ifDue'>): Promise<Chosen> {
+  private async writeLocal(ifDue: boolean): Promise<CopyFailure | null> {
+    this.failure = (await this.writeTo(this.local, { mayClaim: true, ifDue })).failure
+    return this.failure
+  }
+
+  /** If the copy fails its check, a new local backup tells whether the data or the drive is at fault. */
+  private async writeCopy(folder: string, how: How): Promise<Attempt> {
+    const copy = await this.writeTo(folder, how)
+    if (copy.failure !== 'damaged' || this.failure === 'damaged') return copy
+    return (await this.writeLocal(false)) === null ? { failure: 'unwritable', isWritten: false } : copy
+  }
+
+  private async writeTo(directory: string, how: How): Promise<Attempt> {
     const { store, data, keep, now, onBackup, onFault } = this.options
     const { write = (job) => inWorker('writeDaily', job) } = this.options
     try {
-      const { at, isWritten, isShared } = await write({ data, directory, keep, at: now(), ...how })
-      if (directory === this.local) this.newestAt = at
-      else {
-        this.record = { installation: await store.meta.installation(), folder: directory, at }
-        await saveCopyRecord(data, this.record).catch(onFault)
+      const { at, isWritten, isShared, damage } = await write({ data, directory, keep, at: now(), ...how })
+      if (directory !== this.local) await this.noteCopy(directory, damage === undefined ? at : null)
+      if (damage !== undefined) {
+        this.unverifiedAt = at
+        onFault(new Error(`${damage}; it was saved as ${unverifiedAt(at).name} in ${directory}`))
+        return { failure: 'damaged', isShared, isWritten: true }
       }
+      if (directory === this.local) [this.newestAt, this.unverifiedAt] = [at, undefined]
       if (isWritten) {
         await store.meta.setLastBackup(at).catch(onFault)
         onBackup(dailyAt(at).name)
       }
-      return { failure: null, isShared }
+      return { failure: null, isShared, isWritten: true }
     } catch (cause) {
       onFault(cause)
-      return { failure: FAILURES[failureCode(cause)] ?? 'unwritable' }
+      return { failure: FAILURES[failureCode(cause)] ?? 'unwritable', isWritten: false }
     }
+  }
+
+  /** Without `verifiedAt`, the folder keeps the time of its last verified backup. */
+  private async noteCopy(folder: string, verifiedAt: number | null): Promise<void> {
+    const { store, data, onFault } = this.options
+    const at = verifiedAt ?? this.copiedAt(folder)
+    this.record = { installation: await store.meta.installation(), folder, at }
+    await saveCopyRecord(data, this.record).catch(onFault)
+  }
+
+  private copiedAt(folder: string): number | null {
+    return this.record?.folder === folder ? this.record.at : null
   }
 }

@@ -1,18 +1,26 @@
 /** The daily backups in a folder, in the order in which they were written. A wrong clock makes their names lie. */
 import { readdir, readFile, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { z } from 'zod'
 import { localDate } from '../../lib/localDate.ts'
 import { writeAtomically } from './disk.ts'
 
 const LIST_FILE = 'order.json'
 /** Rotation touches only files with these names. */
-const NAME = /^daily-(\d{4}-\d\d-\d\d)(?:-replaced-[\da-f]{6})?\.sqlite$/
+const NAME = /^(?:daily|unverified)-(\d{4}-\d\d-\d\d)(?:-replaced-[\da-f]{6})?\.sqlite$/
 
 const Daily = z.object({ name: z.string(), at: z.number() })
 export type Daily = z.infer<typeof Daily>
 
 export const localBackups = (data: string): string => join(data, 'backups')
+
+/** A day's copy that failed its check. It is not named `daily-…`, so that no script takes it for a good one. */
+export const unverifiedAt = (at: number): Daily => ({
+  name: `unverified-${localDate(new Date(at))}.sqlite`,
+  at,
+})
+
+export const isUnverified = (file: string): boolean => basename(file).startsWith('unverified-')
 
 export const dailyAt = (at: number): Daily => ({ name: `daily-${localDate(new Date(at))}.sqlite`, at })
 

@@ -91,27 +91,35 @@ export function requireRoom(directory: string, bytes: number, data?: string): vo
   throw Object.assign(new Error(message), { code: 'ENOSPC' })
 }
 
-/** Has `write` fill a temporary file, which then replaces `file` durably. A failure leaves nothing behind. */
-export async function writeAtomically(
-  file: string,
-  write: (part: string) => void | Promise<void>,
-): Promise<void> {
+/** Gives `use` an empty temporary file beside `file`, and removes what is left of it afterwards. */
+export async function withPart<T>(file: string, use: (part: string) => Promise<T>): Promise<T> {
   const part = `${file}.part`
   const discard = (): void => {
-    for (const path of [part, `${part}-journal`]) rmSync(path, { force: true })
+    for (const suffix of ['', '-journal', '-wal', '-shm']) rmSync(part + suffix, { force: true })
   }
   discard()
   try {
     // Readable by the owner only, like the data folder.
     writeFileSync(part, '', { mode: 0o600, flag: 'wx' })
-    await write(part)
-    syncFile(part)
-    await renameWithRetry(part, file)
+    return await use(part)
   } finally {
     ifSupported(discard)
   }
+}
+
+/** Replaces `file` with `part` durably. */
+export async function putInPlace(part: string, file: string): Promise<void> {
+  syncFile(part)
+  await renameWithRetry(part, file)
   syncDirectory(dirname(file))
 }
+
+/** Has `write` fill a temporary file, which then replaces `file`. A failure leaves nothing behind. */
+export const writeAtomically = (file: string, write: (part: string) => void | Promise<void>): Promise<void> =>
+  withPart(file, async (part) => {
+    await write(part)
+    await putInPlace(part, file)
+  })
 
 /** A path as a person pastes it: Explorer's “Copy as path” adds quotes, and `E:` alone is not that drive's root. */
 export const typedPath = (text: string): string =>

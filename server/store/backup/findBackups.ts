@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import type { FoundBackup } from '#shared/wire/restore.ts'
 import { databaseFile } from '../sqlite/connection.ts'
-import { listDailies } from './dailyList.ts'
+import { isUnverified, listDailies } from './dailyList.ts'
 import { readOrigin } from './ownership.ts'
 
 /** Reaches /media/USER/STICK/FOLDER/gongni-ID. */
@@ -14,7 +14,7 @@ const MAX_FOLDERS = 500
 /** For each place. They are searched at the same time, and a request waits for it. */
 const SEARCH_MS = 6_000
 /** On a drive that nobody has named, other programs' databases are not opened. */
-const OWN_NAME = /^(daily-|before-upgrade-|rescued-|gongni).*\.sqlite$/
+const OWN_NAME = /^(daily-|unverified-|before-upgrade-|rescued-|gongni).*\.sqlite$/
 
 export type Search = {
   /** The data folder, whose database is no backup. */
@@ -90,11 +90,11 @@ async function describe(file: string): Promise<FoundBackup | null> {
   }
 }
 
-/** Newest first. `unfinished` are the places whose time ran out. */
+/** Newest first. Copies that failed their check are only in `unverified`. `unfinished` are the places whose time ran out. */
 export async function findBackups(
   { data, named, drives }: Search,
   disk = DISK,
-): Promise<{ backups: FoundBackup[]; unfinished: string[] }> {
+): Promise<{ backups: FoundBackup[]; unverified: FoundBackup[]; unfinished: string[] }> {
   const mounted = (await Promise.all(drives.map(drivesIn))).flat()
   const walks = await Promise.all([
     ...named.map((path) => walk(path, /\.sqlite$/, disk)),
@@ -104,8 +104,10 @@ export async function findBackups(
   const found: (FoundBackup | null)[] = []
   for (const file of new Set(files.map((path) => resolve(path))))
     if (!isSameFile(file, databaseFile(data))) found.push(await describe(file))
+  const all = found.filter((backup) => backup !== null).toSorted((one, other) => other.at - one.at)
   return {
-    backups: found.filter((backup) => backup !== null).toSorted((one, other) => other.at - one.at),
+    backups: all.filter(({ file }) => !isUnverified(file)),
+    unverified: all.filter(({ file }) => isUnverified(file)),
     unfinished: walks.filter(({ isFinished }) => !isFinished).map(({ root }) => root),
   }
 }

@@ -12,7 +12,7 @@ import { openStore } from '../open.ts'
 import { planScope } from '../record/journal.ts'
 import { databaseFile } from '../sqlite/connection.ts'
 import type { Store } from '../store.ts'
-import { requireIntact } from './backup.ts'
+import { DamagedData, findDamage } from './backup.ts'
 import { copyInstallation } from './copy.ts'
 import { listDailies, localBackups } from './dailyList.ts'
 import { ifSupported, requireRoom, syncDirectory, syncFile } from './disk.ts'
@@ -30,8 +30,11 @@ type StageJob = {
   data: string
   /** Further backup folders, which may hold a thin backup's files. */
   folders: readonly string[]
+  /** Accepts a backup that fails its check. */
+  unverified?: boolean | undefined
 }
-export type Staged = Comparison & { missing: MissingFile[] }
+/** `damage` is what the check found in an accepted backup. */
+export type Staged = Comparison & { missing: MissingFile[]; damage: string | null }
 
 /** With their plans' titles, and the names that reports give them. */
 async function describeMissing(staging: string, links: readonly Link[]): Promise<MissingFile[]> {
@@ -55,7 +58,7 @@ async function describeMissing(staging: string, links: readonly Link[]): Promise
 }
 
 /** Copies a backup into `staging`; completes, migrates and verifies it there; and compares it with the current data. */
-export async function stageBackup({ file, staging, data, folders }: StageJob): Promise<Staged> {
+export async function stageBackup({ file, staging, data, folders, unverified }: StageJob): Promise<Staged> {
   const staged = databaseFile(staging)
   requireRoom(staging, statSync(file).size)
   // A data folder that was copied from another computer may have its last edits in the write-ahead log.
@@ -78,9 +81,10 @@ export async function stageBackup({ file, staging, data, folders }: StageJob): P
       ...(await Promise.all(dailies)).flat(),
       databaseFile(data),
     ])
-    await requireIntact(openStore(staging))
+    const damage = await findDamage(openStore(staging))
+    if (damage !== null && unverified !== true) throw new DamagedData(damage)
     const missing = await describeMissing(staging, links)
-    return { ...compareWithCurrent(staged, databaseFile(data)), missing }
+    return { ...compareWithCurrent(staged, databaseFile(data)), missing, damage }
   } catch (cause) {
     if (failureCode(cause) === 'ENOSPC') throw cause
     throw Object.assign(new InvalidBackup(errorMessage(cause), { cause }), { code: failureCode(cause) })
@@ -109,11 +113,12 @@ export async function beginNewEpoch(
 }
 
 export type RestoreSteps = {
-  /** Called once the backup is verified, with null if the current data is unreadable. Throw to cancel. */
-  confirm: (undone: Undone[] | null, missing: MissingFile[]) => Promise<void>
+  /** Called once the backup is checked, with null if the current data is unreadable. Throw to cancel. */
+  confirm: (undone: Undone[] | null, missing: MissingFile[], damage: string | null) => Promise<void>
   /** Edits the data before it is put in place. */
   amend: (store: Store) => Promise<void>
   folders?: StageJob['folders']
+  unverified?: boolean
 }
 
 export type Restored = {
@@ -131,13 +136,13 @@ export async function restoreBackup(
   file: string,
   folder: string,
   at: number,
-  { confirm, amend, folders = [] }: RestoreSteps,
+  { confirm, amend, folders = [], unverified }: RestoreSteps,
 ): Promise<Restored> {
   const staging = stagingIn(folder).path
   let aside: string | null
   try {
-    const staged = await stageBackup({ file, staging, data: folder, folders })
-    await confirm(staged.undone, staged.missing)
+    const staged = await stageBackup({ file, staging, data: folder, folders, unverified })
+    await confirm(staged.undone, staged.missing, staged.damage)
     await beginNewEpoch(staging, staged, at, amend)
     aside = await swap(databaseFile(staging), folder, at)
   } catch (cause) {

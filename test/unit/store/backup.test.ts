@@ -2,7 +2,8 @@ import { spawnSync } from 'node:child_process'
 import { readdirSync, statSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { writeBackup, writeNamedBackup } from '../../../server/store/backup/backup.ts'
+import { copyAndCheck, writeNamedBackup } from '../../../server/store/backup/backup.ts'
+import { writeAtomically } from '../../../server/store/backup/disk.ts'
 import { stagingIn } from '../../../server/store/backup/staging.ts'
 import { tempFolder } from '../../harness/tempFolder.ts'
 import { TestApp } from '../../harness/testApp.ts'
@@ -10,7 +11,8 @@ import { TestApp } from '../../harness/testApp.ts'
 test('[O3] an unfinished backup file is readable only by its owner, and a failure removes it', async () => {
   const { folder } = new TestApp()
   const file = join(folder, 'backup')
-  const writing = writeBackup(folder, file, (part) => {
+  const writing = writeAtomically(file, async (part) => {
+    await copyAndCheck(part, folder)
     expect(statSync(part).mode & 0o777).toBe(0o600)
     throw new Error('cut off')
   })

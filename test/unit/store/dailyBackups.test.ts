@@ -3,75 +3,18 @@ import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { restore } from '../../../server/cli/restore.ts'
-import { writeBackup } from '../../../server/store/backup/backup.ts'
-import { DailyBackups } from '../../../server/store/backup/dailyBackups.ts'
 import { findBackups } from '../../../server/store/backup/findBackups.ts'
 import { writeDaily } from '../../../server/store/backup/writeDaily.ts'
 import { openStore } from '../../../server/store/open.ts'
 import { databaseFile } from '../../../server/store/sqlite/connection.ts'
 import { addPhoto, damage, holds } from '../../harness/backups.ts'
+import { day, setUp } from '../../harness/dailyBackups.ts'
 import { releasedFile, unpackReleased } from '../../harness/released.ts'
 import { runCommand } from '../../harness/runCommand.ts'
 import { tempFolder } from '../../harness/tempFolder.ts'
-import { TestApp } from '../../harness/testApp.ts'
 
 vi.mock('node:fs', async (original) => ({ ...(await original<typeof fs>()) }))
 afterEach(() => void vi.restoreAllMocks())
-
-const day = (number: number, year = 2027): string => `daily-${year}-03-${number}.sqlite`
-
-type Settings = {
-  existing?: string[]
-  keep?: number
-  isElsewhere?: boolean
-  inWorker?: boolean
-  chosen?: string
-}
-
-async function setUp({
-  existing = [],
-  keep = 2,
-  isElsewhere = false,
-  inWorker = false,
-  chosen,
-}: Settings = {}) {
-  const app = new TestApp()
-  const chair = await app.chair()
-  const plan = await chair.plan()
-  const directory = isElsewhere ? tempFolder() : join(app.folder, 'backups')
-  for (const name of existing) {
-    fs.mkdirSync(directory, { recursive: true })
-    await writeBackup(app.folder, join(directory, name))
-  }
-  const now = vi.fn(() => new Date(2027, 2, 15, 23, 30).getTime())
-  const options = {
-    store: app.store,
-    data: app.folder,
-    configured: directory,
-    chosen,
-    keep,
-    now,
-    onBackup: vi.fn(),
-    onFault: vi.fn(),
-  }
-  const backups = new DailyBackups(inWorker ? options : { ...options, write: writeDaily })
-  const listed = (folder = directory) => fs.globSync('*.sqlite*', { cwd: folder }).toSorted()
-  /** Starts and stops on this day, and lists the backups. */
-  const run = async (date = 15, year = 2027) => {
-    now.mockReturnValue(new Date(year, 2, date, 23, 30).getTime())
-    backups.start()
-    await backups.close()
-    return listed()
-  }
-  const copiesOf = (content: Buffer) =>
-    fs
-      .globSync(['*.sqlite', 'files/*'], { cwd: directory })
-      .filter((name) => holds(join(directory, name), content))
-      .toSorted()
-  const restoreDay = (date: number, data = tempFolder()) =>
-    runCommand(restore, join(directory, day(date)), '--data', data)
-  return { ...options, directory, app, chair, plan, backups, run, listed, copiesOf, restoreDay }
-}
 
 test('writes one valid backup a day and rotates only its own files', async () => {
   const existing = [day(10), day(11), `${day(12)}.part`, 'manual.sqlite']
@@ -109,7 +52,7 @@ test.each(['comment', 'photo'])('[O3] one damaged byte of a %s keeps the older b
   await run(15)
   app.db.checkpoint()
   damage(databaseFile(app.folder), kind === 'photo' ? bytes : Buffer.from('a remark to damage'))
-  expect(await run(16)).toEqual([day(15)])
+  expect(await run(16)).toEqual([day(15), 'unverified-2027-03-16.sqlite'])
   expect(await backups.status()).toMatchObject({ failure: 'damaged', isOverdue: false })
 })
 

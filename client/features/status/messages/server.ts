@@ -14,6 +14,7 @@ export const serverWords = messages({
       `最近一次完好的备份：${days === 0 ? '不到一天前' : `${days} 天前`}（${date}）。`,
     copyFailed: (date: string | null) =>
       `另存的一份没有成功${date === null ? '' : `（上次成功是 ${date}）`}：`,
+    unverified: (date: string) => `${date} 的数据仍已存了一份，标为“未通过检查”。`,
     replaced:
       '服务器的数据文件被别的程序替换或删除了，已停止保存。新的修改先留在这台设备上。请马上告诉管理服务器的同事。',
     noBackup: '还没有完好的备份。',
@@ -33,6 +34,7 @@ export const serverWords = messages({
     behindRecord: (server) =>
       `伺服器認為今天是 ${server}，但紀錄裡已有更晚的日期。請把執行共擬的那部電腦的時間調準。`,
     differs: (server, device) => `伺服器的日期是 ${server}，這部裝置是 ${device}。請把不準的一邊調準。`,
+    unverified: (date) => `${date} 的資料仍已存了一份，標為「未通過檢查」。`,
     replaced:
       '伺服器的資料檔被別的程式取代或刪除了，已停止儲存。新的修改先留在這部裝置上。請馬上告訴管理伺服器的同事。',
     notDaily: '這部伺服器不自動備份，由管理員負責。',
@@ -54,6 +56,7 @@ export const serverWords = messages({
     lastBackup: (days, date) =>
       `The last good backup is ${days === 0 ? 'less than a day' : days === 1 ? '1 day' : `${days} days`} old (${date}). `,
     copyFailed: (date) => `The second copy failed${date === null ? '' : ` (it last worked on ${date})`}. `,
+    unverified: (date) => `A copy was still saved on ${date}, and is named as unverified. `,
     replaced:
       'Another program has replaced or deleted the server’s data file, and it has stopped saving. New edits stay on this device. Tell whoever looks after the server now.',
     noBackup: 'There is no good backup yet. ',

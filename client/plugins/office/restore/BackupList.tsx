@@ -45,7 +45,7 @@ function Rows({
   )
 }
 
-/** The backups that the server can find: each installation's newest, and the others in a fold. */
+/** The backups that the server can find: each installation's newest, and the earlier and unverified ones in folds. */
 export function BackupList({
   source,
   signsIn = false,
@@ -59,7 +59,9 @@ export function BackupList({
   const [chosen, setChosen] = useState<FoundBackup | null>(null)
   const { data, error } = useServerData(`backups ${search.count}`, () => source.list(search.folder))
   const backups = data?.backups ?? []
-  if (isHiddenIfEmpty && search.count === 0 && backups.length === 0) return null
+  const unverified = data?.unverified ?? []
+  const isEmpty = backups.length + unverified.length === 0
+  if (isHiddenIfEmpty && search.count === 0 && isEmpty) return null
   const isNewest = (backup: FoundBackup): boolean =>
     backups.find((other) => backupOwner(other) === backupOwner(backup)) === backup
   const earlier = backups.filter((backup) => !isNewest(backup))
@@ -67,7 +69,7 @@ export function BackupList({
     <div className="stack gap-2">
       {heading}
       <ErrorNote error={error} />
-      {error === undefined && backups.length === 0 && (
+      {error === undefined && isEmpty && (
         <p role="status">
           {data === undefined ? words.searching : search.folder === undefined ? words.none : words.noneThere}
         </p>
@@ -80,6 +82,12 @@ export function BackupList({
         <details>
           <summary>{words.earlier(earlier.length)}</summary>
           <Rows backups={earlier} onChoose={setChosen} />
+        </details>
+      )}
+      {unverified.length > 0 && (
+        <details open={backups.length === 0}>
+          <summary>{words.unverified(unverified.length)}</summary>
+          <Rows backups={unverified} onChoose={setChosen} />
         </details>
       )}
       <p className="row">
@@ -107,6 +115,7 @@ export function BackupList({
         <RestoreDialog
           source={source}
           backup={chosen}
+          unverified={unverified.some(({ file }) => file === chosen.file)}
           signsIn={signsIn}
           onRestored={onRestored}
           onClose={() => setChosen(null)}

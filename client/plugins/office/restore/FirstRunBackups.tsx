@@ -10,7 +10,7 @@ import { type RestoreSource, whenRunning } from './restoreSource.ts'
 
 const byStartLink = (token: string): RestoreSource => ({
   list: (folder) => call(restoreApi.list, { body: { token, folder } }),
-  check: (file) => call(restoreApi.check, { body: { token, file } }),
+  check: (choice) => call(restoreApi.check, { body: { token, ...choice } }),
   async restore(request) {
     const result = await call(restoreApi.restore, { body: { token, ...request } })
     await whenRunning(() => call(serverApi.status))

@@ -1,6 +1,13 @@
 import { type ReactNode, useState } from 'react'
 import type { UserId } from '#shared/plan/ids.ts'
-import type { BackupCheck, FoundBackup, MissingFile, RestoreResult, Undone } from '#shared/wire/restore.ts'
+import type {
+  BackupCheck,
+  BackupChoice,
+  FoundBackup,
+  MissingFile,
+  RestoreResult,
+  Undone,
+} from '#shared/wire/restore.ts'
 import { commonWords } from '../../../i18n/common.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { localDateTime } from '../../../lib/dates.ts'
@@ -15,9 +22,9 @@ import type { RestoreSource } from './restoreSource.ts'
 
 export const backupTime = ({ at }: FoundBackup): string => localDateTime(at).replace('T', ' ')
 
-async function checkFully(source: RestoreSource, file: string): Promise<BackupCheck> {
-  const check = await source.check(file)
-  return check.state === 'checking' ? checkFully(source, file) : check
+async function checkFully(source: RestoreSource, choice: BackupChoice): Promise<BackupCheck> {
+  const check = await source.check(choice)
+  return check.state === 'checking' ? checkFully(source, choice) : check
 }
 
 function UndoneList({ undone }: { undone: Undone[] | null }): ReactNode {
@@ -45,12 +52,18 @@ function UndoneList({ undone }: { undone: Undone[] | null }): ReactNode {
   )
 }
 
-function MissingList({ missing }: { missing: readonly MissingFile[] }): ReactNode {
+function MissingList({
+  missing,
+  isDamaged,
+}: {
+  missing: readonly MissingFile[]
+  isDamaged: boolean
+}): ReactNode {
   const words = useMessages(restoreWords)
   const common = useMessages(commonWords)
   return (
     <div className="note tone-warn">
-      <strong>{words.missing(missing.length)}</strong> {words.missingHint}
+      <strong>{words[isDamaged ? 'alsoMissing' : 'missing'](missing.length)}</strong> {words.missingHint}
       <ul>
         {missing.map(({ hash, plan, title, name }) => (
           <li key={`${plan} ${hash}`}>{common.noted(name ?? words.image, title ?? common.untitled)}</li>
@@ -63,17 +76,26 @@ function MissingList({ missing }: { missing: readonly MissingFile[] }): ReactNod
 type Props = {
   source: RestoreSource
   backup: FoundBackup
+  /** It is listed as having failed its check, so the user knows of its damage. */
+  unverified: boolean
   signsIn: boolean
   onRestored: (result: RestoreResult) => void
   onClose: () => void
 }
 
 /** Has a backup verified, shows what it would undo, and restores it. */
-export function RestoreDialog({ source, backup, signsIn, onRestored, onClose }: Props): ReactNode {
+export function RestoreDialog({
+  source,
+  backup,
+  unverified,
+  signsIn,
+  onRestored,
+  onClose,
+}: Props): ReactNode {
   const words = useMessages(restoreWords)
   const common = useMessages(commonWords)
   const { file } = backup
-  const { data: check, error } = useServerData(file, () => checkFully(source, file), {
+  const { data: check, error } = useServerData(file, () => checkFully(source, { file, unverified }), {
     revalidateOnReconnect: false,
   })
   const task = useTask<RestoreResult>()
@@ -82,11 +104,12 @@ export function RestoreDialog({ source, backup, signsIn, onRestored, onClose }: 
   const chair = chairs.length === 1 ? chairs[0]?.id : picked
   const missing = check?.state === 'ready' ? check.missing : undefined
   const partial = missing !== undefined
+  const isDamaged = check?.state === 'ready' && check.isDamaged === true
   const failure = check?.state === 'refused' ? check.failure : task.result?.failure
   const isReady =
     check?.state === 'ready' && task.result === undefined && (chairs.length === 0 || chair !== undefined)
   const restore = async (): Promise<RestoreResult> => {
-    const result = await source.restore({ file, chair, partial })
+    const result = await source.restore({ file, chair, partial, unverified })
     if (result.failure === null) onRestored(result)
     return result
   }
@@ -99,14 +122,16 @@ export function RestoreDialog({ source, backup, signsIn, onRestored, onClose }: 
       isBusy={task.isRunning}
       action={
         <Button variant="primary" disabled={!isReady || task.isRunning} onClick={() => task.run(restore)}>
-          {partial ? words.confirmPartial : words.confirm}
+          {isDamaged ? words.confirmDamaged : partial ? words.confirmPartial : words.confirm}
         </Button>
       }
       onClose={onClose}
     >
       {check?.state === 'ready' && (
         <>
-          {partial ? <MissingList missing={missing} /> : <p>{words.intact}</p>}
+          {isDamaged && <p className="note tone-warn">{words.damaged}</p>}
+          {partial && <MissingList missing={missing} isDamaged={isDamaged} />}
+          {!isDamaged && !partial && <p>{words.intact}</p>}
           <p>{signsIn ? words.consequencesEmpty : words.consequences}</p>
           <UndoneList undone={check.undone} />
         </>

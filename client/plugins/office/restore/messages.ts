@@ -14,6 +14,7 @@ export const restoreWords = messages({
     comma: '、',
     contents: (time: string, plans: number, members: number) => `${time} · ${plans} 份文档 · ${members} 人`,
     earlier: (count: number) => `其他备份（${count} 份）`,
+    unverified: (count: number) => `未通过检查的备份（${count} 份）`,
     choose: '恢复…',
     confirmTitle: '恢复这份备份？',
     checking: '正在检查备份是否完好…',
@@ -21,6 +22,9 @@ export const restoreWords = messages({
     consequencesEmpty: '恢复后，正文、意见、表决、进展和成员都是备份时的样子。',
     intact: '备份完好。',
     missing: (count: number) => `这份备份缺少 ${count} 个照片或附件，其余完好。`,
+    damaged: '这份备份没有通过检查，里面的损坏会一同恢复，有的内容可能打不开。完好的备份都不合用时才选它。',
+    alsoMissing: (count: number) => `它还缺少 ${count} 个照片或附件。`,
+    confirmDamaged: '连同损坏一起恢复',
     missingHint: '较早的每日备份把照片存在备份文件夹里。还有别的备份盘，请先插上再重新查找。',
     image: '图片',
     confirmPartial: '不要这些文件，恢复',
@@ -77,6 +81,7 @@ export const restoreWords = messages({
     contents: (time, plans, members) =>
       `${time} · ${plans} ${plans === 1 ? 'document' : 'documents'} · ${members} ${members === 1 ? 'person' : 'people'}`,
     earlier: (count) => `Other backups (${count})`,
+    unverified: (count) => `Unverified backups (${count})`,
     choose: 'Restore…',
     confirmTitle: 'Restore this backup?',
     checking: 'Checking the backup…',
@@ -85,6 +90,10 @@ export const restoreWords = messages({
     consequencesEmpty: 'Texts, comments, votes, reports and members will be as they were then.',
     intact: 'The backup is intact.',
     missing: (count) => `The backup is intact, but for missing photos or attachments: ${count}.`,
+    damaged:
+      'This backup failed its check. Its damage is restored too, and some content may not open. Use it only if no good backup will do.',
+    alsoMissing: (count) => `It also lacks photos or attachments: ${count}.`,
+    confirmDamaged: 'Restore with the damage',
     missingHint:
       'Older daily backups keep them in the backup folder. If you have another backup drive, plug it in and look again.',
     image: 'Image',

@@ -1,9 +1,15 @@
-import type { BackupCheck, FoundBackups, RestoreRequest, RestoreResult } from '#shared/wire/restore.ts'
+import type {
+  BackupCheck,
+  BackupChoice,
+  FoundBackups,
+  RestoreRequest,
+  RestoreResult,
+} from '#shared/wire/restore.ts'
 
 /** The server's side of a restore. The first-run page and 设置 reach it in different ways. */
 export type RestoreSource = {
   list: (folder?: string) => Promise<FoundBackups>
-  check: (file: string) => Promise<BackupCheck>
+  check: (choice: BackupChoice) => Promise<BackupCheck>
   /** Resolves once the server is running again. */
   restore: (request: RestoreRequest) => Promise<RestoreResult>
 }

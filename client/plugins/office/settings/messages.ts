@@ -61,7 +61,7 @@ export const settingsWords = messages({
     startAgain: '要再用时，请双击共拟文件夹里的“启动共拟”。',
     failure: {
       'no-room': '那块磁盘快满了，放不下备份。',
-      damaged: '数据里发现损坏，没有生成新的备份；以前的备份都还保留着。',
+      damaged: '数据里发现损坏，没有生成完好的备份；以前的备份都还保留着。',
       unwritable: '这个文件夹写不进去。请检查路径，以及 U 盘是否插好。',
       off: '自动备份已关闭。',
       missing: '本机已备份，但找不到另存的文件夹。请插上原来的 U 盘；换了 U 盘请点“更改”。',
@@ -169,7 +169,7 @@ export const settingsWords = messages({
     startAgain: 'To start it again, double-click 启动共拟 in Gongni’s folder.',
     failure: {
       'no-room': 'That disk is too full for a backup.',
-      damaged: 'The data is damaged, so no backup was made. The earlier backups are being kept.',
+      damaged: 'The data is damaged, so no good backup was made. The earlier backups are being kept.',
       unwritable: 'That folder cannot be written. Check the path, and that its drive is plugged in.',
       off: 'Daily backups are off.',
       missing:

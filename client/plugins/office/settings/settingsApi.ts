@@ -32,6 +32,6 @@ export const changeSettings = async <Name extends SettingsChange>(
 
 export const settingsRestoreSource: RestoreSource = {
   list: async (folder) => settingsRestore.list.response.parse(await post('/restore/list', { folder })),
-  check: async (file) => settingsRestore.check.response.parse(await post('/restore/check', { file })),
+  check: async (choice) => settingsRestore.check.response.parse(await post('/restore/check', choice)),
   restore: async (request) => settingsRestore.restore.response.parse(await post('/restore/restore', request)),
 }

@@ -73,8 +73,11 @@ export function settingsActions(parts: Parts): SettingsActions {
         if (folder === undefined) return { failure: await backups.runNow() }
         const path = typedPath(folder)
         if (!isAbsolute(path)) return { failure: 'not-a-path' }
+        const before = backups.directory
         const chosen = await backups.changeDirectory(path)
-        if (chosen.failure === null) await settings.save({ backupFolder: backups.directory })
+        // A folder that took an unverified copy is used too.
+        if (chosen.failure === null || backups.directory !== before)
+          await settings.save({ backupFolder: backups.directory })
         return chosen
       },
       // The same right as `gongni chair-link`, which whoever can read the data folder has.

@@ -81,7 +81,7 @@ export function makeSettingsApp(
     c.json(await restorer.list((await readJson(c, list.body)).folder, true)),
   )
   app.post(`${SETTINGS_API}/restore/check`, async (c) =>
-    c.json(await restorer.check((await readJson(c, check.body)).file)),
+    c.json(await restorer.check(await readJson(c, check.body))),
   )
   app.post(`${SETTINGS_API}/restore/restore`, async (c) =>
     c.json(await restorer.restore(await readJson(c, restore.body))),
