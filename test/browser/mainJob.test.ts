@@ -4,10 +4,13 @@ import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { ExportFormat, ReportFormat } from '#shared/documents/export/formats.ts'
 import { MATERIAL_NAMES, MaterialKind } from '#shared/documents/papers/materials.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { FRONT } from '#shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { type Device, PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { source } from '../harness/programs.ts'
+import { openRaw } from '../harness/rawClient.ts'
 import { isUpdate, sentFrames } from '../harness/sentFrames.ts'
 import { download } from '../pages/controls.ts'
 
@@ -133,4 +136,11 @@ test('on plain http a plan is imported, co-written, edited offline, discussed, a
   await chair.replace('不少于', '12', '20')
   await materials.open()
   await expectPaper(chair, 'comparison')
+
+  // A stored state lists the highest client id first, so its front matter is in another order than the log's.
+  const second = await openRaw(people.member, PlanId.parse(chair.id))
+  second.doc.clientID = 2 ** 32 - 1
+  second.doc.getMap(FRONT).set('documentNumber', '青工〔2026〕2号')
+  await second.until(() => second.acked === second.sent)
+  second.close()
 })

@@ -16,10 +16,12 @@ import { foundCommittee } from '../harness/relayProcess.ts'
 import { ANCHOR } from '../harness/testApp.ts'
 import { logRows, startTestServer, textFor, withStore } from '../harness/testServer.ts'
 
-const { newDevice, ...shared } = await fullStack()
+const { newDevice } = await fullStack()
 
 test('comments arrive on the socket; an unknown kind of event offers a reload, which keeps a draft', async () => {
-  const { server, chair, member } = shared
+  // Its own server, because the unknown event would fail the check that ends the main journeys.
+  const { server, chair, member } = await startTestServer()
+  onTestFinished(() => server.remove())
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const laptop = await (await newDevice(member, { serviceWorker: true })).openPlan(plan)
   const { page, comments } = laptop

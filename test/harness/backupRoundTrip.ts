@@ -9,6 +9,9 @@ import { writeBackup } from '../../server/store/backup/backup.ts'
 import { restoreBackup } from '../../server/store/backup/restore.ts'
 import { openStore } from '../../server/store/open.ts'
 import { databaseFile } from '../../server/store/sqlite/connection.ts'
+import type { Store } from '../../server/store/store.ts'
+import { packSnapshot } from '../../server/store/text/snapshot.ts'
+import { PlanId } from '#shared/plan/ids.ts'
 
 /** What a restore changes on purpose: it begins a new epoch, and robots skip what happened before. */
 const KEPT_ROWS: Record<string, string> = {
@@ -32,6 +35,15 @@ function rowsIn(folder: string): Record<string, string[]> {
   )
 }
 
+/** A server does this sooner or later, but a test is too short for it. The backup then checks these states too. */
+async function snapshotEveryPlan({ texts, log }: Store, folder: string): Promise<void> {
+  using sqlite = new DatabaseSync(databaseFile(folder), { readOnly: true })
+  for (const { id } of sqlite.prepare('SELECT id FROM plans').all()) {
+    const plan = PlanId.parse(id)
+    await texts.saveSnapshot(plan, await log.head(plan), await texts.read(plan, undefined, packSnapshot), 0)
+  }
+}
+
 /**
  * Verifies the SQLite database in the folder `data`, backs it up, restores the backup elsewhere, and compares every
  * row. Throws at the first step that fails. Others may keep writing, but none may hold an exclusive lock. It uses no
@@ -47,8 +59,13 @@ export async function backupRoundTrip(data: string, temp = tmpdir()): Promise<vo
     live.prepare('VACUUM INTO ?').run(databaseFile(original))
   }
   const store = openStore(original)
-  const verification = await store.verify().finally(store.maintenance.close)
-  ok(!('corruption' in verification), `the data does not verify: ${JSON.stringify(verification)}`)
+  try {
+    const verification = await store.verify()
+    ok(!('corruption' in verification), `the data does not verify: ${JSON.stringify(verification)}`)
+    await snapshotEveryPlan(store, original)
+  } finally {
+    await store.maintenance.close()
+  }
 
   const file = join(work.path, 'backup.sqlite')
   await writeBackup(original, file)

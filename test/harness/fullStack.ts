@@ -5,15 +5,19 @@
  *   const phone = await open(member, await chair.createPlan(text), PHONE)
  *
  * Pages are on plain http under a name, so they are not a secure context and have no service worker.
+ * A main journey ends by verifying, backing up and restoring the shared server's data.
  * A test that stops the server starts its own with `startTestServer`, and uses `newDevice`.
  */
 import type { Browser, BrowserContext } from 'playwright-core'
-import { beforeEach, inject, onTestFinished } from 'vitest'
+import { afterAll, beforeEach, expect, inject, onTestFinished } from 'vitest'
 import { inviteFirstChair } from '../../server/features/people/invitations.ts'
+import { MAIN_JOURNEYS } from '../runner/sets.ts'
+import { backupRoundTrip } from './backupRoundTrip.ts'
 import { type ContextOptions, JOURNEY_SWITCHES, launch, newContext } from './browser.ts'
 import { Device } from './device.ts'
 import { diagnostics } from './diagnostics.ts'
 import { type PageOptions, PagePool } from './pagePool.ts'
+import { source } from './programs.ts'
 import { enter, type Person } from './relayProcess.ts'
 import { SharedServer } from './sharedServer.ts'
 import { withStore } from './testServer.ts'
@@ -63,7 +67,10 @@ async function newDevice(person: Person | null, options?: ContextOptions): Promi
   return device
 }
 
+const isMainJourney = (): boolean => MAIN_JOURNEYS.some((file) => source(file) === expect.getState().testPath)
+
 export async function fullStack() {
+  if (isMainJourney()) afterAll(() => backupRoundTrip(server.data))
   beforeEach(() => {
     diagnostics.serverLogs.set(server.data, server.followLog())
     onTestFinished(async ({ task }) => {
