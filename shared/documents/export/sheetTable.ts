@@ -1,5 +1,11 @@
 /** A cell of money that adds and subtracts others of its column, by the indexes of their rows. */
-export type Formula = { row: number; plus: readonly number[]; minus: readonly number[] }
+export type Formula = {
+  row: number
+  plus: readonly number[]
+  minus: readonly number[]
+  /** None of its rows has a figure yet. */
+  isEmpty: boolean
+}
 
 /** One sheet of a workbook: a table under a title and a few lines of summary. */
 export type SheetTable = {

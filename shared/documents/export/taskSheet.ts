@@ -68,9 +68,9 @@ function groupLines(table: TaskTable, grouping: Grouping): Line[] {
 function formulasOf(lines: readonly Line[]): Formula[] {
   const places = new Map(lines.map((line, index) => [line, index]))
   const rowsOf = (own: readonly Line[] = []): number[] => own.flatMap((line) => places.get(line) ?? [])
-  return lines.flatMap(({ terms }, row) =>
+  return lines.flatMap(({ terms, budget }, row) =>
     terms?.plus.length || terms?.minus?.length
-      ? { row, plus: rowsOf(terms.plus), minus: rowsOf(terms.minus) }
+      ? { row, plus: rowsOf(terms.plus), minus: rowsOf(terms.minus), isEmpty: budget === undefined }
       : [],
   )
 }

@@ -154,8 +154,8 @@ const asMoney = (money: CellObject): CellObject =>
     ? { ...money, format: Number.isInteger(money.value) ? '#,##0_)' : '#,##0.00_)' }
     : { ...money, ...(money.value !== undefined && { align: 'right' }) }
 
-/** The sum of a group that has no budgets yet, which shows nothing until one is typed in. */
-const EMPTY_SUM = { type: Number, value: 0, format: '#,##0_);-#,##0_);' } as const
+/** Makes the library write a cell for a sum that has no figures yet. `sumFormulas` empties it. */
+const EMPTY_SUM = { type: Number, value: 0, format: '#,##0_)' } as const
 
 function bodyRows({ rows, widths, sums }: SheetTable): Row[] {
   if (sums === undefined) return rows.map((row) => rowCells(row, widths))

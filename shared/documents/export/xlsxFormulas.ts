@@ -15,11 +15,18 @@ function rangesOf(rows: readonly number[], address: (row: number) => string): st
   })
 }
 
-function formulaText({ plus, minus }: Formula, address: (row: number) => string): string | null {
+/** An empty sum is the text "" until a figure is typed in. SUM skips a text, but a subtraction needs N() for it. */
+function formulaText(
+  { plus, minus, isEmpty }: Formula,
+  address: (row: number) => string,
+  emptyRows: ReadonlySet<number>,
+): string | null {
+  const term = (row: number): string => (emptyRows.has(row) ? `N(${address(row)})` : address(row))
+  if (minus.length > 0) return [plus.map(term).join('+'), ...minus.map(term)].join('-')
   const ranges = rangesOf(plus, address)
   if (ranges.length > MAX_ARGUMENTS) return null
   const added = ranges.join(',')
-  return minus.length > 0 ? [added, ...minus.map(address)].join('-') : `SUM(${added})`
+  return isEmpty ? `IF(COUNT(${added})=0,"",SUM(${added}))` : `SUM(${added})`
 }
 
 /** `sheets` are in the workbook's order, each with the number of rows above its table's body. */
@@ -31,11 +38,18 @@ export function sumFormulas(
     if (sums === undefined) return xml
     const address = (row: number): string =>
       String.fromCodePoint(65 + sums.column) + (stickyRowsCount + row + 1)
-    const formulas = new Map(sums.formulas.map((one) => [address(one.row), formulaText(one, address)]))
-    return xml.replace(/<c r="(\w+)"[^>]*>(?=<v>)/gu, (start, cell: string) => {
-      const formula = formulas.get(cell)
-      return formula ? `${start}<f>${formula}</f>` : start
-    })
+    const formulas = new Map(sums.formulas.map((one) => [address(one.row), one]))
+    const emptyRows = new Set(sums.formulas.flatMap(({ row, isEmpty }) => (isEmpty ? row : [])))
+    return xml.replace(
+      /(<c r="(\w+)"[^>]*)>(<v>[^<]*<\/v>)/gu,
+      (whole, start: string, cell: string, value: string) => {
+        const formula = formulas.get(cell)
+        if (formula === undefined) return whole
+        const text = formulaText(formula, address, emptyRows)
+        if (text === null) return formula.isEmpty ? `${start}>` : `${start}>${value}`
+        return formula.isEmpty ? `${start} t="str"><f>${text}</f><v></v>` : `${start}><f>${text}</f>${value}`
+      },
+    )
   }
   return { files: { transform: { 'xl/worksheets/sheet{id}.xml': { transform } } } }
 }

@@ -49,7 +49,7 @@ test('[R14] the workbook has the months with their sums, the total and the exces
     ['3月（2项）', 4000],
     [2, '春游', '3月', '李红、王芳', 4000, '100元×40人；地点：西山'],
     [3, '体检', '3月', '300元/人，未计入合计'],
-    ['4月（1项）', 0],
+    ['4月（1项）'],
     [4, '合唱', '4月 每周一次', '李红'],
     ['合计（4项）', 12_000],
     ['计划总预算', 10_000],
@@ -68,7 +68,7 @@ test('[R14] an entry with two owners is listed and paid under the first, and the
     ['王芳（1项），共同负责第1项', 8000],
     [3, '建成职工之家'],
     ['张强，共同负责第2项'],
-    ['没有负责人（1项）', 0],
+    ['没有负责人（1项）'],
     [4, '体检'],
     ['合计（4项）', 12_000],
   ])
@@ -98,10 +98,32 @@ test('subtotals, the total and the excess are formulas with stored values', asyn
   expect(formulasIn(await write(PLAN, 'xlsx'))).toEqual([
     'F3=SUM(F4)=8000',
     'F5=SUM(F6:F7)=4000',
-    'F8=SUM(F9)=0',
+    'F8=IF(COUNT(F9)=0,"",SUM(F9))=',
     'F10=SUM(F3,F5,F8)=12000',
     'F12=F10-F11=2000',
   ])
+})
+
+test.each([
+  ['month', '3月（2项）'],
+  ['owner', '李红（2项）'],
+  ['section', '一、月程安排（2项）'],
+] as const)('[R14] by %s, a group and a total without sums are empty, not 0', async (group, name) => {
+  const source = `2027年工作计划
+一、月程安排
+三月份：
+1、春游（负责人：李红）
+2、体检（负责人：李红）
+二、经费预算
+全年总预算1万元。`
+  const bytes = await write(source, 'xlsx', group)
+  expect((await rowsIn(bytes)).slice(2).filter(([first]) => typeof first === 'string')).toEqual([
+    [name],
+    ['合计（2项）'],
+    ['计划总预算', 10_000],
+    ['尚余', 10_000],
+  ])
+  expect(formulasIn(bytes).at(-1)).toBe('E8=E7-N(E6)=10000')
 })
 
 test('each currency has its own sum, and a plan without targets has no such column', async () => {
@@ -191,7 +213,7 @@ test('an adopted plan gives its frozen rows, with the meeting and the code', asy
 test('words that look like a formula stay text', async () => {
   const bytes = await write('=工作计划\n一、月程安排\n三月份：\n1、=SUM(A1:A9)春游', 'xlsx')
   expect((await rowsIn(bytes))[3]?.[1]).toBe('=SUM(A1:A9)春游')
-  expect(formulasIn(bytes)).toEqual(['E3=SUM(E4)=0', 'E5=SUM(E3)=0'])
+  expect(formulasIn(bytes)).toEqual(['E3=IF(COUNT(E4)=0,"",SUM(E4))=', 'E5=IF(COUNT(E3)=0,"",SUM(E3))='])
 })
 
 test('a plan without rows says so', async () => {
