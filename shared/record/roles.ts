@@ -4,6 +4,9 @@ import { z } from 'zod'
 export const Role = z.enum(['chair', 'member', 'delegate', 'reader'])
 export type Role = z.infer<typeof Role>
 
+export const isBelow = (role: Role, other: Role): boolean =>
+  Role.options.indexOf(role) > Role.options.indexOf(other)
+
 /** Who reads a withheld event: the chair and members, or everybody but guests. */
 export const Circle = z.enum(['writers', 'members'])
 export type Circle = z.infer<typeof Circle>

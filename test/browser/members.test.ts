@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
+import { TokenMade } from '#shared/wire/routes/tokens.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { PHONE } from '../harness/device.ts'
-import { fullStack } from '../harness/fullStack.ts'
+import { addCommittee, fullStack } from '../harness/fullStack.ts'
+import { Confirmation } from '../pages/dialogs.ts'
 
 const { chair, delegate, visit } = await fullStack()
 
@@ -30,4 +32,24 @@ test('on a phone, the chair narrows access, signs a device out and hands over', 
   await phone.account.signedInAs('周主席 · 委员').waitFor()
   await committee.item(/李老师.*主席/u).root.waitFor()
   await expect.poll(() => committee.roleSelects.count()).toBe(0)
+})
+
+test('[H5] demoting a chair first says that her tokens are revoked', async () => {
+  const first = await addCommittee()
+  const second = await first.bring('member', '孙老师')
+  const plan = await first.createPlan('一、工作目标')
+  await first.request('PATCH', `/members/${second.me.user.id}`, { role: 'chair' })
+  const made = await second.request('POST', `/plans/${plan}/tokens`, { name: '私人助手', role: 'member' })
+  const headers = { authorization: `Bearer ${TokenMade.parse(await made.json()).token}` }
+  const status = async () => (await second.request('GET', `/plans/${plan}/plan`, undefined, headers)).status
+
+  const phone = await visit(first, '/committee', PHONE)
+  const confirmation = new Confirmation(phone.page)
+  await phone.committee.setRole('孙老师', '会员')
+  await confirmation.shows('对方生成的令牌会立即失效')
+  await expectAccessible(confirmation)
+  expect(await status()).toBe(200)
+  await confirmation.submit()
+  await expect.poll(status).toBe(401)
+  await expect.poll(() => phone.committee.roleSelects.allInnerTexts()).toContain('会员')
 })

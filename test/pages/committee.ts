@@ -1,4 +1,5 @@
 import type { Download, Locator, Page } from 'playwright-core'
+import { choose } from './controls.ts'
 import { Confirmation, Dialog } from './dialogs.ts'
 import { Screen } from './screen.ts'
 
@@ -41,6 +42,10 @@ export class CommitteePage extends Screen {
       .getByRole('button', { name: '匿名' })
       .click()
     await this.confirmation.submit()
+  }
+
+  setRole(member: string, role: string): Promise<void> {
+    return choose(this.root.getByRole('combobox', { name: `${member}的身份` }), role)
   }
 
   async narrowAccess(): Promise<void> {

@@ -12,7 +12,7 @@ import { dayOf } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import type { Change } from '../../ui/change.ts'
-import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
+import { ConfirmButton, ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { TextArea } from '../../ui/Field.tsx'
 import { optionsOf, Select } from '../../ui/Select.tsx'
 import { useMe } from '../../ui/useMe.ts'
@@ -70,6 +70,11 @@ function AccessFields({
   const words = useMessages(accessWords)
   const people = useMessages(peopleWords)
   const common = useMessages(commonWords)
+  const committee = useMessages(committeeWords)
+  const [demotion, setDemotion] = useState<Role | null>(null)
+  const setRole = async (role: Role): Promise<void> => {
+    await change(call(memberApi.changeRole, { params: { user: member.id }, body: { role } }))
+  }
   const hasJoined = member.joinedAt !== null
   const roles = hasJoined || member.role === 'chair' ? Role.options : ListedRole.options
   return (
@@ -95,9 +100,20 @@ function AccessFields({
         value={member.guest ? 'guest' : member.role}
         onChange={(role: Role | 'guest') => {
           if (role === 'guest') return
-          change(call(memberApi.changeRole, { params: { user: member.id }, body: { role } })).catch(onError)
+          if (hasJoined && member.role === 'chair' && role !== 'chair') setDemotion(role)
+          else setRole(role).catch(onError)
         }}
       />
+      {demotion !== null && (
+        <ConfirmDialog
+          title={committee.demoteAsk(member.name, common.role[demotion])}
+          action={committee.demote}
+          onConfirm={() => setRole(demotion)}
+          onClose={() => setDemotion(null)}
+        >
+          {committee.demoteBody}
+        </ConfirmDialog>
+      )}
     </>
   )
 }

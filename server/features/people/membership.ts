@@ -1,7 +1,7 @@
 import type { CommitteeId, UserId } from '#shared/plan/ids.ts'
 import { CommitteeEventBody } from '#shared/record/events.ts'
 import { mayChangeRole, mayInvite } from '#shared/record/permissions.ts'
-import type { Role } from '#shared/record/roles.ts'
+import { isBelow, type Role } from '#shared/record/roles.ts'
 import type { MemberRow } from '#shared/wire/api.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { Session } from '../../store/people/sessions.ts'
@@ -64,6 +64,7 @@ async function addUnclaimed(
   return members.slice(before)
 }
 
+/** A lower role revokes the tokens that the person made, which would let her keep the access that she loses (RULES H5). */
 export function changeRole(services: Services, by: Session, user: UserId, role: Role): Promise<MemberRow> {
   const { store } = services
   return actAs(services, by, mayChangeRole, async (caller, at) => {
@@ -72,6 +73,7 @@ export function changeRole(services: Services, by: Session, user: UserId, role: 
     if (role !== 'chair') await requireOtherChair(store, caller, user)
     await store.members.setRole(caller.committee, user, role)
     await store.journal.audit(caller, at, { kind: 'role', user, role })
+    if (isBelow(role, member.role)) await revokeTokensOf(store, caller, user, at)
     return requireMember(store, caller, user)
   })
 }

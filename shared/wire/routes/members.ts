@@ -48,7 +48,7 @@ export const memberApi = {
   changeRole: {
     method: 'PATCH',
     path: '/members/:user',
-    summary: "Change a member's role",
+    summary: "Change a member's role; a lower one revokes the tokens that they made",
     auth: 'session',
     role: mayChangeRole,
     params: UserParams,
@@ -77,7 +77,7 @@ export const memberApi = {
   handOver: {
     method: 'POST',
     path: '/members/:user/handover',
-    summary: 'Make a member the chair, and the caller a member',
+    summary: 'Make a member the chair, and the caller a member, whose tokens are revoked',
     auth: 'session',
     role: mayChangeRole,
     params: UserParams,

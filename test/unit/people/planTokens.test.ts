@@ -61,6 +61,52 @@ test('[H5] removing a chair revokes the tokens that they made, and no others', a
   expect((await kept.send('GET', '/plan')).said).toBe('200')
 })
 
+/** A committee whose member is a second chair, with a token of each. */
+async function twoChairs() {
+  const app = new TestApp()
+  const { chair, member, plan } = await app.committee()
+  const path = `/members/${(await member.me()).user.id}`
+  await chair.send('PATCH', path, { role: 'chair' })
+  const tokens = [
+    await makeToken(chair, plan, '预算助手', 'member'),
+    await makeToken(member, plan, '私人助手', 'member'),
+  ]
+  const answers = (): Promise<string[]> =>
+    Promise.all(tokens.map(async (token) => (await token.send('GET', '/events')).said))
+  return { app, chair, member, path, answers }
+}
+
+test.each(['member', 'delegate', 'reader'])(
+  '[H5] making a chair a %s revokes her tokens for good, and no others',
+  async (role) => {
+    const { app, chair, path, answers } = await twoChairs()
+    await chair.send('PATCH', path, { role: 'chair' })
+    expect(await answers()).toEqual(['200', '200'])
+    await chair.send('PATCH', path, { role })
+    await chair.send('PATCH', path, { role: 'chair' })
+    expect(await answers()).toEqual(['200', '401 signed-out'])
+    const { committee, user } = await chair.me()
+    expect(await app.store.journal.all(committeeScope(committee.id), ['token-revoked'])).toMatchObject([
+      { body: { by: user.id } },
+    ])
+  },
+)
+
+test('[H5] handing over the chair revokes one’s own tokens, and a refused demotion revokes none', async () => {
+  const { chair, member, path, answers } = await twoChairs()
+  await chair.send('POST', `${path}/handover`)
+  expect((await member.send('PATCH', path, { role: 'reader' })).said).toBe('403 not-allowed')
+  expect(await answers()).toEqual(['401 signed-out', '200'])
+})
+
+test('[H5] a token that outlasted a demotion in an earlier release ends with the next one', async () => {
+  const { app, chair, member, path, answers } = await twoChairs()
+  const { committee, user } = await member.me()
+  await app.store.members.setRole(committee.id, user.id, 'member')
+  await chair.send('PATCH', path, { role: 'delegate' })
+  expect(await answers()).toEqual(['200', '401 signed-out'])
+})
+
 test.each([
   [{ name: '李 文', role: 'delegate' }, '409 name-taken'],
   [{ name: ' \u200b', role: 'delegate' }, '400 malformed'],

@@ -11,7 +11,11 @@ export const committeeWords = messages({
     moreFor: (name: string) => `${name}的更多操作`,
     handOver: '移交主席',
     handOverAsk: (name: string) => `把主席移交给“${name}”吗？`,
-    handOverBody: '您将成为委员，不能再管理成员或提交表决，也不能自己改回。请先确认对方能登录。',
+    handOverBody:
+      '您将成为委员，不能再管理成员或提交表决，也不能自己改回。您生成的令牌会失效。请先确认对方能登录。',
+    demote: '更改身份',
+    demoteAsk: (name: string, role: string) => `把“${name}”改为${role}吗？`,
+    demoteBody: '对方不再是主席。对方生成的令牌会立即失效，用到它们的程序需要新令牌。',
     rename: '改名',
     renameAsk: (name: string) => `给“${name}”改名`,
     newName: '改为',
@@ -31,6 +35,7 @@ export const committeeWords = messages({
   'zh-Hant': {
     narrowAsk: '只讓他們看分享的與已通過的計畫嗎？',
     handOverAsk: (name: string) => `要把主席移交給「${name}」嗎？`,
+    demoteAsk: (name: string, role: string) => `要把「${name}」改為${role}嗎？`,
     renameAsk: (name: string) => `為「${name}」改名`,
     renameBody: '計畫正文與已有的表決紀錄仍使用原來的名字。',
     signOutAsk: (device: string) => `要讓「${device}」登出嗎？`,
@@ -46,7 +51,11 @@ export const committeeWords = messages({
     handOver: 'Hand over the chair',
     handOverAsk: (name: string) => `Hand over the chair to ${name}?`,
     handOverBody:
-      'You become a member and can no longer manage people or call a vote. You cannot undo this, so check that they can sign in.',
+      'You become a member and can no longer manage people or call a vote. Tokens that you made are revoked. You cannot undo this, so check that they can sign in.',
+    demote: 'Change the role',
+    demoteAsk: (name: string, role: string) => `Change ${name}’s role to ${role}?`,
+    demoteBody:
+      'They stop being a chair. Tokens that they made are revoked at once, so programs that use them need new ones.',
     rename: 'Rename',
     renameAsk: (name: string) => `Rename “${name}”`,
     newName: 'New name',
