@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { z } from 'zod'
 import { token as tokenCommand } from '../../server/cli/token.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { MAX_SOCKETS_PER_SESSION } from '#shared/plan/limits.ts'
+import { TokenMade } from '#shared/wire/routes/tokens.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { gongni } from '../harness/command.ts'
 import { runCommand } from '../harness/runCommand.ts'
@@ -126,4 +127,45 @@ test('[W12][H8] a token needs no Origin, and is refused with a foreign one', asy
   expect(await post({})).not.toContain('foreign-origin')
   for (const origin of ['https://elsewhere.example', 'null'])
     expect(await post({ origin })).toContain('foreign-origin')
+})
+
+test('[P7] programs that hold all of a plan’s connections leave people theirs', async () => {
+  const { server, chair, member } = await startTestServer({ GONGNI_SOCKETS_PER_PLAN: '3' })
+  onTestFinished(() => server.remove())
+  const plan = await chair.createPlan(SCHOOL_YEAR)
+  const tokenFor = async (name: string): Promise<string> => {
+    const made = await chair.request('POST', `/plans/${plan}/tokens`, { name, role: 'reader' })
+    return TokenMade.parse(await made.json()).token
+  }
+  const [first, second] = [await tokenFor('看板'), await tokenFor('提醒')]
+  const script = await openRaw(chair, plan, { bearer: first })
+  const headers = { authorization: `Bearer ${second}` }
+  const waits = [1, 2, 3].map(() =>
+    chair.request('GET', `/plans/${plan}/head?seq=1&wait=55`, undefined, headers),
+  )
+  expect((await Promise.race(waits)).status).toBe(429)
+
+  const tabs = [await openRaw(chair, plan), await openRaw(member, plan)]
+  expect(tabs[0]?.text()).toBe(script.text())
+  expect(await (await chair.request('GET', `/plans/${plan}/export/csv`)).text()).toContain('新会员入会')
+  expect((await openClosed(chair, plan, { bearer: first })).closed).toBe(1013)
+  tabs.push(await vi.waitFor(() => openRaw(member, plan), 30_000))
+  expect((await openClosed(chair, plan)).closed).toBe(1013)
+
+  tabs[0]?.type('主席写的')
+  expect((await Promise.all(waits)).map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([
+    200, 200, 429,
+  ])
+  for (const client of [script, ...tabs]) client.close()
+})
+
+test('[H5] demoting a chair closes the sockets of her tokens', async () => {
+  const { chair } = fixture
+  const other = await chair.bring('member', '孙老师')
+  const plan = await chair.createPlan(SCHOOL_YEAR)
+  await chair.request('PATCH', `/members/${other.me.user.id}`, { role: 'chair' })
+  const made = await other.request('POST', `/plans/${plan}/tokens`, { name: '私人助手', role: 'member' })
+  const script = await openRaw(other, plan, { bearer: TokenMade.parse(await made.json()).token })
+  await chair.request('PATCH', `/members/${other.me.user.id}`, { role: 'reader' })
+  await expect.poll(() => script.closed).toBe(1008)
 })

@@ -27,6 +27,8 @@ export class ConnectionLimiter {
   private readonly byUser = new Map<UserId, Usage>()
   private readonly bySession = new Map<string, number>()
   private readonly byPlan = new Map<PlanId, number>()
+  /** The part of `byPlan` that is not tokens'. */
+  private readonly peopleByPlan = new Map<PlanId, number>()
   sockets = 0
   private readonly limits: Limits
 
@@ -37,14 +39,20 @@ export class ConnectionLimiter {
     this.metrics = metrics
   }
 
-  /** Returns null if the user, session or plan is at its limit. */
+  /**
+   * Returns null if the user, session or plan is at its limit. For a person, only people's connections count towards
+   * the plan's limit, so programs cannot lock her out.
+   */
   acquire(user: UserId, session: string, plan: PlanId): Slot | null {
     const { socketsPerSession, socketsPerToken, socketsPerPlan } = this.limits
-    const max = isTokenSession(session) ? socketsPerToken : socketsPerSession
+    const isProgram = isTokenSession(session)
+    const max = isProgram ? socketsPerToken : socketsPerSession
     const usage = this.byUser.get(user) ?? { sockets: 0, buffered: 0 }
     const inSession = this.bySession.get(session) ?? 0
     const inPlan = this.byPlan.get(plan) ?? 0
-    if (usage.sockets >= max * MAX_DEVICES || inSession >= max || inPlan >= socketsPerPlan) {
+    const people = this.peopleByPlan.get(plan) ?? 0
+    const isPlanFull = (isProgram ? inPlan : people) >= socketsPerPlan
+    if (usage.sockets >= max * MAX_DEVICES || inSession >= max || isPlanFull) {
       this.metrics?.refused(plan, 'too-many')
       return null
     }
@@ -53,6 +61,7 @@ export class ConnectionLimiter {
     this.byUser.set(user, usage)
     this.bySession.set(session, inSession + 1)
     this.byPlan.set(plan, inPlan + 1)
+    if (!isProgram) this.peopleByPlan.set(plan, people + 1)
     let own = 0
     const clearBuffered = (): void => {
       usage.buffered -= own
@@ -73,6 +82,7 @@ export class ConnectionLimiter {
         if (usage.sockets === 0) this.byUser.delete(user)
         decrement(this.bySession, session)
         decrement(this.byPlan, plan)
+        if (!isProgram) decrement(this.peopleByPlan, plan)
       },
     }
   }
