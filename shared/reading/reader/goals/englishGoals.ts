@@ -1,5 +1,6 @@
 import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
+import { MONEY_GOAL } from '../values/budgetWords.ts'
 import { CURRENCY_AFTER, CURRENCY_BEFORE } from '../values/currencies.ts'
 import type { Span } from '../text/clauses.ts'
 import { datesIn } from '../phrases/dates.ts'
@@ -13,8 +14,6 @@ import { isEnglishCondition } from './conditions.ts'
 /** Figures of English goals: at least 20 new members, 90% participation, two workshops. */
 
 const TRAILING_CURRENCY = withFlags('i', pattern`^\s?${CURRENCY_AFTER}`)
-const MONEY_GOAL =
-  /\b(?:rais|fundrais|collect|sav|donat|award|pay|giv|earn|secur|generat|attract|win|obtain)(?:e|es|ed|ing|s)?\b/iu
 const AT_LEAST = ['at least', 'no fewer than', 'no less than', 'a minimum of', 'more than', 'over', 'above']
 const AT_MOST = [
   'at most',

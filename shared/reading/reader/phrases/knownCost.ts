@@ -1,10 +1,11 @@
 /**
  * Whether the words around a sum are known to be about a cost. Income, balances and limits have too many wordings to
- * list, so these lists name costs instead. A word that they lack then gives a question, not a wrong total.
+ * list, so these lists name costs instead. A word that they lack then gives a question, not a wrong total. Only a
+ * task's bare price, which no word governs, needs none of them.
  */
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
-import { BUDGET_NOUNS, INCOME_WORD } from '../values/budgetWords.ts'
-import { isNeutral } from '../values/freeWords.ts'
+import { BUDGET_NOUNS, FUND_NAME, INCOME_WORD, MONEY_GOAL, MONEY_WORD } from '../values/budgetWords.ts'
+import { isNeutral, RELATIVE } from '../values/freeWords.ts'
 import { BOUND_AFTER, BOUND_BEFORE, RATE_BEFORE } from '../values/numbers.ts'
 
 /** 共花900元, but not 插花900元. */
@@ -72,8 +73,9 @@ const OTHER_YEAR = /[去上往前]年(?!级)|决算|\blast year/iu
 const SEEKS_MONEY = withFlags(
   'i',
   INCOME_WORD,
-  words`申[请领] 补[助贴] 收 缴 捐`,
-  /\b(?:appl[yi]|grant|rais|collect)/u,
+  words`申[请领] 补[助贴] 收 缴 捐 卖 借支 盈余 结存`,
+  /\b(?:appl[yi]|grant|rais|collect|sell|subsid|bursar|loan|borrow|refund|deposit|receiv|claim|takings)/u,
+  /\b(?:sales?|subs|owe[sd]?|cash|gift aid|(?:carr\w+|brought) (?:forward|over))\b/u,
 )
 
 const CLAUSE_END = /[，;]|(?<![合兼])并|,(?!\d)/u
@@ -121,4 +123,24 @@ export function isKnownCost(lead: string, sum: string, after: string): boolean {
   if (OTHER_YEAR.test(earlier.at(-1) ?? '')) return false
   if (isCalledCost || /\p{L}/u.test(rest) || earlier.length === 0) return true
   return isWork(lead)
+}
+
+/** One name, and then a space, punctuation or a limit. A second name would be the sum's label: 清点球台 残值 900元. */
+const NAME_THEN_GAP =
+  /^\s*((?:[\p{L}\d'’“”"《》&、-]|(?<!\p{Script=Han}) (?![\s–—-]))*?[\p{L}\d'’”"》])((?:[\s，,:(【|–—-]|控制在)*)$/u
+/** Without punctuation, these make the sum an object: "Tickets for £900", "Stall should make £900". */
+const TAKES_OBJECT = /\b(?:for|on|to|from|of|at|with|is|are|(?:to|will|should|must|[Ww]e) [a-z]+)$/u
+/** The name is one of money, or says what happens to it. The last character shows that in 资助, 利息 and 残值. */
+const NAMES_MONEY = withFlags('i', FUND_NAME, MONEY_WORD, MONEY_GOAL, RELATIVE, /(?<!福)[助息利值额票励]$/u)
+
+/**
+ * Whether a task is only a name and its price: 插花 1200元, "Summer fair, up to £400". A Chinese name must be set apart,
+ * or be followed by a limit, because its last word may be a verb: 退回900元. The parts are as for `isKnownCost`.
+ */
+export function isBarePrice(lead: string, sum: string, after: string): boolean {
+  const [, name, gap = ''] = NAME_THEN_GAP.exec(lead.replace(LEAD_IN, '')) ?? []
+  if (name === undefined || /^\s*\p{L}/u.test(after)) return false
+  if (gap === '' && BOUND_BEFORE.exec(sum)?.index !== 0) return false
+  if (gap.trim() === '' && TAKES_OBJECT.test(name)) return false
+  return !NAMES_MONEY.test(name) && !SEEKS_MONEY.test(lead + after) && !OTHER_YEAR.test(after)
 }

@@ -5,7 +5,7 @@ import { BUDGET_NOUNS, BUDGET_WORD } from '../values/budgetWords.ts'
 import { isNeutral } from '../values/freeWords.ts'
 import { BOUND_BEFORE, plainForm } from '../values/numbers.ts'
 import { moneyIn, type Sum } from '../values/proseSums.ts'
-import { isKnownCost } from './knownCost.ts'
+import { isBarePrice, isKnownCost } from './knownCost.ts'
 
 /** Between a word for spending and its sum: 预算约为, a budget of up to. */
 const LINK = pattern`(?:${[BUDGET_NOUNS, words`[为是约共需] 共?计 预[计估] 资金 控制在 of is at will be`, /[: ]/u, BOUND_BEFORE]}){0,8}$`
@@ -82,11 +82,21 @@ export function isSpent(written: string, sum: Sum): boolean {
   return SPENDS.test(clause) || SPENT_AFTER.test(after) || (name !== undefined && isNeutral(name))
 }
 
-/** Whether a sum counts without asking: it is spent, and no unknown word may make it something else. */
-export function isCost(written: string, sum: Sum): boolean {
+/** A sum's sentence, in plain form: the words before the sum, its own, and those after it. */
+function sentenceParts(written: string, sum: Sum): [lead: string, sum: string, after: string] {
   const { lead, after } = wordsAround(written, sum)
-  const sentence = lead.split(/[。\n]|\. /u).at(-1) ?? ''
-  return isSpent(written, sum) && isKnownCost(sentence, plainForm(written.slice(sum.start, sum.end)), after)
+  return [lead.split(/[。\n]|\. /u).at(-1) ?? '', plainForm(written.slice(sum.start, sum.end)), after]
+}
+
+/** Whether a sum counts without asking: it is spent, and no unknown word may make it something else. */
+export const isCost = (written: string, sum: Sum): boolean =>
+  isSpent(written, sum) && isKnownCost(...sentenceParts(written, sum))
+
+/** Whether no word governs a task's sum, or only a limit does. A minimum is more often a target. */
+function isTaskPrice(written: string, sum: Sum): boolean {
+  if (sum.role !== 'sum' || sum.amount.comparator === '>=' || sum.start >= CONTEXT) return false
+  const parts = sentenceParts(written, sum)
+  return !NO_COST.test(parts.join('')) && isBarePrice(...parts)
 }
 
 /** Whether a sum is a threshold, a price for each of several things, or covers work that is listed elsewhere. */
@@ -98,6 +108,6 @@ export function isQualified(written: string, sum: Sum): boolean {
 /** The doubt about a text's sum, unless that is plainly all that its work costs. */
 export function spendingDoubt(text: string, sum = moneyIn(text)[0]): MonthlyItem['doubt'] {
   if (sum === undefined) return null
-  if (!isQualified(text, sum) && isCost(text, sum)) return null
+  if (!isQualified(text, sum) && (isCost(text, sum) || isTaskPrice(text, sum))) return null
   return { reason: 'unclear-sum', readings: [text.slice(sum.start, sum.end)] }
 }

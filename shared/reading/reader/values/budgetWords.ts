@@ -19,3 +19,8 @@ export const SPENDING_WORD = pattern`${words`支出 开支 费用`}|\b${words`co
 /** Heads a list or a column of money that comes in, or that is left over. */
 export const INCOME_WORD = pattern`${words`收入 来源 筹措 结[余转] 余额 赞助 拨入 (?:上级|财政|行政|政府).{0,4}(?:补[助贴]|拨)`}|\b${words`
   income revenues? receipts funding fundraising proceeds profits? surplus balance sponsorships?`}\b`
+/** Ends a name that is one of money, whoever pays it: 押金, 报名费, council grant. */
+export const FUND_NAME = pattern`[费款金]$|\b${words`cost fee fund grant budget reserve`}s?$`
+/** A verb whose sum is a goal, and no cost. */
+export const MONEY_GOAL =
+  /\b(?:rais|fundrais|collect|sav|donat|award|pay|giv|earn|secur|generat|attract|win|obtain)(?:e|es|ed|ing|s)?\b/iu

@@ -6,7 +6,7 @@
 import { times } from '#shared/plan/numerals.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
-import { BUDGET_NOUNS, TOTAL } from './budgetWords.ts'
+import { BUDGET_NOUNS, FUND_NAME, TOTAL } from './budgetWords.ts'
 import { HAS_CURRENCY, inWordsOf, PREFIX } from './currencies.ts'
 import { isNeutral, RELATIVE } from './freeWords.ts'
 import {
@@ -31,9 +31,10 @@ const LEAD_IN = withFlags(
 /** A part's name ends in who pays or what is bought. Other names may be alternatives, which do not add up: 住院500元，生育800元. */
 const NAME = withFlags(
   'i',
-  pattern`${words`[费款金品料餐水服] 工会 行政 单位 公司 企业 学校 上级 财政 自筹 补[助贴] 赞助 支[出持付] 列支 承担 拨付 出资? 专项 预算
+  FUND_NAME,
+  pattern`${words`[品料餐水服] 工会 行政 单位 公司 企业 学校 上级 财政 自筹 补[助贴] 赞助 支[出持付] 列支 承担 拨付 出资? 专项 预算
     场地 交通 住宿 餐饮 服装 器材 道具 设备 物资 宣传 印刷 保险 门票 图书 [租包]车 布置 培训 活动 蛋糕 水果 其他`}$`,
-  pattern`\b${words`cost fee fund grant budget reserve hire venue hall room food drink catering refreshment prize gift travel
+  pattern`\b${words`hire venue hall room food drink catering refreshment prize gift travel
     transport coach printing material equipment supplies insurance union PTA school council employer sponsor`}s?$`,
 )
 /** Remarks that leave a sum unchanged: 用于购书, 含税, 从工会经费列支, for prizes. */

@@ -1,7 +1,10 @@
+import { parse } from 'csv-parse/sync'
+import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { newEntry } from '#shared/writing/fields/entry.ts'
 import { rewriteEntry } from '#shared/writing/fields/rewrite.ts'
+import { exportDoc, importDoc } from '../../../harness/exporting.ts'
 import { importOf } from '../../../harness/importing.ts'
 import { planOf } from '../../../harness/reading.ts'
 
@@ -76,6 +79,75 @@ test.each([
   const { plan, questions } = await importOf(inMarch(task))
   expect(totalBudget(plan)).toMatchObject({ sums: [], notes: [{ reason: 'doubt' }] })
   expect(questions).toContain(`amount ${task}`)
+})
+
+test.each([
+  '插花 900元',
+  '插花（900元）',
+  '茶藝：900元',
+  '包粽子，900元',
+  '亲子烘焙、陶艺 — 约900元',
+  '“三八”拔河 900元，何静负责',
+  '插花，不超过900元',
+  '插花不超过900元',
+  '插花，控制在900元以内',
+  "Leavers' disco £900",
+  'Year 6 leavers’ summer disco - £900',
+  'Trip to London £900',
+  'Take the choir to Leeds (£900)',
+  'Bingo £900 (Owner: Nina)',
+  'Summer fair, up to £900',
+  'Summer fair: no more than £900',
+  'Summer fair £900 max',
+])('[R14] no word governs the sum of %s, or only a limit does, so it is counted', (task) =>
+  expect(totalOf(inMarch(task))).toBe(900),
+)
+
+test.each([
+  '上级补助 900元',
+  '区总工会资助 900元',
+  '账户余额：900元',
+  '报名费 900元',
+  '押金（900元）',
+  '利息 900元',
+  '义卖 900元',
+  '清点球台，残值：900元',
+  '退回900元',
+  '插花 900元，学员自付',
+  '插花 900元（上级补助）',
+  '插花 900元（去年）',
+  '插花，超过900元',
+  'Council grant £900',
+  'Membership fees £900',
+  'Course fee, up to £900',
+  'Opening balance £900',
+  'Carried forward £900',
+  'Borrow up to £900',
+  'Cake sale £900',
+  'Win £900',
+  'Aim for £900',
+  'Stall should make £900',
+  'Summer fair, at least £900',
+])('[R14] %s is no bare price, and is not counted unasked', (task) => {
+  const plan = planOf(inMarch(task))
+  expect(totalBudget(plan).sums).toEqual([])
+  expect(plan.budget?.leftOut).toMatchObject([{ isDecided: false }])
+})
+
+test.each([
+  ['2027年工作计划\n一、月度安排\n5月 插花 1200元\n6月 读书', '经费', ['1200', '']],
+  [
+    "Work plan 2027\nSchedule\nJuly\n- Leavers' disco £150\n- Summer fair, up to £400",
+    'Amount',
+    ['150', '400'],
+  ],
+])('[R14] the exports of %j have its bare prices, as those of 0.6 had', async (text, column, sums) => {
+  const doc = importDoc(text)
+  const csv = Buffer.from((await exportDoc(doc, 'csv')).bytes)
+  const rows = parse<Record<string, string>>(csv, { bom: true, columns: true })
+  expect(rows.map((row) => row[column])).toEqual(sums)
+  const [items] = await readExcelFile(Buffer.from((await exportDoc(doc, 'xlsx')).bytes))
+  expect(items?.data.slice(1).map((row) => row[4])).toEqual(sums.map((sum) => Number(sum) || null))
 })
 
 test('[R14] an undated line with an unknown kind of sum is no cost', () => {
