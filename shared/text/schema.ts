@@ -25,9 +25,10 @@ import { FIX_ATTRIBUTES, ITEM_FIX_ATTRIBUTES } from '#shared/plan/fixAttributes.
  *    The marks `superscript`, `subscript` and `red`. Text blocks and tables have `page` (shared/plan/layout.ts).
  *    Cells have `widths` (shared/plan/columns.ts). TipTap's `colwidth` stays unread: older texts may hold it, and
  *    printing it would change their fingerprints.
+ * 10: drafts are read differently, so a page of 9 would put another fingerprint to the vote than the server's.
  */
-export const SCHEMA_VERSION = 9
-/** The last version that changed the text itself. Later ones changed only stored changes, which pages apply. */
+export const SCHEMA_VERSION = 10
+/** The last version that changed the text itself. Later ones changed only what pages make of it and of stored changes. */
 export const TEXT_SCHEMA = 8
 
 export { BODY, FRONT, NODE_DEPTH } from './roots.ts'

@@ -132,4 +132,14 @@ test('[W13] a page that the upgraded relay will not sync with shows one notice, 
   expect(await page.locator('body').innerHTML()).not.toContain('可以继续写')
   expect(await laptop.readOnlyText.innerText()).toContain('安全生产全年')
   expect(await textFor(chair, plan)).not.toContain('安全生产全年')
+
+  // The server might read the text differently, so the page asks for a reload and sends no fingerprint.
+  const { adoption } = laptop
+  await adoption.openForm()
+  await adoption.form.setMethod(/已开会/u)
+  await adoption.form.setCounts({ 应到: 5 })
+  await adoption.form.setUnanimous()
+  await adoption.form.adoptButton.click()
+  await adoption.form.shows('页面版本太旧')
+  expect(await (await chair.request('GET', `/plans/${plan}/events`)).text()).not.toContain('meeting-recorded')
 })

@@ -7,6 +7,7 @@ import { exceededLimit } from '#shared/wire/exceededLimit.ts'
 import { ApiError } from '../../api/errors.ts'
 import { waitUntil } from '../../lib/waitUntil.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import { isOutdated } from '../../sync/session/outdated.ts'
 
 const RESPONSE_TIMEOUT_MS = 10_000
 
@@ -28,6 +29,8 @@ export async function sendStep(me: Me, session: PlanSession, event: AdoptionEven
     body,
   )
   if (invalid !== null) throw new ApiError(codeOf(invalid))
+  // A newer server may read the same text differently, and would answer that it has changed.
+  if (opensRound(body) && isOutdated(session.access.get())) throw new ApiError('old-schema')
 
   const superseded = journal.waiting
     .get()

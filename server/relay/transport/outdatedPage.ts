@@ -1,6 +1,7 @@
 /**
  * Tells a page of an earlier release from a program that offers the same subprotocol. The page knows the text, but would
- * misapply stored changes, so it must reload before it syncs. The program syncs, even if it runs in a browser.
+ * misapply stored changes or read a draft differently, so it must reload before it syncs. The program syncs, even if it
+ * runs in a browser.
  */
 import * as decoding from 'lib0/decoding'
 import { SCHEMA_VERSION, TEXT_SCHEMA } from '#shared/text/schema.ts'

@@ -55,7 +55,7 @@ export const ballotWords = messages({
     unsentHint: '已存本机，联网后自动提交，以服务器确认为准。',
     undo: '撤销',
     refused: (step: string) => `“${step}”没有生效。`,
-    refusedTextChanged: '提交前正文已被修改，请核对后重新提交。',
+    refusedTextChanged: '提交前正文已被修改，或共拟更新后读法有变，请核对后重新提交。',
     discardFile: '已下载的通过稿请先不要使用。',
     resubmit: '重新提交',
     dismiss: '不再提示',
@@ -71,7 +71,7 @@ export const ballotWords = messages({
     tallyChanged: '主席剛更改了票數，請關閉後重新核對。',
     unsentHint: '已存於本機，連線後自動送出，以伺服器確認為準。',
     undo: '復原',
-    refusedTextChanged: '送出前內文已被修改，請核對後重新送出。',
+    refusedTextChanged: '送出前內文已被修改，或共擬更新後讀法有變，請核對後重新送出。',
     resubmit: '重新送出',
   },
   en: {
@@ -126,7 +126,8 @@ export const ballotWords = messages({
     unsentHint: 'Saved on this device and sent when you reconnect. It counts once the server accepts it.',
     undo: 'Undo',
     refused: (step) => `“${step}” did not take effect.`,
-    refusedTextChanged: 'The text changed before it arrived. Review the text and submit again.',
+    refusedTextChanged:
+      'The text changed before it arrived, or an update of Gongni reads it differently. Review the text and submit again.',
     discardFile: 'Do not use any adopted copy that you downloaded.',
     resubmit: 'Submit again',
     dismiss: 'Dismiss',
