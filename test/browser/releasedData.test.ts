@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { TypedPlan } from '#shared/wire/routes/typedPlan.ts'
 import { contextOf, openPlanPage, prepareContext, signIn } from '../harness/browser.ts'
 import { Device } from '../harness/device.ts'
 import { browser } from '../harness/fullStack.ts'
@@ -15,6 +16,7 @@ import {
   startOnReleased,
 } from '../harness/released.ts'
 import { Confirmation } from '../pages/dialogs.ts'
+import { DraftsNote } from '../pages/drafts.ts'
 import { RecoveryPages } from '../pages/recovery.ts'
 
 /** Today's server on a release's database, and a browser with the member's store of the same moment. */
@@ -235,4 +237,102 @@ test('[P3][L11] a member imports her recovery file of b4ee23c in another browser
   await new RecoveryPages(page).chooseOwn({ name, mimeType: '', buffer: releasedFile('b4ee23c', name) })
   await new Confirmation(page).submit()
   await expect.poll(() => textFor(member, expected.plans.draft)).toMatch(TABLE_EDITS)
+})
+
+const typedPlan = async (person: Person, plan: string) =>
+  TypedPlan.parse(await getJson(person, `/plans/${plan}/plan`)).plan
+
+/** Waits for the member's edits of 4cc5ad1's `draft`, each on its own row and beside the chair's. */
+async function expectTableEdits(member: Person, plan: string): Promise<void> {
+  await expect.poll(() => textFor(member, plan)).toContain('合计1700元')
+  const { monthly, costs, budget } = await typedPlan(member, plan)
+  const rowOf = (words: string) => {
+    const { months, owners, amount } =
+      monthly.find(({ task }) => task.includes(words)) ?? expect.unreachable(words)
+    return [months, owners, amount?.value]
+  }
+  expect(['健步走', '高温慰问', '女职工', '体检', '登山'].map(rowOf)).toEqual([
+    [[4], [], undefined],
+    [[7], [], 900],
+    [[3], ['周主席'], 2000],
+    [[10], ['李老师'], 4500],
+    [[10], [], undefined],
+  ])
+  expect(costs?.map(({ amount }) => amount.value)).toEqual([1200, 500])
+  expect(budget?.leftOut).toMatchObject([{ quote: '5000元', isDecided: true }])
+}
+
+test('[P3] unsynced table edits in a browser store of 4cc5ad1 reach their rows, and its drafts and suggestion still apply', async () => {
+  const { expected, member, context } = await upgrade('4cc5ad1')
+  const { draft, decided, drafted } = expected.plans
+  const device = new Device(await context.newPage(), member.server.origin)
+  const { comments, suggesting, table } = device
+
+  await device.openPlan(draft)
+  await expectTableEdits(member, draft)
+  await device.ready()
+  expect((await typedPlan(member, draft)).conflicts).toBeUndefined()
+
+  await device.openPlan(decided)
+  await expect.poll(() => new DraftsNote(device.page).lines()).toEqual(['负责人 慰问女职工 · 赵老'])
+  await comments.open()
+  await comments.thread('我来负责').decide('采纳')
+  await expect.poll(() => textFor(member, decided)).toContain('运动会（负责人：王代表；经费：2600元）')
+  await table.openTab()
+  await table.row('女职工').edit('owners')
+  await expect.poll(() => table.input.inputValue()).toBe('赵老')
+  await device.press('End')
+  await device.type('师', '')
+  await expect.poll(() => textFor(member, decided)).toContain('慰问女职工（负责人：赵老师；经费：2000元）')
+
+  await device.openPlan(drafted)
+  await suggesting.keptNote.click('继续修改')
+  await suggesting.submit(1)
+  await comments.thread('2200').decide('采纳')
+  await expect.poll(() => textFor(member, drafted)).toContain('慰问女职工（经费：2200元）')
+})
+
+test.each([
+  {
+    button: '保留',
+    letterhead: '青杨路小学工会委员会',
+    text: /女职工（经费：3000元）/u,
+    costs: [1200, 800, 5000],
+  },
+  { button: '采用', letterhead: '青杨路小学工会文件', text: /女职工（经费：2500元）/u, costs: [1200, 800] },
+])(
+  '[L7][O5] $button settles each conflict that 4cc5ad1 left open',
+  async ({ button, letterhead, text, costs }) => {
+    const { expected, member, context } = await upgrade('4cc5ad1')
+    const plan = expected.plans.conflicts
+    const device = await new Device(await context.newPage(), member.server.origin).openPlan(plan)
+    const countOpen = async () => (await typedPlan(member, plan)).conflicts?.length ?? 0
+
+    await device.check.open()
+    expect(await countOpen()).toBe(5)
+    for (let open = 5; open > 0; open = await countOpen()) {
+      const buttons = device.check.button(button)
+      const shown = await vi.waitUntil(() => buttons.count(), 60_000)
+      await buttons.first().click()
+      await expect.poll(() => buttons.count()).toBeLessThan(shown)
+      await expect.poll(countOpen).toBeLessThan(open)
+    }
+    await device.ready()
+    expect(await textFor(member, plan)).toMatch(text)
+    expect(await device.editor.masthead('红头').inputValue()).toBe(letterhead)
+    const settled = await typedPlan(member, plan)
+    expect(settled.costs?.map(({ amount }) => amount.value)).toEqual(costs)
+    expect(settled.budget?.leftOut.filter(({ isDecided }) => !isDecided)).toEqual([])
+  },
+)
+
+test('[P3][L11] a member imports her recovery file of 4cc5ad1 in another browser', async () => {
+  const { expected, member } = await upgrade('4cc5ad1')
+  const context = await contextOf(await browser(), member)
+  onTestFinished(() => context.close())
+  const { page } = await new Device(await context.newPage(), member.server.origin).goto('/device')
+  const name = 'member.recovery'
+  await new RecoveryPages(page).chooseOwn({ name, mimeType: '', buffer: releasedFile('4cc5ad1', name) })
+  await new Confirmation(page).submit()
+  await expectTableEdits(member, expected.plans.draft)
 })
