@@ -1,4 +1,7 @@
-/** Runs the commands of docs/develop/scripting.md in one shell. A JSON block is the output of the block before it. */
+/**
+ * Runs the commands of docs/develop/scripting.md and then of docs/develop/api.md in one shell. A JSON block is the
+ * output of the block before it.
+ */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
@@ -41,8 +44,8 @@ async function runInShell(commands: string[], data: string): Promise<string[]> {
   return stdout.split(`${SEPARATOR}\n`)
 }
 
-test.runIf(canRun)('the first script gives the answers shown, and comments on its section', async () => {
-  const [start, ...blocks] = docBlocks('develop/scripting.md')
+test.runIf(canRun)('the examples give the answers shown, and comment on a section', async () => {
+  const [start, ...blocks] = ['develop/scripting.md', 'develop/api.md'].flatMap(docBlocks)
   expect(start?.code).toBe(`npm start -- --data ${FOLDER}\n`)
   const server = await new Server().start()
   onTestFinished(() => server.remove())
@@ -56,7 +59,7 @@ test.runIf(canRun)('the first script gives the answers shown, and comments on it
   const [plan, events = ''] = printed.splice(steps.length)
   expect(printed.map((text) => objectsIn(text))).toEqual(steps.map(({ shown }) => objectsIn(shown, anyId)))
 
-  const [, { body }] = z.tuple([Event, Event]).parse(JSON.parse(events))
+  const [, { body }] = z.tuple([Event, Event, Event]).parse(JSON.parse(events))
   const { passages } = passagesOfDoc(await storedDoc(server, PlanId.parse(plan)))
   const heading = passages.findIndex(({ text }) => text === 'Calendar')
   expect(resolveAnchor(searchTextOf(passages), body.anchor, null)).toEqual({
