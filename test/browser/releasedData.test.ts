@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { TypedPlan } from '#shared/wire/routes/typedPlan.ts'
 import { contextOf, openPlanPage, prepareContext, signIn } from '../harness/browser.ts'
 import { Device } from '../harness/device.ts'
@@ -243,7 +244,7 @@ const typedPlan = async (person: Person, plan: string) =>
   TypedPlan.parse(await getJson(person, `/plans/${plan}/plan`)).plan
 
 /** Waits for the member's edits of 4cc5ad1's `draft`, each on its own row and beside the chair's. */
-async function expectTableEdits(member: Person, plan: string): Promise<void> {
+async function expectTableEdits(member: Person, plan: PlanId): Promise<void> {
   await expect.poll(() => textFor(member, plan)).toContain('合计1700元')
   const { monthly, costs, budget } = await typedPlan(member, plan)
   const rowOf = (words: string) => {

@@ -39,6 +39,9 @@ const rereadPaths = new Set(
 const releasedChair = async (file?: string): Promise<Person> =>
   new Person(await startOnReleased('4cc5ad1', file), expected.chair.cookie, expected.chair.me)
 
+const rowsOf = (items: Plan['monthly']) =>
+  items.map(({ task, owners, amount }) => [task, owners, amount?.value])
+
 async function expectSameContent(chair: Person): Promise<void> {
   for (const [path, response] of Object.entries<object>(expected.responses)) {
     const wanted = path.endsWith('/baseline') ? { ...response, reading: READING } : response
@@ -78,8 +81,6 @@ test('[O5] the archive of 4cc5ad1 imports with the same content, and its bundle 
 test('[O5] the drafts of 4cc5ad1 keep their decisions, scoped labels and open conflicts', async () => {
   const chair = await releasedChair()
   const typed = async (plan: string) => TypedPlan.parse(await getJson(chair, `/plans/${plan}/plan`)).plan
-  const rowsOf = (items: Plan['monthly']) =>
-    items.map(({ task, owners, amount }) => [task, owners, amount?.value])
   const { goals, monthly, budget } = await typed(plans.decided)
   expect(goals.map(({ metric, owners }) => [metric, owners])).toEqual([
     ['发展新会员', ['周主席']],
