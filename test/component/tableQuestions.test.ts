@@ -183,7 +183,7 @@ test('[R5] 检查 offers the plan’s years for a masked one, and one answer fil
 
 test('[R14] the unclear sums of ticked rows are counted in one step, but not a grant that is left unticked or a rate', async () => {
   const plan = await mountTable(
-    `${SCHEDULE}三月份：\n1、插花 1200元\n2、申请补助2万元\n3、观鸟 800元\n4、慰问职工，每人200元\n5、棋赛（经费：500元）`,
+    `${SCHEDULE}三月份：\n1、插花1200元\n2、申请补助2万元\n3、观鸟800元\n4、慰问职工，每人200元\n5、棋赛（经费：500元）`,
   )
   const { table } = plan
   const total = () => expect.poll(() => table.total.textContent())

@@ -4,7 +4,14 @@
  * task's bare price, which no word governs, needs none of them.
  */
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
-import { BUDGET_NOUNS, FUND_NAME, INCOME_WORD, MONEY_GOAL, MONEY_WORD } from '../values/budgetWords.ts'
+import {
+  BUDGET_NOUNS,
+  FUND_NAME,
+  INCOME_WORD,
+  MONEY_GOAL,
+  MONEY_WORD,
+  SUBTOTAL,
+} from '../values/budgetWords.ts'
 import { isNeutral, RELATIVE } from '../values/freeWords.ts'
 import { BOUND_AFTER, BOUND_BEFORE, RATE_BEFORE } from '../values/numbers.ts'
 
@@ -131,7 +138,15 @@ const NAME_THEN_GAP =
 /** Without punctuation, these make the sum an object: "Tickets for £900", "Stall should make £900". */
 const TAKES_OBJECT = /\b(?:for|on|to|from|of|at|with|is|are|(?:to|will|should|must|[Ww]e) [a-z]+)$/u
 /** The name is one of money, or says what happens to it. The last character shows that in 资助, 利息 and 残值. */
-const NAMES_MONEY = withFlags('i', FUND_NAME, MONEY_WORD, MONEY_GOAL, RELATIVE, /(?<!福)[助息利值额票励]$/u)
+const NAMES_MONEY = withFlags(
+  'i',
+  FUND_NAME,
+  MONEY_WORD,
+  MONEY_GOAL,
+  SUBTOTAL,
+  RELATIVE,
+  /(?<!福)[助息利值额票励]$/u,
+)
 
 /**
  * Whether a task is only a name and its price: 插花 1200元, "Summer fair, up to £400". A Chinese name must be set apart,

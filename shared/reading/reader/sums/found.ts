@@ -6,7 +6,7 @@ import { COMES_IN } from '../phrases/spending.ts'
 import { withFlags } from '../text/patterns.ts'
 import type { LiveBlock } from '../text/struck.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { INCOME_WORD } from '../values/budgetWords.ts'
+import { INCOME_WORD, SUBTOTAL } from '../values/budgetWords.ts'
 import { mayBeOverall, namesOnlyMoney } from './stated.ts'
 
 /**
@@ -38,7 +38,6 @@ export type Found = {
   style: string
 }
 
-const SUBTOTAL = /小计|[合总]计(?!划)|^(?:sub-? ?)?totals?\b|\b(?:sub-?)?total$/iu
 const PAST = /[去上往前]一?年(?!级)|决算|实际|\b(?:last|previous|prior) year|\bactuals?\b/iu
 export const INCOME = withFlags('i', INCOME_WORD)
 /** 其中：奖品, as a line or row of its own. */

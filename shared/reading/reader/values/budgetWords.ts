@@ -24,3 +24,5 @@ export const FUND_NAME = pattern`[费款金]$|\b${words`cost fee fund grant budg
 /** A verb whose sum is a goal, and no cost. */
 export const MONEY_GOAL =
   /\b(?:rais|fundrais|collect|sav|donat|award|pay|giv|earn|secur|generat|attract|win|obtain)(?:e|es|ed|ing|s)?\b/iu
+/** Names a sum that adds up others. */
+export const SUBTOTAL = /小计|[合总]计(?!划)|^(?:sub-? ?)?totals?\b|\b(?:sub-?)?total$/iu
