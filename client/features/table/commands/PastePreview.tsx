@@ -1,3 +1,4 @@
+import { useState } from 'react'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
@@ -53,15 +54,17 @@ function Question({ paste, row, free, changes, onAnswer }: QuestionProps) {
   const words = useMessages(previewWords)
   const { number, title, values, to, guess, doubt } = row
   const { kind } = groupOfNew(paste, row)
+  // A long table is listed only for the question that she turns to.
+  const [isUsed, setUsed] = useState(false)
+  const likely = [guess, to].filter((one) => typeof one === 'object').filter((one) => free.includes(one))
+  const offered = new Set([...likely, ...(isUsed ? free : [])])
   const options = [
     { value: 'new', label: kind === 'goals' || kind === 'costs' ? words.add[kind] : words.add.row },
     { value: 'skip', label: words.skip },
-    ...free
-      .toSorted((a, b) => Number(b === guess) - Number(a === guess))
-      .map((one) => ({
-        value: one.id,
-        label: words[one.cells.title === title ? 'same' : 'rename'](nameOf(one)),
-      })),
+    ...[...offered].map((one) => ({
+      value: one.id,
+      label: words[one.cells.title === title ? 'same' : 'rename'](nameOf(one)),
+    })),
   ]
   return (
     <li className="paste-question">
@@ -76,6 +79,8 @@ function Question({ paste, row, free, changes, onAnswer }: QuestionProps) {
       <Select
         label={words.whereTo(title || String(number))}
         options={options}
+        onFocus={() => setUsed(true)}
+        onPointerDown={() => setUsed(true)}
         value={typeof to === 'string' ? to : to.id}
         onChange={(value) =>
           onAnswer(free.find(({ id }) => id === value) ?? (value === 'new' ? 'new' : 'skip'))
