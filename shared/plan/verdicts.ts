@@ -39,9 +39,11 @@ export const SENTENCE = ' sentence_'
 /** A verdict that a sentence, which is no goal or item, names no work to track. */
 export const droppedSentenceKey = (sentence: Judged): string => verdictKey(sentence).replace(' ', SENTENCE)
 
+export const blockOfKey = (key: string): string => key.slice(0, key.indexOf(' '))
+
 /** The blocks that have verdicts. */
 export const judgedBlocks = (verdicts: Verdicts = {}): ReadonlySet<string> =>
-  new Set(Object.keys(verdicts).map((key) => key.slice(0, key.indexOf(' '))))
+  new Set(Object.keys(verdicts).map(blockOfKey))
 
 /** Whether the rules alone found the entry. What a member made one, as a block or by marking it, is not rejected. */
 export const isRejectable = (entry: { source: string; fixed: string[] }): boolean =>
@@ -62,12 +64,18 @@ export const withoutRejected = <T extends Judged & { source: string; fixed: stri
 /** Marks the key of a decision about a sum. */
 const SUM = ' sum_'
 
+export const isSumKey = (key: string): boolean => key.includes(SUM)
+
+/** Whether a verdict takes a goal or an item out of the plan. */
+export const isRejection = (key: string, verdict: Verdict | undefined): boolean =>
+  verdict === 'wrong' && !isSumKey(key) && key !== COSTS_INCLUDE_ENTRIES
+
 /** The blocks in which a member rejected a goal or an item. */
 export const rejectedBlocks = (verdicts: Verdicts = {}): ReadonlySet<string> =>
   new Set(
     Object.keys(verdicts)
-      .filter((key) => verdicts[key] === 'wrong' && !key.includes(SUM))
-      .map((key) => key.slice(0, key.indexOf(' '))),
+      .filter((key) => isRejection(key, verdicts[key]))
+      .map(blockOfKey),
   )
 
 /** A verdict that a block lost a dash in copying. It keeps the plan's other figures in doubt once that one is rewritten. */

@@ -22,7 +22,7 @@ import { isSameReadAs, parseReadAs, READ_AS, type ReadAs } from '#shared/plan/re
 import { SummaryRef } from '#shared/plan/summaryRef.ts'
 import { placeCells } from './placeCells.ts'
 import { BODY, FRONT, NODE_DEPTH, NODES } from './schema.ts'
-import { readVerdicts } from './verdicts.ts'
+import { verdictsIn } from './verdicts.ts'
 
 const Text = z.string().nullable().catch(null)
 const Months = z
@@ -51,10 +51,12 @@ const json = (value: unknown): unknown => {
 }
 
 /** The data outside the body; an absent or unreadable field has its default. */
-export function frontOf(doc: Y.Doc): Front {
-  const map = doc.getMap(FRONT)
+export const frontOf = (doc: Y.Doc): Front => frontOfValues(Object.fromEntries(doc.getMap(FRONT).entries()))
+
+export function frontOfValues(values: Readonly<Record<string, unknown>>): Front {
+  const map = new Map(Object.entries(values))
   const summary = map.has('summary') && SummaryRef.safeParse(json(map.get('summary'))).data
-  const verdicts = readVerdicts(doc)
+  const verdicts = verdictsIn(map)
   const fields = FIELD_PLACEMENTS.find((placement) => placement === map.get('fields'))
   return {
     title: Text.parse(map.get('title') ?? null),

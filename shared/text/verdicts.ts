@@ -1,6 +1,6 @@
 /** Each verdict is a key of the `front` map, so that answers given at the same time all survive a merge. */
 import type * as Y from 'yjs'
-import { Verdicts } from '#shared/plan/verdicts.ts'
+import { isSumKey, Verdicts } from '#shared/plan/verdicts.ts'
 import { FRONT } from './roots.ts'
 
 /** Includes the format's version. */
@@ -8,13 +8,25 @@ const PREFIX = 'verdict.1.'
 
 export const isVerdictKey = (key: string): boolean => key.startsWith(PREFIX)
 
+export const isSumVerdictKey = (key: string): boolean => isVerdictKey(key) && isSumKey(key)
+
+type Values = Readonly<Record<string, unknown>>
+
+/** The values of a `front` map with these verdicts added. */
+export const withVerdicts = (front: Values, verdicts: Verdicts): Values => ({
+  ...front,
+  ...Object.fromEntries(Object.entries(verdicts).map(([key, verdict]) => [PREFIX + key, verdict])),
+})
+
 export function writeVerdicts(doc: Y.Doc, verdicts: Verdicts): void {
   for (const [key, verdict] of Object.entries(verdicts)) doc.getMap(FRONT).set(PREFIX + key, verdict)
 }
 
 /** Skips unreadable ones. Undefined if there are none. */
-export function readVerdicts(doc: Y.Doc): Verdicts | undefined {
-  const entries = [...doc.getMap(FRONT).entries()]
+export const readVerdicts = (doc: Y.Doc): Verdicts | undefined => verdictsIn(doc.getMap(FRONT).entries())
+
+export function verdictsIn(front: Iterable<[string, unknown]>): Verdicts | undefined {
+  const entries = [...front]
     .filter(([key]) => isVerdictKey(key))
     .flatMap(([key, value]) =>
       Object.entries(Verdicts.safeParse({ [key.slice(PREFIX.length)]: value }).data ?? {}),

@@ -15,7 +15,7 @@ export const serialColumn = (cells: readonly Block[]): number | undefined =>
   cells.find(({ text }) => HEADER.test(text.trim()))?.cell?.column
 
 /** For each number, which run it is in. A run counts from 1. Null if a number is skipped or repeated. */
-function sequencesOf(numbered: readonly Block[]): Map<BlockId, number> | null {
+export function sequencesOf(numbered: readonly Block[]): Map<BlockId, number> | null {
   const runs = new Map<BlockId, number>()
   let [run, last] = [0, 0]
   for (const cell of numbered) {
@@ -25,6 +25,10 @@ function sequencesOf(numbered: readonly Block[]): Map<BlockId, number> | null {
   }
   return runs
 }
+
+/** A number in the style of another: 07. beside 01. */
+export const withSerial = (sample: string, value: number): string =>
+  sample.replace(/\d+/u, (digits) => String(value).padStart(digits.startsWith('0') ? digits.length : 1, '0'))
 
 function renumber(copy: WorkingCopy, table: number): void {
   const before = cellsOf(copy.first.blocks, table)
@@ -44,14 +48,13 @@ function renumber(copy: WorkingCopy, table: number): void {
     copy.steps.flatMap((step) => (step.type === 'moveBeside' && step.place === 'after' ? step.block : [])),
   )
   const moved = new Set(cells.flatMap(({ id, cell }) => (ids.has(id) ? cell.row : [])))
-  const width = sample.text.startsWith('0') ? sample.text.replace(/\D/gu, '').length : 1
   let [run, last] = [1, runs ? 0 : Math.max(...numbered.map(valueOf))]
   for (const cell of cells) {
     const isNew = cell.cell.column === column && !known.has(cell.id) && cell.text === ''
     if (!isNew && !runs?.has(cell.id)) continue
     const own = moved.has(cell.cell.row) ? run : (runs?.get(cell.id) ?? run)
     if (own !== run) [run, last] = [own, 0]
-    const words = sample.text.replace(/\d+/u, String(++last).padStart(width, '0'))
+    const words = withSerial(sample.text, ++last)
     if (valueOf(cell) !== last) rewriteCell(copy, cell.id, words)
   }
 }

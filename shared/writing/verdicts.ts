@@ -13,7 +13,8 @@ import {
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import type { Answer, WorkingCopy } from './workingCopy.ts'
 
-const KEYS: Answer['keyOf'][] = [
+/** The key of each verdict that an entry can have. */
+export const ENTRY_KEYS: Answer['keyOf'][] = [
   verdictKey,
   droppedKey,
   asReadKey,
@@ -29,7 +30,9 @@ function carriedOver(copy: WorkingCopy): Answer[] {
   )
   return [...edited]
     .flatMap((block) => copy.firstEntriesIn(block))
-    .flatMap((about) => KEYS.map((keyOf) => ({ about, keyOf, verdict: verdicts[keyOf(about.reading)] })))
+    .flatMap((about) =>
+      ENTRY_KEYS.map((keyOf) => ({ about, keyOf, verdict: verdicts[keyOf(about.reading)] })),
+    )
 }
 
 /** The former owners whom the text still names. */

@@ -1,6 +1,6 @@
 import type { EventId } from '#shared/plan/ids.ts'
 import { findThread } from '#shared/record/threads.ts'
-import type { Obstacle } from '#shared/text/merge/applying/accept.ts'
+import type { Obstacle } from '#shared/writing/merge/accept.ts'
 import type { WritableObservable } from '../../lib/observable.ts'
 import { loadEngine } from '../../sync/merge/loadEngine.ts'
 import { asChoice } from '../../sync/merge/origins.ts'

@@ -6,8 +6,6 @@ import type { Span } from '#shared/reading/reader/text/clauses.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { indexAtWords, matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
-import type { Tree } from '#shared/text/merge/tree.ts'
-import { NODES } from '#shared/text/schema.ts'
 import { spanAfter } from '#shared/writing/fields/blockText.ts'
 import { isWholeBlock } from '#shared/writing/fields/entry.ts'
 import type { EntryRef } from '#shared/writing/operations.ts'
@@ -76,18 +74,6 @@ function locate(opened: OpenedEntry, now: TypedPlanState): EntryRef | null {
   return null
 }
 
-const treeOf = (text: string): Tree => ({
-  front: {},
-  body: [
-    {
-      type: NODES.paragraph,
-      attrs: { id: 'sentence' },
-      runs: text === '' ? [] : [{ text, marks: '' }],
-      children: [],
-    },
-  ],
-})
-
 /** Null if the entry is gone. `engine` is needed if both sides reworded it; in a conflict, the author's words win. */
 export function rebaseDraft(
   { opened, words }: Draft,
@@ -101,11 +87,9 @@ export function rebaseDraft(
     ({ name, shown }, at) =>
       words[name] !== undefined && shown !== words[name] && shown !== opened.fields[at]?.shown,
   )
-  const merged = words.what
-    ? engine?.mergeTrees(treeOf(opened.sentence), treeOf(now.sentence), treeOf(words.what))
-    : undefined
-  const what = merged?.tree.body.flatMap(({ runs }) => runs.map(({ text }) => text)).join('')
-  const hasConflict = clashes.length > 0 || (merged?.conflicts.length ?? 0) > 0
+  const merged = words.what ? engine?.mergeSentence(opened.sentence, now.sentence, words.what) : undefined
+  const what = merged?.text
+  const hasConflict = clashes.length > 0 || merged?.hasConflict === true
   const isSameText = now.entry.text === opened.entry.text
   const theirs = isSameText ? clashes.map(({ shown }) => shown).join('\n') : now.entry.text
   return {

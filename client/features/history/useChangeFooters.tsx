@@ -3,7 +3,7 @@ import { type ReactNode, useMemo, useRef, useState } from 'react'
 import type * as Y from 'yjs'
 import type { Change } from '#shared/plan/difference.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
-import { applyChanges } from '#shared/text/merge/applying/change.ts'
+import { applyToPlan } from '#shared/writing/merge/applyToPlan.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
 import { withoutRenumbering } from '#shared/text/merge/merging/listNumbers.ts'
 import { ownText } from '#shared/text/merge/node.ts'
@@ -46,14 +46,14 @@ function restoreChanges(
   const tree = readTree(doc)
   const changes = part ? [part] : restoringChanges(readTree(earlier).body, tree.body, chosen)
   if (!force && changes.some(({ isContested }) => isContested)) return 'contested'
-  const result = applyChanges(
+  const result = applyToPlan(
     changes.map((change) => ({ ...change, isContested: false })),
-    tree.body,
+    tree,
   )
   // Only a part can be out of date. Trying the others again would not help.
   if (result.outcome === 'changed' && part) return 'changed'
   if (result.outcome !== 'applied') return 'missing'
-  editDirectly(editor, doc, () => writeTree(doc, { ...tree, body: result.body }))
+  editDirectly(editor, doc, () => writeTree(doc, result.tree))
   return 'restored'
 }
 

@@ -1,9 +1,9 @@
 import * as Y from 'yjs'
 import type { PlanEventBody } from '#shared/record/events.ts'
 import { type Conflict, MAX_CLIENTS } from '#shared/text/merge/merging/conflict.ts'
-import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
+import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { itemsSince, type Written } from '../yjs/structStore.ts'
 import { docOf } from '../yjs/updates.ts'
 
@@ -26,7 +26,7 @@ export function mergeBacklog(
   const baseClocks = Y.decodeStateVector(Y.encodeStateVector(base))
   const [theirs, union] = [base, docOf(Y.encodeStateAsUpdate(ours))]
   for (const update of updates) for (const doc of [theirs, union]) Y.applyUpdate(doc, update)
-  const { tree, conflicts, merged } = mergeTrees(baseTree, readTree(ours), readTree(theirs))
+  const { tree, conflicts, merged } = mergePlans(baseTree, readTree(ours), readTree(theirs))
 
   const repairs: Uint8Array[] = []
   union.clientID = client

@@ -1,7 +1,7 @@
 import type * as Y from 'yjs'
 import type { EventId } from '#shared/plan/ids.ts'
 import type { Choice } from '#shared/record/conflicts.ts'
-import type { ChoiceResult } from '#shared/text/merge/applying/resolve.ts'
+import type { ChoiceResult } from '#shared/writing/merge/resolve.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Journal } from '../record/journal.ts'
 import { createObservable } from '../../lib/observable.ts'

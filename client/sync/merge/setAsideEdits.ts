@@ -12,8 +12,8 @@ import {
   type Node,
   withoutSource,
 } from '#shared/text/merge/node.ts'
-import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { listChanges } from '#shared/text/merge/applying/pending.ts'
+import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
+import { listChanges } from '#shared/writing/merge/pending.ts'
 import { splitTokens } from '#shared/text/merge/tokens.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
@@ -167,7 +167,7 @@ const has = ({ body }: Tree, change: Change): boolean => applyChanges([change], 
 export function mergeUnsynced(synced: Uint8Array, { mine }: SetAsideRecord, current: Y.Doc): Uint8Array {
   const rest = docOf(synced, { gc: false })
   const [base, ours, before] = [readTree(rest), readTree(docOf(mine)), readTree(current)]
-  const { tree, conflicts } = mergeTrees(base, ours, before)
+  const { tree, conflicts } = mergePlans(base, ours, before)
   writeTree(current, tree)
 
   const changes = changesBetween(base.body, ours.body)

@@ -4,7 +4,7 @@
  * no author, so only a person can tell.
  */
 import * as Y from 'yjs'
-import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
+import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
 import { idsOf } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
@@ -57,6 +57,6 @@ export function withRepeatedDeletions(
   const snapshot = Y.createSnapshot(Y.mergeDeleteSets([before.ds, repeated]), before.sv)
   const deleted = Y.createDocFromSnapshot(ours, snapshot, docOf())
   const now = readTree(here)
-  const { tree } = mergeTrees(baseTree, readTree(deleted), now)
+  const { tree } = mergePlans(baseTree, readTree(deleted), now)
   return describe(tree.body) === describe(now.body) ? null : Y.encodeStateAsUpdate(deleted)
 }

@@ -1,5 +1,5 @@
 import type * as Y from 'yjs'
-import type { ChoiceResult } from '#shared/text/merge/applying/resolve.ts'
+import type { ChoiceResult } from '#shared/writing/merge/resolve.ts'
 import { createObservable } from '../../lib/observable.ts'
 import type { ChoiceOptions } from '../merge/conflicts.ts'
 import { type Engine, loadEngine } from '../merge/loadEngine.ts'

@@ -19,7 +19,7 @@ import type { Stage } from '#shared/record/roles.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
-import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
+import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import type { TitledLoss } from '#shared/wire/routes/recovery.ts'
@@ -51,7 +51,7 @@ function addUnsynced(doc: Y.Doc, { text, unsynced }: Copy): Conflict[] {
   const [base, ours, theirs] = [readTree(docOf(text)), readTree(docOf(unsynced)), readTree(doc)]
   applyAll(doc, [fromBase64(unsynced)])
   if (Y.equalSnapshots(before, Y.snapshot(doc))) return []
-  const { tree, conflicts } = mergeTrees(base, ours, theirs)
+  const { tree, conflicts } = mergePlans(base, ours, theirs)
   doc.transact(() => writeTree(doc, tree))
   return conflicts
 }

@@ -15,7 +15,7 @@ export function sumWords({ quote, amount }: Sum): string {
     : showAmount(amount, /\p{Script=Han}/u.test(amount.unit) ? 'zh-Hans' : 'en')
 }
 
-const cellsOf = memoizeWeak((sum: Sum): Cells => ({
+export const cellsOfSum = memoizeWeak((sum: Sum): Cells => ({
   title: sum.title,
   target: '',
   time: '',
@@ -37,7 +37,7 @@ export function costRows({ costs }: Pick<TaskTable, 'costs'>): CostRow[] {
       kind: 'cost',
       index,
       sum,
-      cells: cellsOf(sum),
+      cells: cellsOfSum(sum),
       months: [],
       cost: amount,
       leftOut: null,

@@ -3,7 +3,8 @@ import { ceilingOf } from '#shared/plan/plan.ts'
 import { sum as add } from '#shared/plan/sum.ts'
 import { currencyKey } from '#shared/reading/reader/values/currencies.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
-import type { WorkingCopy } from '../workingCopy.ts'
+import type { Step } from '../change.ts'
+import type { ReadText, WorkingCopy } from '../workingCopy.ts'
 import { replacing, withValue } from './costWords.ts'
 import { isTotalOfLines, type PlacedSum, sumsAt, sumsIn } from './sums.ts'
 
@@ -63,41 +64,62 @@ const isCounted = ({ role }: PlacedSum): boolean => role === 'cost' || role === 
 export const isListed = (one: PlacedSum): boolean =>
   isCounted(one) || (one.role === 'leftOut' && one.shape === 'plain')
 
-export function followTotals(copy: WorkingCopy): void {
-  const { first, steps } = copy
-  if (steps.length === 0 || first.plan.budget === undefined) return
-  const all = sumsIn(first)
-  const before: Sums = { all, totals: new Set(all.filter((one) => isTotalOfLines(one) || headsGroup(one))) }
-  const right = [...before.totals].flatMap((total) => {
+/** A total, and the way in which it adds up. */
+export type RightTotal = { total: PlacedSum; range: Range; isPart: (one: PlacedSum) => boolean }
+
+/** A text's totals, and those of them that agree with their parts. */
+export function rightTotals(text: ReadText): { totals: Sums['totals']; right: RightTotal[] } {
+  const all = text.plan.budget === undefined ? [] : sumsIn(text)
+  const sums: Sums = { all, totals: new Set(all.filter((one) => isTotalOfLines(one) || headsGroup(one))) }
+  const right = [...sums.totals].flatMap((total) => {
     const ways = [isCounted, isListed].flatMap((isPart) =>
       rangesFor(total).map((range) => ({ total, range, isPart })),
     )
     return (
-      ways.find(({ range, isPart }) => sumOver(range, total, before, isPart) === total.sum.amount.value) ?? []
+      ways.find(({ range, isPart }) => sumOver(range, total, sums, isPart) === total.sum.amount.value) ?? []
     )
   })
-  if (right.length === 0) return
+  return { totals: sums.totals, right }
+}
 
-  // While the totals are stale the rules may misread a cost, so the old and the new costs count whatever they read as.
+/**
+ * The edits that make the totals of `right` add up in `text`, from the last to the first. While the totals are stale the
+ * rules may misread a cost, so the `costs` count whatever they read as.
+ */
+export function totalEdits(
+  text: ReadText,
+  right: readonly RightTotal[],
+  totals: Sums['totals'],
+  costs: ReadonlySet<PlacedSum | undefined>,
+): Step[] {
+  const sums: Sums = { all: sumsIn(text), totals }
+  return right
+    .toSorted((a, b) => sums.all.indexOf(b.total) - sums.all.indexOf(a.total))
+    .flatMap(({ total, range, isPart }) => {
+      const value = sumOver(range, total, sums, (one) => costs.has(one) || isPart(one))
+      const words = withValue(total.sum, value) ?? showAmount({ ...total.sum.amount, value }, text.plan.lang)
+      return value === total.sum.amount.value || isSpelledOut(total) ? [] : replacing(total.words, words)
+    })
+}
+
+export function followTotals(copy: WorkingCopy): void {
+  const { first, steps } = copy
+  if (steps.length === 0) return
+  const { totals, right } = rightTotals(first)
+  if (right.length === 0) return
   const text = copy.read()
   const nowOf = (words: PlacedSum['words'], since = 0): PlacedSum | undefined =>
     sumsAt(text, copy.passageNow(words, since))[0]
   const costs = new Set([
-    ...all.flatMap(({ words, role }) => (role === 'cost' ? [nowOf(words)] : [])),
+    ...sumsIn(first).flatMap(({ words, role }) => (role === 'cost' ? [nowOf(words)] : [])),
     ...copy.expectedSums.flatMap(({ words, since, role }) =>
       role === 'cost' && since > 0 ? [nowOf(words, since)] : [],
     ),
   ])
-  const after: Sums = {
-    all: sumsIn(text),
-    totals: new Set([...before.totals].flatMap(({ words }) => nowOf(words) ?? [])),
-  }
-  const edits = right.flatMap(({ total, range, isPart }) => {
-    const now = nowOf(total.words)
-    if (now?.sum.quote !== total.sum.quote || isSpelledOut(now)) return []
-    const value = sumOver(range, now, after, (one) => costs.has(one) || isPart(one))
-    const words = withValue(now.sum, value) ?? showAmount({ ...now.sum.amount, value }, first.plan.lang)
-    return value === now.sum.amount.value ? [] : replacing(now.words, words)
+  const untouched = right.flatMap((way) => {
+    const total = nowOf(way.total.words)
+    return total?.sum.quote === way.total.sum.quote ? { ...way, total } : []
   })
-  for (const edit of edits.toReversed()) copy.apply(edit)
+  const now = new Set([...totals].flatMap(({ words }) => nowOf(words) ?? []))
+  for (const edit of totalEdits(text, untouched, now, costs)) copy.apply(edit)
 }

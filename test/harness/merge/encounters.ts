@@ -5,7 +5,7 @@
 import type * as Y from 'yjs'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
-import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
+import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import { linesOf, typed } from './prose.ts'
 import { fork, type Merge } from './replicas.ts'
 import { Writer } from './words.ts'

@@ -5,7 +5,7 @@
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
-import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
+import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { edit, shown } from './editor.ts'
 import { type Authorship, type Layout, layoutOf, mergeFaults, textFaults, versionOf } from './oracle.ts'

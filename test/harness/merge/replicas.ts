@@ -1,9 +1,11 @@
 import * as Y from 'yjs'
 import { disableFormattingCleanup } from '../../../client/sync/yjs/formattingCleanup.ts'
 import type { Report } from '#shared/text/merge/merging/conflict.ts'
-import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
+import type { Change } from '#shared/text/merge/storedChange.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
+import { applyToPlan, type PlanChange } from '#shared/writing/merge/applyToPlan.ts'
+import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 
 /** A replica of these documents, merged by Yjs alone. */
 export function fork(clientID: number, ...sources: Y.Doc[]): Y.Doc {
@@ -24,8 +26,15 @@ export const plainYjs: Merge = (_base, ours, theirs) => ({
 
 /** What a returning client does: take the server's updates, then write the repair. */
 export const threeWay: Merge = (base, ours, theirs) => {
-  const { tree, ...report } = mergeTrees(readTree(base), readTree(ours), readTree(theirs))
+  const { tree, conflicts, merged } = mergePlans(readTree(base), readTree(ours), readTree(theirs))
   const doc = fork(ours.clientID, ours, theirs)
   writeTree(doc, tree)
-  return { doc, ...report }
+  return { doc, conflicts, merged }
+}
+
+/** Writes the changes unless something is in their way. */
+export function writeChanges(doc: Y.Doc, changes: readonly Change[]): PlanChange {
+  const result = applyToPlan(changes, readTree(doc))
+  if (result.outcome === 'applied') writeTree(doc, result.tree)
+  return result
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type * as Y from 'yjs'
-import { applySuggestion, type Obstacle, type StoredSuggestion } from '#shared/text/merge/applying/accept.ts'
+import { applySuggestion, type Obstacle, type StoredSuggestion } from '#shared/writing/merge/accept.ts'
 import { basedOn } from '#shared/text/merge/applying/wording.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { fork, threeWay } from '../../harness/merge/replicas.ts'

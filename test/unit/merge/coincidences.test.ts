@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { readSource } from '#shared/reading/reader/source.ts'
-import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
+import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { testId } from '../../harness/ids.ts'
 import type { Edit } from '../../harness/merge/editor.ts'
@@ -50,12 +50,12 @@ test.each<[string, Edit]>([
   expect(outline(doc)).toEqual(outline(edited(base, 2, raise, edit)))
 })
 
-test('a subtotal that both sides changed is decided apart from the deleted row', () => {
+test('a subtotal that both sides changed is no conflict beside the deleted row', () => {
   const base = budgetPlan()
   const costs = all(replace('700', '1000'), replace('1500', '1800'))
   const ours = all(raise, deleteBlock('购买图书'), replace('1500', '700'))
   const { doc, conflicts } = merge(all(deleteBlock('篮球赛'), costs), ours, base)
-  expect(conflicts.map(({ theirs }) => theirs)).toEqual(['', '1800元'])
+  expect(conflicts.map(({ theirs }) => theirs)).toEqual([''])
   for (const conflict of conflicts.slice(0, 1)) applyChoice(doc, conflict, 'ours')
   expect(outline(doc).slice(0, 5)).toEqual(outline(edited(base, 2, raise)).slice(0, 5))
 })

@@ -5,7 +5,7 @@ import type { FileInfo } from '#shared/plan/files/file.ts'
 import { prepareFile } from '#shared/plan/files/prepareFile.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { walk } from '#shared/reading/render/walk.ts'
-import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
+import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import { imageFile, imageNode } from '../../harness/images.ts'
 import type { Edit } from '../../harness/merge/editor.ts'
 import {

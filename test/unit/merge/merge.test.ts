@@ -1,7 +1,7 @@
 import { CellSelection } from '@tiptap/pm/tables'
 import { describe, expect, test } from 'vitest'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
+import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import type { Edit } from '../../harness/merge/editor.ts'
 import { fork, threeWay } from '../../harness/merge/replicas.ts'
 import {

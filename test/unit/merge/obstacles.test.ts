@@ -1,6 +1,6 @@
 /** A change whose own blocks merge cleanly, after a colleague has taken their text somewhere else. */
 import { expect, test } from 'vitest'
-import { writeChanges } from '#shared/text/merge/applying/change.ts'
+import { writeChanges } from '../../harness/merge/replicas.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import type { Edit } from '../../harness/merge/editor.ts'

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
 import { at } from '#shared/text/merge/node.ts'
-import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
+import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import { documentsOf, linesOf } from '../../harness/merge/prose.ts'
 import { fork, threeWay } from '../../harness/merge/replicas.ts'
 import { addBlock, all, edited, merge, outline, planDoc, sequential, setAttribute } from './plan.ts'

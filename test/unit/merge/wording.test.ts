@@ -2,7 +2,7 @@
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
+import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { edit, type Edit, shown } from '../../harness/merge/editor.ts'
 import { fork, threeWay } from '../../harness/merge/replicas.ts'
@@ -75,7 +75,13 @@ test.each([
 })
 
 test('an item deleted and typed anew conflicts with an edit of the old one', () => {
-  expectConflict(all(addBlock('技能', '开设夜校。'), deleteBlock('技能')), replace('4场', '6场'))
+  const [added, edit] = [addBlock('技能', '开设夜校。'), replace('4场', '6场')]
+  const base = planDoc()
+  const retyped = edited(base, 2, added, deleteBlock('技能'))
+  const { doc, conflicts } = threeWay(base, edited(base, 3, edit), retyped)
+  expect(outline(doc)).toEqual(outline(retyped))
+  expect(conflicts.map((conflict) => applyChoice(doc, conflict, 'ours'))).toEqual(['applied'])
+  expect(outline(doc)).toEqual(outline(edited(base, 2, added, edit)))
 })
 
 describe('a split', () => {

@@ -56,20 +56,6 @@ test.for<[string, string, Draft, Draft, object]>([
     { current: '', wanted: expect.stringContaining('£900') },
   ],
   [
-    'a row that changed places',
-    TWO_GOALS,
-    { type: 'reorder', entry: 'Hold', place: 'after', other: 'recruit' },
-    set('Hold', { budget: '£900' }),
-    { field: 'budget', wanted: '£900' },
-  ],
-  [
-    'a row that was dropped',
-    '## Calendar\nMarch: Quiz night (Budget: £120)',
-    { type: 'drop', entry: 'Quiz' },
-    set('Quiz', { budget: '£130' }),
-    { current: '', wanted: expect.stringContaining('£130') },
-  ],
-  [
     'a day and another month',
     '## Calendar\nJune: Summer fair',
     set('fair', { due: '15 June' }),
@@ -108,6 +94,21 @@ test('different fields and different rows of one sentence are no clash', () => {
     ['6 socials', '', '£90'],
     ['20 members', 'Tom', ''],
   ])
+})
+
+test('a value follows a row that changed places', () => {
+  const moved = { type: 'reorder', entry: 'Hold', place: 'after', other: 'recruit' }
+  const { rows } = send(TWO_GOALS, moved, set('Hold', { budget: '£900' }))
+  expect(rows.map(({ cells }) => [cells.target, cells.budget])).toEqual([
+    ['20 members', ''],
+    ['4 socials', '£900'],
+  ])
+})
+
+test('a row that was dropped stays so, and its words take the new budget', () => {
+  const body = '## Calendar\nMarch: Quiz night (Budget: £120)'
+  const { rows, lines } = send(body, { type: 'drop', entry: 'Quiz' }, set('Quiz', { budget: '£130' }))
+  expect([rows, lines.at(-1)]).toEqual([[], expect.stringContaining('£130')])
 })
 
 const COSTS = {

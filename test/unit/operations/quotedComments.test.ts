@@ -4,7 +4,7 @@ import { RawEvent } from '#shared/record/events.ts'
 import { CommentFields } from '#shared/record/threads.ts'
 import { hasPositions } from '#shared/text/anchors.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { applySuggestion } from '#shared/text/merge/applying/accept.ts'
+import { applySuggestion } from '#shared/writing/merge/accept.ts'
 import { createPlan, programOf } from '../../harness/program.ts'
 import { type Answer, newId, TestApp } from '../../harness/testApp.ts'
 

@@ -1,7 +1,7 @@
 /** The same wanted text from each source, accepted after the chair has edited the plan. */
 import { describe, expect, test } from 'vitest'
 import { suggestedText } from '#shared/record/threads.ts'
-import { applySuggestion } from '#shared/text/merge/applying/accept.ts'
+import { applySuggestion } from '#shared/writing/merge/accept.ts'
 import { createNode, type Node, ownText } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'

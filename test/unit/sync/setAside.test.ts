@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { SetAsideRecord } from '../../../client/sync/storage/setAsideRecord.ts'
 import { setAsideEdits } from '../../../client/sync/merge/setAsideEdits.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
-import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
+import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import { stateWith, type, words } from './device.ts'
 
 const base = stateWith('一', '二', '三')

@@ -1,7 +1,7 @@
 import * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
+import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
+import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { ApiError, NetworkError } from '../../../api/errors.ts'
@@ -48,7 +48,7 @@ export async function carryEdits(
       if (opened.session.get() !== target) throw new ApiError('conflict')
     }
     await synced()
-    const { tree, conflicts } = mergeTrees(readTree(session.doc), readTree(edited), readTree(doc))
+    const { tree, conflicts } = mergePlans(readTree(session.doc), readTree(edited), readTree(doc))
     doc.transact(() => writeTree(doc, tree), CHOSEN)
     await synced()
     for (const conflict of conflicts)

@@ -1,12 +1,9 @@
 /** Applies an earlier change to the current text: by a three-way merge, or not at all. See docs/develop/merging.md. */
-import type * as Y from 'yjs'
 import { describe } from '../merging/conflict.ts'
 import { keepListsConsecutive } from '../merging/listNumbers.ts'
 import { sameList, sameNode } from '../node.ts'
 import type { Body } from '../outline.ts'
 import type { Change } from '../storedChange.ts'
-import { readTree } from '../tree.ts'
-import { writeTree } from '../write.ts'
 import { CLASHES } from './clashes.ts'
 import type { Guard } from './guard.ts'
 import { MISPLACEMENTS, ORDER } from './misplacement.ts'
@@ -69,14 +66,4 @@ export function applyChanges(changes: readonly Change[], current: Body): ChangeR
   }
   if (obstacle !== null) return { ...obstacle, forced: body }
   return { outcome: sameList(current, body, sameNode) ? 'unchanged' : 'applied', body }
-}
-
-/** `applyChanges` on a document. With `force`, the changes override what is in their way. */
-export function writeChanges(doc: Y.Doc, changes: readonly Change[], { force = false } = {}): ChangeResult {
-  const tree = readTree(doc)
-  let result = applyChanges(changes, tree.body)
-  if (force && 'forced' in result && result.forced !== null)
-    result = { outcome: 'applied', body: result.forced }
-  if (result.outcome === 'applied') writeTree(doc, { ...tree, body: result.body })
-  return result
 }

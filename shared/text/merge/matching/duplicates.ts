@@ -1,9 +1,11 @@
 /** Finds blocks that both sides added, as when two people import the same file or propose the same item. */
 import { diffArrays } from 'diff'
+import { pairBy } from '#shared/plan/pairBy.ts'
 import { NODES } from '../../schema.ts'
 import { areAlike, gistOf } from './alike.ts'
 import { isNew } from './clusters.ts'
 import { addTo, at, ownText, textOf, type Versions } from '../node.ts'
+import { isHeading, levelOf } from '../outline.ts'
 import type { Line } from '../tokens.ts'
 
 const MAX_EDIT_LENGTH = 1000
@@ -44,7 +46,22 @@ function pairAdditions(ours: readonly Line[], theirs: readonly Line[]): [Line, L
       ? equal
       : [...equal, ...differing.filter(([a, b]) => a.node.type === b.node.type)]
   // Two different new sections may well contain the same line.
-  return [...ours, ...theirs].some(({ node }) => node.type === NODES.heading) ? [] : written
+  return [...ours, ...theirs].some(({ node }) => node.type === NODES.heading)
+    ? pairHeadings(ours, theirs)
+    : written
+}
+
+/** Both sides began a section with the same heading, as when each added the first cost. It is one section. */
+function pairHeadings(ours: readonly Line[], theirs: readonly Line[]): [Line, Line][] {
+  const top = Math.min(...[...ours, ...theirs].map(({ node }) => levelOf(node)))
+  const [own = [], other = []] = [ours, theirs].map((lines) =>
+    lines.filter(({ node }) => isHeading(node) && levelOf(node) === top && textOf(node) !== ''),
+  )
+  const pairs = pairBy(other, own, [(line) => [signature(line)]])
+  return own.flatMap((line, index): [Line, Line][] => {
+    const twin = other[at(pairs, index)]
+    return twin ? [[line, twin]] : []
+  })
 }
 
 /** A paragraph with a smaller gist may well recur in a section. */

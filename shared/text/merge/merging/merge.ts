@@ -1,10 +1,11 @@
+import { NODES } from '../../schema.ts'
 import { mergeValues } from '../attributes.ts'
 import { mergeBlocks } from './blocks.ts'
 import { type Conflict, createConflict, describeValue, type Report } from './conflict.ts'
 import { joinListConflicts } from './listConflicts.ts'
 import { mergeNumbered } from './listNumbers.ts'
 import { mergeFields } from './fields.ts'
-import { type Attrs, changedKeys, mapVersions, type Versions } from '../node.ts'
+import { type Attrs, changedKeys, createNode, mapVersions, textOf, type Versions } from '../node.ts'
 import { rebaseSubstitutions } from './rebase.ts'
 import type { Tree } from '../tree.ts'
 
@@ -15,8 +16,11 @@ export const frontConflict = (field: string, fronts: Versions<Attrs>): Conflict 
     ...mapVersions(fronts, (front) => describeValue(front[field] ?? undefined)),
   })
 
-/** Three-way merge of a plan. `theirs` reached the server first and wins each conflict. See docs/develop/merging.md. */
-export function mergeTrees(base: Tree, ours: Tree, theirs: Tree): Report & { tree: Tree } {
+/** `bodies` are the versions with each side's plan-wide replacements made in all three. */
+export type MergedWords = Report & { tree: Tree; bodies: Versions<Tree['body']> }
+
+/** Three-way merge of words, in which `theirs` wins each conflict. It knows no rows: a plan is merged by `mergePlans`. */
+export function mergeTrees(base: Tree, ours: Tree, theirs: Tree): MergedWords {
   const fronts = mapVersions({ base, ours, theirs }, ({ front }) => front)
   const { values: front, contested } = mergeValues(fronts)
   const { bodies, merged } = rebaseSubstitutions(mapVersions({ base, ours, theirs }, ({ body }) => body))
@@ -27,5 +31,19 @@ export function mergeTrees(base: Tree, ours: Tree, theirs: Tree): Report & { tre
   const body = mergeFields(bodies, report, (rebased) =>
     mergeNumbered(rebased, (numbered) => mergeBlocks(numbered, report)),
   )
-  return { ...report, conflicts: joinListConflicts(report.conflicts, body), tree: { front, body } }
+  return { ...report, conflicts: joinListConflicts(report.conflicts, body), tree: { front, body }, bodies }
+}
+
+/** The same for one sentence. */
+export function mergeSentence(
+  base: string,
+  ours: string,
+  theirs: string,
+): { text: string; hasConflict: boolean } {
+  const trees = mapVersions({ base, ours, theirs }, (text) => ({
+    front: {},
+    body: [{ ...createNode(NODES.paragraph, { id: 'sentence' }), runs: [{ text, marks: '' }] }],
+  }))
+  const { tree, conflicts } = mergeTrees(trees.base, trees.ours, trees.theirs)
+  return { text: tree.body.map(textOf).join(''), hasConflict: conflicts.length > 0 }
 }

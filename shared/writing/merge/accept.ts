@@ -1,20 +1,20 @@
 /** Accepts a suggestion: turns what it stores into a change, and applies that or says what is in the way. */
 import type * as Y from 'yjs'
 import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
-import type { Anchor } from '../../anchorSchema.ts'
-import { NODES, TEXT_BLOCKS } from '../../schema.ts'
-import { type Edit, editsBetween } from '../../suggestion.ts'
-import { applyChanges } from './change.ts'
-import { kindOf } from './changeKind.ts'
-import { leavesOf } from './leaves.ts'
-import { idsOf, type Node, ownText, sameValue, textOf } from '../node.ts'
-import { patchText, trimCommon } from './patchText.ts'
-import { plainNodes } from './plainPatch.ts'
-import type { Change } from '../storedChange.ts'
-import { readTree } from '../tree.ts'
-import { withText } from './withText.ts'
-import { type Based, findWording, withBase } from './wording.ts'
-import { writeTree } from '../write.ts'
+import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
+import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
+import { kindOf } from '#shared/text/merge/applying/changeKind.ts'
+import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
+import { idsOf, type Node, ownText, sameValue, textOf } from '#shared/text/merge/node.ts'
+import { patchText, trimCommon } from '#shared/text/merge/applying/patchText.ts'
+import { plainNodes } from '#shared/text/merge/applying/plainPatch.ts'
+import type { Change } from '#shared/text/merge/storedChange.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { withText } from '#shared/text/merge/applying/withText.ts'
+import { type Based, findWording, withBase } from '#shared/text/merge/applying/wording.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
+import { applyToPlan } from './applyToPlan.ts'
 
 type Body = readonly Node[]
 
@@ -131,16 +131,16 @@ export function applySuggestion(
   const tree = readTree(doc)
   const read = readChange(doc, tree.body, stored)
   if (read === null) return { outcome: 'missing' }
-  const result = applyChanges([read.change], tree.body)
+  const result = applyToPlan([read.change], tree)
   if (result.outcome === 'unchanged') return { outcome: 'unchanged' }
-  const body = 'forced' in result ? result.forced : result.body
+  const next = 'forced' in result ? result.forced : result.tree
   // New blocks whose section is gone still have a likely place.
-  if (body === null || (result.outcome === 'missing' && read.change.from.length > 0))
+  if (next === null || (result.outcome === 'missing' && read.change.from.length > 0))
     return { outcome: 'missing' }
   if (result.outcome !== 'applied' || !read.isCertain) {
-    const obstacle = obstacleOf(result.outcome === 'changed' ? 'changed' : 'uncertain', tree.body, body)
+    const obstacle = obstacleOf(result.outcome === 'changed' ? 'changed' : 'uncertain', tree.body, next.body)
     if (!sameValue(obstacle, confirmed)) return obstacle
   }
-  writeTree(doc, { ...tree, body })
+  writeTree(doc, next)
   return { outcome: 'applied' }
 }

@@ -1,13 +1,13 @@
 import type * as Y from 'yjs'
-import { copyValues } from '../attributes.ts'
-import { type ChangeResult, writeChanges } from './change.ts'
-import { type Conflict, describeValue } from '../merging/conflict.ts'
-import type { Side } from '../node.ts'
-import { readTree } from '../tree.ts'
-import { writeTree } from '../write.ts'
+import { copyValues } from '#shared/text/merge/attributes.ts'
+import { type Conflict, describeValue } from '#shared/text/merge/merging/conflict.ts'
+import type { Side } from '#shared/text/merge/node.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
+import { applyToPlan, type PlanChange } from './applyToPlan.ts'
 
 /** `changed`: something is in the way, which `force` overrides. `missing`: their cell is gone. Neither writes anything. */
-export type ChoiceResult = ChangeResult['outcome']
+export type ChoiceResult = PlanChange['outcome']
 
 function applyToFront(
   doc: Y.Doc,
@@ -33,6 +33,11 @@ export function applyChoice(
   if (choice === 'theirs') return 'unchanged'
   if (conflict.kind === 'front' && conflict.field !== null)
     return applyToFront(doc, conflict.field, conflict, force)
-  const result = writeChanges(doc, [conflict.patch], { force })
-  return 'forced' in result && result.forced !== null ? 'changed' : result.outcome
+  const result = applyToPlan([conflict.patch], readTree(doc))
+  if (result.outcome === 'unchanged') return result.outcome
+  const tree = 'tree' in result ? result.tree : result.forced
+  if (tree === null) return 'missing'
+  if ('forced' in result && !force) return 'changed'
+  writeTree(doc, tree)
+  return 'applied'
 }

@@ -1,11 +1,12 @@
 import { BlockId } from '#shared/plan/ids.ts'
-import { type Conflict, createConflict, describe } from '../merging/conflict.ts'
-import { changesBetween } from './divide.ts'
-import { frontConflict, mergeTrees } from '../merging/merge.ts'
-import { type Body, firstIds, hasId, monthsOf } from '../outline.ts'
-import { changedKeys } from '../node.ts'
-import type { Change } from '../storedChange.ts'
-import type { Tree } from '../tree.ts'
+import { type Conflict, createConflict, describe } from '#shared/text/merge/merging/conflict.ts'
+import { changesBetween } from '#shared/text/merge/applying/divide.ts'
+import { frontConflict } from '#shared/text/merge/merging/merge.ts'
+import { type Body, firstIds, hasId, monthsOf } from '#shared/text/merge/outline.ts'
+import { changedKeys } from '#shared/text/merge/node.ts'
+import type { Change } from '#shared/text/merge/storedChange.ts'
+import type { Tree } from '#shared/text/merge/tree.ts'
+import { mergePlans } from './mergePlans.ts'
 
 type Shown = Pick<Conflict, 'kind' | 'ours' | 'theirs'> & Partial<Conflict>
 
@@ -41,7 +42,7 @@ export function listChanges(
   current: Tree,
   undoesOthers?: (change: Change) => boolean,
 ): Conflict[] {
-  const { tree, conflicts } = mergeTrees(base, ours, current)
+  const { tree, conflicts } = mergePlans(base, ours, current)
   const fronts = { base: current.front, ours: tree.front, theirs: current.front }
   return [
     ...changedKeys(current.front, tree.front).map((field) => frontConflict(field, fronts)),

@@ -1,0 +1,106 @@
+/** A verdict is stored under the words that it is about. This stores it again under the words that a merge gave them. */
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import {
+  decidedRole,
+  droppedKey,
+  type SumRole,
+  sumVerdicts,
+  type Verdict,
+  verdictKey,
+  type Verdicts,
+} from '#shared/plan/verdicts.ts'
+import { cellsOfSum } from '#shared/reading/table/costRows.ts'
+import { matchRows } from '#shared/reading/table/matchRows.ts'
+import { frontConflict } from '#shared/text/merge/merging/merge.ts'
+import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
+import { mapVersions, type Versions } from '#shared/text/merge/node.ts'
+import { withVerdicts } from '#shared/text/verdicts.ts'
+import { type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
+import { ENTRY_KEYS } from '../verdicts.ts'
+import { hasSameValue, lineOf, type PlanRow } from './rows.ts'
+import type { Version } from './version.ts'
+import { locate, type Wanted } from './wanted.ts'
+
+type KeyOf = (typeof ENTRY_KEYS)[number]
+
+const hasVerdicts = ({ verdicts }: Version): boolean => Object.keys(verdicts).length > 0
+
+/** The value of the side that changed it, and theirs if both did. */
+const changed = <T>({ base, ours, theirs }: Versions<T>): T => (theirs === base ? ours : theirs)
+
+const verdictOf = (row: PlanRow | undefined, keyOf: KeyOf): Verdict | undefined =>
+  row?.entry && row.version.verdicts[keyOf(row.entry)]
+
+/** A row that was dropped while the other side gave it a budget must not leave that sum behind as a cost. */
+function sumsLeftOut({ base, ours, theirs }: Wanted, row: PlanRow): Verdicts {
+  const drops = (one: PlanRow | undefined): boolean =>
+    [droppedKey, verdictKey].some((keyOf) => verdictOf(one, keyOf) === 'wrong')
+  const dropped = [ours, theirs, base].find(drops)
+  if (dropped === undefined || hasSameValue(dropped, row, 'budget')) return {}
+  const sums = lineOf(row.version, row.block).flatMap(({ id }) => sumsOfBlock(row.version.text, id))
+  const own = sums.find(({ role, sum }) => role === 'entry' && sum.amount.value === row.entry?.amount?.value)
+  return own ? sumVerdicts(own.sum, 'leftOut') : {}
+}
+
+/** No verdict is ever deleted, so a side that lacks one has only changed the words. */
+function entryVerdicts(all: readonly Wanted[], merged: Version): Verdicts {
+  const verdicts: Verdicts = {}
+  for (const [wanted, row] of locate(all, merged)) {
+    if (row.entry === undefined) continue
+    for (const keyOf of ENTRY_KEYS) {
+      const [base, ours = base, theirs = base] = [wanted.base, wanted.ours, wanted.theirs].map((one) =>
+        verdictOf(one, keyOf),
+      )
+      const verdict = changed({ base, ours, theirs })
+      if (verdict) verdicts[keyOf(row.entry)] = verdict
+    }
+    Object.assign(verdicts, sumsLeftOut(wanted, row))
+  }
+  return verdicts
+}
+
+const sumRows = memoizeWeak(({ text }: Version) =>
+  sumsIn(text).map((sum) => ({ block: sum.words.block, cells: cellsOfSum(sum.sum), sum })),
+)
+
+/** The role that a version has decided for the sums of `merged`; null where it has withdrawn a decision. */
+function rolesIn(version: Version, merged: Version): Map<PlacedSum, SumRole | null> {
+  const { verdicts } = version
+  const pairs = [...matchRows(sumRows(version), sumRows(merged))].filter(([, old]) =>
+    Object.keys(sumVerdicts(old.sum.sum, null)).some((key) => key in verdicts),
+  )
+  return new Map(pairs.map(([now, old]) => [now.sum, decidedRole(old.sum.sum, verdicts) ?? null]))
+}
+
+/** One conflict for a sum. It is that of the verdict which gives our role, and choosing it withdraws the others. */
+function sumConflict({ sum }: PlacedSum, role: SumRole): Conflict {
+  const [key = ''] = Object.entries(sumVerdicts(sum, role)).find(([, verdict]) => verdict === 'right') ?? []
+  const fronts = {
+    base: {},
+    ours: withVerdicts({}, { [key]: 'right' }),
+    theirs: withVerdicts({}, { [key]: 'wrong' }),
+  }
+  return { ...frontConflict(Object.keys(fronts.ours)[0] ?? '', fronts), block: sum.block }
+}
+
+/** The verdicts that `merged` lacks, and the sums about which the sides decided differently. */
+export function mergeDecisions(
+  versions: Versions<Version>,
+  all: readonly Wanted[],
+  merged: Version,
+): { verdicts: Verdicts; conflicts: Conflict[] } {
+  const conflicts: Conflict[] = []
+  if (!Object.values(versions).some(hasVerdicts)) return { verdicts: {}, conflicts }
+  const verdicts = entryVerdicts(all, merged)
+  const roles = mapVersions(versions, (version) => rolesIn(version, merged))
+  for (const { sum } of sumRows(merged)) {
+    const base = roles.base.get(sum) ?? null
+    const own = mapVersions(roles, (decided) => (decided.has(sum) ? (decided.get(sum) ?? null) : base))
+    const role = changed(own)
+    if (Object.values(own).some(Boolean)) Object.assign(verdicts, sumVerdicts(sum.sum, role))
+    if (own.ours !== null && own.ours !== base && own.ours !== role)
+      conflicts.push(sumConflict(sum, own.ours))
+  }
+  const lacking = Object.entries(verdicts).filter(([key, verdict]) => merged.verdicts[key] !== verdict)
+  return { verdicts: Object.fromEntries(lacking), conflicts }
+}

@@ -1,0 +1,166 @@
+/** Finds the places where the merge of words does not give the wanted rows, or asks more than the rows do. */
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { applyChanges } from '#shared/text/merge/applying/change.ts'
+import { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
+import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
+import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
+import { type Node, type Side, SIDES, textOf, type Versions } from '#shared/text/merge/node.ts'
+import type { Body } from '#shared/text/merge/outline.ts'
+import { NODES } from '#shared/text/schema.ts'
+import { type Deviation, findDeviations } from './deviations.ts'
+import { reshapedIds } from './reshaped.ts'
+import { blockIdsOf } from './revert.ts'
+import { fieldsOf, hasSameValue, lineOf, type PlanRow, serialsIn, wordsIn } from './rows.ts'
+import { blockIn, type Version, type Versioner } from './version.ts'
+import { type Wanted, withOurs } from './wanted.ts'
+
+/**
+ * How a dispute is settled. A side's name: its edits there are taken back, and its rows written again. `words`: the merge
+ * of words stays. `conflict`: the text keeps their blocks, and ours become one conflict.
+ */
+export type Way = Side | 'words' | 'conflict'
+
+export type Dispute = {
+  /** The blocks of its lines, in any version. */
+  ids: Set<string>
+  rows: Wanted[]
+  /** The best first. The last cannot fail. */
+  ways: Way[]
+}
+
+const cellsIn = (nodes: Body): Node[] =>
+  nodes.flatMap((node) =>
+    node.type === NODES.table || node.type === NODES.tableRow ? cellsIn(node.children) : node,
+  )
+
+/** The blocks that choosing a conflict's other version changes. */
+function blocksOf({ kind, patch }: Conflict): string[] {
+  if (patch.cell !== null) return [patch.cell]
+  if (kind !== 'row' && kind !== 'table')
+    return [...patch.move, ...[...patch.from, ...patch.to].flatMap(blockIdsOf)]
+  const [from = [], to = []] = [patch.from, patch.to].map((nodes) =>
+    cellsIn(nodes).map((cell) => ({ id: blockIdsOf(cell)[0] ?? '', text: textOf(cell) })),
+  )
+  const only = (own: typeof from, other: typeof from): string[] =>
+    own.filter(({ id, text }) => !other.some((one) => one.id === id && one.text === text)).map(({ id }) => id)
+  return [...only(from, to), ...only(to, from)]
+}
+
+const idsOfLine = (row: PlanRow | undefined): string[] =>
+  row ? lineOf(row.version, row.block).map(({ id }) => id) : []
+
+export const idsOfRow = ({ base, ours, theirs }: Wanted): string[] => [base, ours, theirs].flatMap(idsOfLine)
+
+type Merge = { versioner: Versioner; versions: Versions<Version>; all: readonly Wanted[]; merged: Version }
+
+/** Whether each contest has a conflict whose choice gives our value, while all other values stay. */
+function areAsked(
+  { versioner, all, merged }: Merge,
+  rows: readonly Wanted[],
+  questions: readonly Conflict[],
+): boolean {
+  const choices = memoizeWeak((conflict: Conflict) => {
+    const result = applyChanges([conflict.patch], merged.tree.body)
+    return 'body' in result ? versioner.withBody(merged, result.body) : null
+  })
+  return rows.every((wanted) =>
+    wanted.contested.every((what) => {
+      const flipped = withOurs(wanted, what)
+      const [expected, own] = [all.with(all.indexOf(wanted), flipped), new Set([flipped, ...rows])]
+      return questions.some((conflict) => {
+        const chosen = choices(conflict)
+        return chosen !== null && !findDeviations(expected, chosen).some((one) => own.has(one.wanted))
+      })
+    }),
+  )
+}
+
+/** Whether both sides gave one field a value, and not the same. */
+const hasTwoValues = ({ ours, theirs, contested }: Wanted): boolean =>
+  contested.some(
+    (field) =>
+      field !== 'row' && field !== 'what' && [ours, theirs].every((row) => row && wordsIn(row, field) !== ''),
+  )
+
+/** Whether a deviation only means that our edit is withheld, so that the text has the row as they left it. */
+function isTheirs({ wanted: { theirs }, row, what }: Deviation): boolean {
+  if (row === undefined || theirs === undefined) return row === theirs
+  return what === 'what' || fieldsOf(row).every((field) => field !== what || hasSameValue(theirs, row, field))
+}
+
+/** Whether a row joined, left or changed its place in a cell that both sides edited, so that its numbers may be off. */
+function isRelisted(versions: Versions<Version>, { base, ours, theirs }: Wanted): boolean {
+  const rows = [base, ours, theirs]
+  if (rows.every((row) => row?.block === base?.block && row?.index === base?.index)) return false
+  return rows.some((row) => {
+    const [old, ...sides] = [versions.base, versions.ours, versions.theirs].map(
+      (one) => row && blockIn(one).get(row.block),
+    )
+    return old?.cell !== undefined && sides.every((block) => block !== undefined && block.text !== old.text)
+  })
+}
+
+const ABOUT_WORDS: ReadonlySet<Conflict['kind']> = new Set(['text', 'row', 'table'])
+
+export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Dispute[] {
+  const { versions, all, merged } = merge
+  // Two new blocks that are alike have their own card, which offers to keep both.
+  const rivals = new Set(conflicts.filter(keepingBoth).flatMap(blocksOf))
+  const deviations = findDeviations(all, merged).filter(
+    ({ wanted }) => !rivals.has(wanted.model?.block ?? '') || wanted.model?.sum?.role === 'stated',
+  )
+  const asked = conflicts.filter(({ kind }) => kind !== 'front' && kind !== 'column')
+  const contested = all.filter((wanted) => wanted.contested.length > 0)
+  const relisted = all.filter((wanted) => isRelisted(versions, wanted))
+  if (deviations.length + asked.length + contested.length + relisted.length === 0) return []
+
+  const sets = new DisjointSets<string>()
+  const seen = new Set<string>()
+  const join = (ids: readonly string[]): void => {
+    for (const id of ids) {
+      sets.union(id, ids[0] ?? id)
+      seen.add(id)
+    }
+  }
+  const rowOfTable = (id: string): string[] =>
+    Object.values(versions).flatMap((one) =>
+      (blockIn(one).get(id)?.cell ? lineOf(one, id) : []).map((cell) => cell.id),
+    )
+  for (const wanted of all) join(idsOfRow(wanted))
+  for (const { wanted, row } of deviations) join([...idsOfRow(wanted), ...idsOfLine(row)])
+  for (const conflict of asked) join(blocksOf(conflict).flatMap((id) => [id, ...rowOfTable(id)]))
+  const groupOf = (ids: readonly string[]): string => sets.find(ids[0] ?? '')
+  const rows = Map.groupBy(all, (wanted) => groupOf(idsOfRow(wanted)))
+  const wrong = Map.groupBy(deviations, ({ wanted }) => groupOf(idsOfRow(wanted)))
+  const cards = Map.groupBy(asked, (conflict) => groupOf(blocksOf(conflict)))
+  const members = Map.groupBy(seen, (id) => sets.find(id))
+  const groups = new Set([
+    ...wrong.keys(),
+    ...cards.keys(),
+    ...[...contested, ...relisted].map((one) => groupOf(idsOfRow(one))),
+  ])
+
+  let reshaped: ReadonlySet<string> | undefined
+  const isReshaped = (id: string): boolean =>
+    (reshaped ??= new Set(
+      SIDES.flatMap((side) => reshapedIds(versions.base.tree.body, versions[side].tree.body)),
+    )).has(id)
+  const isSerial = (id: string): boolean => Object.values(versions).some((one) => serialsIn(one).has(id))
+
+  return [...groups].flatMap((group): Dispute[] => {
+    const [own = [], faults = [], questions = []] = [rows.get(group), wrong.get(group), cards.get(group)]
+    const blocks = members.get(group) ?? []
+    const dispute = (...ways: Way[]): Dispute[] => [{ ids: new Set(blocks), rows: own, ways }]
+    if (own.length === 0 && !blocks.some(isSerial)) return []
+    const contests = own.flatMap((wanted) => wanted.contested).length
+    const hasRivals = blocks.some((id) => rivals.has(id))
+    // A format or a position is asked about whatever the rows say.
+    const counted = questions.filter(({ kind }) => contests > 0 || (ABOUT_WORDS.has(kind) && !hasRivals))
+    const isExact = faults.length === 0 && counted.length === contests && areAsked(merge, own, questions)
+    if (isExact && !own.some((wanted) => relisted.includes(wanted))) return []
+    if (blocks.some(isReshaped))
+      return questions.length === 0 && own.some(hasTwoValues) ? dispute('conflict') : []
+    const isSafe = isExact || (questions.length > 0 && faults.every(isTheirs))
+    return dispute('ours', 'theirs', isSafe ? 'words' : 'conflict')
+  })
+}

@@ -1,0 +1,58 @@
+/** Follows the rows of a merge's base into one side. */
+import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
+import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
+import { monthCellsOf } from '../monthRows.ts'
+import { WorkingCopy } from '../workingCopy.ts'
+import { type PlanRow, rowsIn } from './rows.ts'
+import { blockIn, type Version } from './version.ts'
+
+/** For each block, the Yjs id of each character of its text. */
+const charactersIn = memoizeWeak(({ tree }: Version) => {
+  const leaves = Map.groupBy(leavesOf(tree.body), ({ id }) => id)
+  return (block: string): number[] =>
+    (leaves.get(block) ?? []).flatMap(({ node, text }) =>
+      text === '' ? [] : [...(node.source?.text ?? []), NaN],
+    )
+})
+
+/** The ids of the letters and digits of an entry's task in a cell, with its number and its fields. */
+function charactersOf({ version, block, entry }: PlanRow): number[] {
+  const text = blockIn(version).get(block)?.text ?? ''
+  const at = entry?.start ?? 0
+  const start = text.slice(0, at).search(/[^\n；;]*$/u)
+  const from = start + markerLength(text.slice(start)) >= at ? start : at
+  const length = /^(?:[（(][^（()）]*[)）]|[^\n；;])*/u.exec(text.slice(from))?.[0].length ?? 0
+  return charactersIn(version)(block)
+    .slice(from, from + length)
+    .filter((id, index) => !Number.isNaN(id) && /[\p{L}\p{N}]/u.test(text.charAt(from + index)))
+}
+
+/** Whether a row is in a cell that lists a month's tasks. There a new task looks like a deleted one that was renamed. */
+function isInMonthCell({ version, block, kind }: PlanRow): boolean {
+  const table = blockIn(version).get(block)?.cell?.table
+  if (table === undefined || kind === 'cost') return false
+  return monthCellsOf(new WorkingCopy(version.text, () => block), table) !== null
+}
+
+/** What each row of `base` is in `side`. A guess that could hand a value to another task needs the same characters. */
+export function follow(base: Version, side: Version): Map<PlanRow, PlanRow> {
+  const matches = [...matchRowsWithEvidence(rowsIn(base), rowsIn(side))]
+  const sure = matches.filter(([row, { by }]) => by !== 'elimination' || !isInMonthCell(row))
+  const followed = new Map(sure.map(([row, { old }]) => [old, row]))
+  const taken = new Set(followed.values())
+  const left = Map.groupBy(
+    rowsIn(side).filter((row) => !taken.has(row) && isInMonthCell(row)),
+    ({ block }) => block,
+  )
+  for (const old of rowsIn(base).filter((row) => !followed.has(row) && left.has(row.block))) {
+    const own = charactersOf(old)
+    const others = left.get(old.block)?.filter((row) => !taken.has(row)) ?? []
+    const row = others.find((one) => charactersOf(one).some((id) => own.includes(id)))
+    if (row === undefined) continue
+    followed.set(old, row)
+    taken.add(row)
+  }
+  return followed
+}

@@ -1,0 +1,130 @@
+/** Brings rows to their wanted state with the operations that the table uses. */
+import type { Changes } from '../fields/rewrite.ts'
+import type { Operation, RowRef } from '../operations.ts'
+import { write } from '../write.ts'
+import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsIn } from './rows.ts'
+import { blockIn, type Version, type Versioner } from './version.ts'
+import { locate, type Wanted } from './wanted.ts'
+
+type Found = ReadonlyMap<Wanted, PlanRow>
+type Round = (wanted: Wanted, found: Found, version: Version) => Operation[]
+
+const refOf = ({ block, kind, index }: PlanRow): RowRef => ({ block, kind, index })
+
+const isStated = (row: PlanRow | undefined): boolean => row?.sum?.role === 'stated'
+
+/** The wanted fields that `row` lacks. With `byWords`, also those that it has in other words. */
+function changesOf({ values }: Wanted, row: PlanRow, byWords: boolean): Changes {
+  return Object.fromEntries(
+    fieldsOf(row).flatMap((field) => {
+      const source = values[field] ?? row
+      const words = wordsIn(source, field)
+      const differs = !hasSameValue(source, row, field) || (byWords && words !== wordsIn(row, field))
+      return differs ? [[field, words]] : []
+    }),
+  )
+}
+
+const deleting: Round = (wanted, found) => {
+  const row = found.get(wanted)
+  if (row === undefined || wanted.model !== undefined || !wanted.isDeleted) return []
+  return [isStated(row) ? { type: 'budget', words: '' } : { type: 'delete', entry: refOf(row) }]
+}
+
+const rewording: Round = (wanted, found) => {
+  const [row, { what }] = [found.get(wanted), wanted]
+  return row && what !== undefined && what !== sentenceIn(row).words
+    ? [{ type: 'set', entry: refOf(row), changes: { what } }]
+    : []
+}
+
+const setting =
+  (byWords: boolean): Round =>
+  (wanted, found) => {
+    const row = found.get(wanted)
+    const changes = row && wanted.model ? changesOf(wanted, row, byWords) : {}
+    if (row === undefined || Object.keys(changes).length === 0) return []
+    return [
+      isStated(row)
+        ? { type: 'budget', words: changes.budget ?? '' }
+        : { type: 'set', entry: refOf(row), changes },
+    ]
+  }
+
+const adding =
+  (newId: Versioner['newId']): Round =>
+  (wanted, found, version) => {
+    const { model, what } = wanted
+    if (model === undefined || found.has(wanted)) return []
+    if (isStated(model)) return [{ type: 'budget', words: wordsIn(model, 'budget') }]
+    const { block, kind, entry } = model
+    const blocks = blockIn(version)
+    const mates = rowsIn(model.version).filter((row) => row.kind === kind)
+    const near = mates.slice(0, mates.indexOf(model) + 1).findLast((row) => blocks.has(row.block))?.block
+    const values = fieldsOf(model).map((field) => [field, wordsIn(model, field)] as const)
+    // An item's months are given apart, so that its sentence gets no date that its heading has.
+    const own = values.filter(([field, words]) => words !== '' && (field !== 'due' || kind === 'goal'))
+    return [
+      {
+        type: 'add',
+        id: blocks.has(block) ? newId() : block,
+        kind,
+        changes: { what: what ?? sentenceIn(model).words, ...Object.fromEntries(own) },
+        ...(entry && 'months' in entry && { months: entry.months }),
+        near,
+      },
+    ]
+  }
+
+/** The moves that give the scope's rows the order that a side gave them. The writer refuses those that mean nothing. */
+function reorderings(all: readonly Wanted[], scope: ReadonlySet<Wanted>, version: Version): Operation[] {
+  const found = locate(all, version)
+  const place = (row: PlanRow | undefined): number => (row ? rowsIn(row.version).indexOf(row) : NaN)
+  return (['theirs', 'ours'] as const).flatMap((side) => {
+    const own = all.filter((one) => one[side] && one.model && found.has(one))
+    own.sort((a, b) => place(a[side]) - place(b[side]))
+    return own.flatMap((below, index): Operation[] => {
+      const above = own[index - 1]
+      if (above === undefined || !(scope.has(above) || scope.has(below))) return []
+      const [first, second] = [found.get(above), found.get(below)]
+      const wasSo = place(above.base) < place(below.base)
+      if (!first || !second || wasSo || place(first) < place(second)) return []
+      const time = ({ entry }: PlanRow): string => (entry && 'months' in entry ? entry.months.join() : '')
+      if (first.kind !== second.kind || time(first) !== time(second)) return []
+      return scope.has(below)
+        ? [{ type: 'reorder', entry: refOf(second), place: 'after', other: refOf(first) }]
+        : [{ type: 'reorder', entry: refOf(first), place: 'before', other: refOf(second) }]
+    })
+  })
+}
+
+/** Each move may call for another. */
+const MAX_MOVES = 8
+
+/**
+ * Writes the rows of `scope`, which is a part of `all`. Totals and row numbers are left as they are. The caller checks
+ * the result, because the writer may refuse an operation.
+ */
+export function replay(
+  versioner: Versioner,
+  start: Version,
+  all: readonly Wanted[],
+  scope: ReadonlySet<Wanted>,
+  { keepsOrder = false } = {},
+): Version {
+  let version = start
+  const run = (operations: readonly Operation[]): boolean => {
+    const usable = operations.filter((one) => !('entry' in one) || one.entry.index >= 0)
+    if (usable.length === 0) return false
+    const { steps, verdicts, firstDerived } = write(version.text, usable, versioner.newId).change
+    version = versioner.apply(version, { steps: steps.slice(0, firstDerived), verdicts })
+    return steps.length > 0
+  }
+  let found = locate(all, version)
+  // A new sentence may bring old values along, so the fields follow it. One field can also move another.
+  for (const round of [deleting, rewording, adding(versioner.newId), setting(true), setting(false)])
+    if (run([...scope].flatMap((wanted) => round(wanted, found, version)))) found = locate(all, version)
+  for (let moves = 0; moves < MAX_MOVES && !keepsOrder; moves++)
+    if (!reorderings(all, scope, version).some((move) => run([move]))) break
+  return version
+}

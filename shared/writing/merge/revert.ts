@@ -1,0 +1,123 @@
+/** Puts some blocks and table rows of a text back as another version has them, in that version's places. */
+import { keepMonthHeadings } from '#shared/text/merge/applying/months.ts'
+import { copyValues } from '#shared/text/merge/attributes.ts'
+import { mergeNumbered } from '#shared/text/merge/merging/listNumbers.ts'
+import { idsOf, type Node, sameList, sameNode } from '#shared/text/merge/node.ts'
+import type { Body } from '#shared/text/merge/outline.ts'
+import { NODES } from '#shared/text/schema.ts'
+
+type Ids = ReadonlySet<string>
+
+export const isTable = ({ type }: Node): boolean => type === NODES.table
+
+/** A table's and a row's are those of their cells. */
+export const blockIdsOf = (node: Node): string[] =>
+  isTable(node) || node.type === NODES.tableRow ? node.children.flatMap(blockIdsOf) : idsOf(node)
+
+const isNamed = (node: Node, ids: Ids): boolean => blockIdsOf(node).some((id) => ids.has(id))
+
+/**
+ * Replaces the own nodes by those of `source`. One that has not moved stays where it is, so a total stays below a new
+ * cost. Any other goes behind the nearest node that it follows in `source`.
+ */
+function replaceNamed(target: Body, source: Body, isOwn: (node: Node) => boolean): Node[] {
+  const byId = new Map(target.flatMap((node) => blockIdsOf(node).map((id) => [id, node])))
+  const twins = new Map(source.map((node) => [node, blockIdsOf(node).flatMap((id) => byId.get(id) ?? [])[0]]))
+  const shared = new Set(twins.values())
+  const fixedAbove = (body: Body, node: Node, isShared: (one: Node) => boolean): number =>
+    body.slice(0, body.indexOf(node)).filter((one) => !isOwn(one) && isShared(one)).length
+  const unmoved = source.filter((node) => {
+    const twin = isOwn(node) ? twins.get(node) : undefined
+    return (
+      twin?.attrs['months'] === node.attrs['months'] &&
+      twin !== undefined &&
+      fixedAbove(source, node, (one) => twins.get(one) !== undefined) ===
+        fixedAbove(target, twin, (one) => shared.has(one))
+    )
+  })
+  const slots = new Set(unmoved.map((node) => twins.get(node)))
+  const queue = [...unmoved]
+  const result = target.flatMap((node) => (slots.has(node) ? (queue.shift() ?? []) : isOwn(node) ? [] : node))
+  let above: Node | undefined
+  for (const node of source) {
+    if (isOwn(node) && !unmoved.includes(node)) result.splice(above ? result.indexOf(above) + 1 : 0, 0, node)
+    const present = isOwn(node) ? node : twins.get(node)
+    if (present && result.includes(present)) above = present
+  }
+  return result
+}
+
+const hasSpans = (table: Node): boolean =>
+  table.children.some(({ children }) => children.some(({ attrs }) => 'rowspan' in attrs))
+
+const shapeOf = (table: Node): string =>
+  JSON.stringify(
+    table.children.map(({ children }) => children.map(({ attrs }) => [attrs['id'], attrs['rowspan']])),
+  )
+
+export const twinOf = (table: Node, body: Body): Node | undefined => {
+  const ids = new Set(blockIdsOf(table))
+  return body.find((other) => isTable(other) && isNamed(other, ids))
+}
+
+/** Rows cannot be exchanged one by one if a side changed the columns, or the rows that merged cells cover. */
+const goesWhole = (a: Node, b: Node): boolean =>
+  shapeOf(a) !== shapeOf(b) &&
+  (hasSpans(a) || hasSpans(b) || a.children[0]?.children.length !== b.children[0]?.children.length)
+
+/** `ids` with all other blocks that `revert` would replace along with them. */
+export function revertedIds(target: Body, source: Body, ids: Ids): Set<string> {
+  const all = new Set(ids)
+  for (const table of target.filter(isTable)) {
+    const twin = twinOf(table, source) ?? table
+    const units = goesWhole(table, twin)
+      ? [{ ...table, children: [table, twin] }]
+      : [table, twin].flatMap(({ children }) => children)
+    for (const unit of units) if (isNamed(unit, ids)) for (const id of blockIdsOf(unit)) all.add(id)
+  }
+  return all
+}
+
+/** The neighbours of the named items that differ only in their number, which followed from the named ones' moves. */
+function withOldNumbers(body: Body, source: Body, ids: Ids): Body {
+  const old = new Map(source.map((node) => [node.attrs['id'], node]))
+  const months = new Set(source.filter((node) => isNamed(node, ids)).map(({ attrs }) => attrs['months']))
+  return body.map((node) => {
+    const { attrs } = old.get(node.attrs['id']) ?? node
+    return 'months' in attrs && months.has(attrs['months']) && attrs['months'] === node.attrs['months']
+      ? { ...node, attrs: copyValues(node.attrs, attrs, ['number']) }
+      : node
+  })
+}
+
+export function revert(target: Body, source: Body, named: Ids): Body {
+  const ids = revertedIds(target, source, named)
+  const withRows = target.map((node) => {
+    const twin = isTable(node) ? twinOf(node, source) : undefined
+    if (twin === undefined || !(isNamed(node, ids) || isNamed(twin, ids))) return node
+    const rows = replaceNamed(node.children, twin.children, (row) => isNamed(row, ids))
+    return sameList(rows, node.children, sameNode) ? node : { ...node, children: rows }
+  })
+  const isOwn = (node: Node): boolean =>
+    isNamed(node, ids) && !(isTable(node) && twinOf(node, source) && twinOf(node, target))
+  const body = mergeNumbered({ base: source, ours: withRows, theirs: source }, ({ base, ours }) =>
+    replaceNamed(ours, base, isOwn),
+  )
+  const restored = source.filter(isOwn)
+  return withOneHeading(keepMonthHeadings(source, withOldNumbers(body, source, ids), restored), restored)
+}
+
+/** An item that took over its month's heading gives it back. */
+function withOneHeading(body: Body, restored: Body): Body {
+  const months = new Set(restored.map(({ attrs }) => attrs['months']))
+  return body.map((node, index) => {
+    const { months: own } = node.attrs
+    const follows = own !== undefined && months.has(own) && body[index - 1]?.attrs['months'] === own
+    const first = body.slice(0, index).findLast(({ attrs }) => 'monthHeading' in attrs)
+    return follows &&
+      'monthHeading' in node.attrs &&
+      first?.attrs['monthHeading'] === node.attrs['monthHeading']
+      ? { ...node, attrs: copyValues(node.attrs, {}, ['monthHeading']) }
+      : node
+  })
+}

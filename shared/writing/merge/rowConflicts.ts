@@ -1,0 +1,74 @@
+/** Makes conflicts of contested rows. They are ordinary `text` conflicts, whose patch writes our version. */
+import { createChange } from '#shared/text/merge/applying/divideEdits.ts'
+import { changesBetween } from '#shared/text/merge/applying/divide.ts'
+import { trimCommon } from '#shared/text/merge/applying/patchText.ts'
+import { type Conflict, createConflict } from '#shared/text/merge/merging/conflict.ts'
+import { idsOf, mapVersions, type Node, sameNode, withoutSource } from '#shared/text/merge/node.ts'
+import type { Body } from '#shared/text/merge/outline.ts'
+import { NODES } from '#shared/text/schema.ts'
+import type { Change } from '#shared/text/merge/storedChange.ts'
+import { describeRow, type PlanRow, sentenceIn, wordsIn } from './rows.ts'
+import type { Contested, Wanted } from './wanted.ts'
+
+/** Rows on each side that a patch keeps, to find its place. */
+const ROWS_AROUND = 2
+
+const differing = (a: Body, b: Body): { start: number; before: Body; after: Body } =>
+  trimCommon(a, b, (node) => JSON.stringify(withoutSource(node)))
+
+/** The change of one table: of a cell if only that differs, or else of the rows that do. */
+function tableChange(body: Body, table: Node, wanted: Node): Change {
+  const { start, before, after } = differing(table.children, wanted.children)
+  const cells = differing(
+    before.flatMap(({ children }) => children),
+    after.flatMap(({ children }) => children),
+  )
+  const [[from], [to]] = [cells.before, cells.after]
+  const isOneCell = cells.before.length === 1 && cells.after.length === 1 && from && to
+  if (isOneCell && sameNode({ ...from, children: [] }, { ...to, children: [] }))
+    return {
+      ...createChange(from.children, { from: from.children, to: to.children }),
+      cell: idsOf(from)[0] ?? '',
+    }
+  const hasSpans = [table, wanted].some(({ children }) =>
+    children.some((row) => row.children.some(({ attrs }) => 'rowspan' in attrs)),
+  )
+  const around = (node: Node, rows: Body): Node =>
+    hasSpans
+      ? node
+      : {
+          ...node,
+          children: node.children.slice(Math.max(0, start - ROWS_AROUND), start + rows.length + ROWS_AROUND),
+        }
+  return createChange(body, { from: [around(table, before)], to: [around(wanted, after)] }, [table])
+}
+
+/** One change from `body` to `wanted`, since a conflict is chosen as a whole. Null if they are equal. */
+export function patchBetween(body: Body, wanted: Body): Change | null {
+  const { before, after } = differing(body, wanted)
+  const [[from], [to]] = [before, after]
+  if (before.length === 1 && after.length === 1 && from?.type === NODES.table && to?.type === NODES.table)
+    return tableChange(body, from, to)
+  if (from === undefined && to === undefined) return null
+  const [change, other] = changesBetween(body, wanted)
+  if (change !== undefined && other === undefined) return change
+  const { start } = differing(body, wanted)
+  // An insertion in several parts needs a block to hold on to.
+  const above = from === undefined ? body.slice(Math.max(0, start - 1), start) : []
+  return createChange(body, { from: [...above, ...before], to: [...above, ...after] })
+}
+
+export function rowConflict(
+  wanted: Wanted,
+  contested: Contested,
+  row: PlanRow | undefined,
+  patch: Change,
+): Conflict {
+  const { base, ours, theirs } = wanted
+  const describe = (one: PlanRow | undefined): string => {
+    if (contested === 'row' || one === undefined) return describeRow(one)
+    return contested === 'what' ? sentenceIn(one).words : wordsIn(one, contested)
+  }
+  const block = (row ?? ours)?.block ?? null
+  return createConflict({ kind: 'text', block, patch, ...mapVersions({ base, ours, theirs }, describe) })
+}

@@ -1,0 +1,136 @@
+/** The rows that a merge follows: goals, items, and each sum that is no entry's, whether or not it counts. */
+import type { Block } from '#shared/plan/block.ts'
+import { FIELD_NAMES, type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import { bareWords } from '#shared/plan/similarity.ts'
+import { fieldLinesBelow, MAX_FIELD_LINES } from '#shared/reading/reader/fields/readFields.ts'
+import { hasField, type Reading } from '#shared/reading/reader/fields/spans.ts'
+import { FIELDS_OF, valuesIn } from '#shared/reading/reader/fields/values.ts'
+import type { Cells } from '#shared/reading/table/cells.ts'
+import { cellsOfSum } from '#shared/reading/table/costRows.ts'
+import { taskTableOf } from '#shared/reading/table/table.ts'
+import { type PlacedSum, sumsIn } from '../costs/sums.ts'
+import { entryIn, placedOf } from '../fields/entry.ts'
+import { titleWordsOf } from '../fields/event.ts'
+import { UNDECIDED } from '../fields/fieldWords.ts'
+import type { RowRef } from '../operations.ts'
+import { serialColumn } from '../serials.ts'
+import type { Version } from './version.ts'
+
+/** `index` is -1 for a sum that is no cost, which no operation can name. */
+export type PlanRow = RowRef & { cells: Cells; version: Version; entry?: Reading; sum?: PlacedSum }
+
+export const fieldsOf = ({ kind }: PlanRow): readonly FieldName[] =>
+  kind === 'cost' ? ['budget'] : FIELDS_OF[kind]
+
+export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
+  const { plan, text } = version.text
+  const entries = taskTableOf(plan, text.blocks).rows.map(({ block, kind, index, cells, entry }) => ({
+    block,
+    kind,
+    index,
+    cells,
+    version,
+    entry,
+  }))
+  const taken = new Set(
+    plan.budget?.leftOut.filter(({ hasEntry, reason }) => hasEntry || reason === 'target').map(placeOf),
+  )
+  const counts = new Map<BlockId, number>()
+  const sums = sumsIn(version.text)
+    .filter(({ role, sum }) => role !== 'entry' && !taken.has(placeOf(sum)))
+    .map((sum): PlanRow => {
+      const { block } = sum.words
+      const index = sum.role === 'cost' ? (counts.get(block) ?? 0) : -1
+      if (index >= 0) counts.set(block, index + 1)
+      return { block, kind: 'cost', index, cells: cellsOfSum(sum.sum), version, sum }
+    })
+  return [...entries, ...sums]
+})
+
+const placeOf = ({ block, start }: PlacedSum['sum']): string => `${block} ${start}`
+
+/** A field as its cell shows it, which the writer also takes. */
+export function wordsIn({ cells, entry, version }: PlanRow, field: FieldName): string {
+  if (field !== 'status') return cells[field === 'due' ? 'time' : field]
+  return entry && hasField(entry, field) ? (entry.words?.status ?? UNDECIDED[version.text.plan.lang]) : ''
+}
+
+/** Equal for two wordings of one value. Words that the reader does not understand stand for themselves. */
+export function valueIn(row: PlanRow, field: FieldName): string {
+  const { kind, entry, sum } = row
+  const amount = field === 'budget' ? (sum?.sum.amount ?? entry?.amount) : null
+  if (amount) return JSON.stringify([amount.comparator, amount.value, amount.valueMax])
+  if (kind === 'cost' || entry === undefined || !hasField(entry, field)) return bareWords(wordsIn(row, field))
+  return JSON.stringify(valuesIn(kind, field, entry))
+}
+
+export const hasSameValue = (a: PlanRow, b: PlanRow, field: FieldName): boolean =>
+  (a.entry !== undefined && a.entry === b.entry) || valueIn(a, field) === valueIn(b, field)
+
+/** What is to be done, as the form shows it. Its `gist` lacks the values, so a new date in the sentence is no rename. */
+export const sentenceIn = memoizeWeak((row: PlanRow): { words: string; gist: string; values: string[] } => {
+  const { block, kind, index, cells, version } = row
+  const entry = kind === 'cost' ? null : entryIn(version.text, { block, kind, index })
+  if (entry === null) return { words: cells.title, gist: bareWords(cells.title), values: [] }
+  const words = titleWordsOf(entry)
+  const values = Object.values(placedOf(entry)?.spans ?? {})
+    .flat()
+    .filter(({ label }) => label === undefined)
+    .map(({ start, end }) => entry.text.slice(start, end))
+  const rest = values.reduce((all, value) => all.replace(value, ''), withoutNumber(withoutLabelled(words)))
+  return { words, gist: bareWords(rest), values }
+})
+
+const withoutNumber = (text: string): string => text.slice(paragraphNumber(text)?.text.length ?? 0)
+
+const linesIn = memoizeWeak(({ text: { text } }: Version) => {
+  const lines = new Map<string, Block[]>()
+  const rows = Map.groupBy(text.blocks, ({ cell }) => cell && `${cell.table} ${cell.row}`)
+  for (const [key, cells] of rows) if (key) for (const { id } of cells) lines.set(id, cells)
+  return { lines, indexes: new Map<string, number>(text.blocks.map(({ id }, index) => [id, index])) }
+})
+
+/** The blocks that hold the words of a block's rows: the cells of its table row, or itself and its field lines. */
+export function lineOf(version: Version, id: string): readonly Block[] {
+  const { lines, indexes } = linesIn(version)
+  const at = indexes.get(id)
+  if (at === undefined) return []
+  const blocks = version.text.text.blocks.slice(at, at + 1 + MAX_FIELD_LINES)
+  return lines.get(id) ?? [...blocks.slice(0, 1), ...fieldLinesBelow(blocks, 0)]
+}
+
+/** The ids of the cells that number a table's rows (序号). */
+export const serialsIn = memoizeWeak(({ text }: Version): ReadonlySet<string> => {
+  const tables = Map.groupBy(text.blocks, ({ cell }) => cell?.table)
+  tables.delete(undefined)
+  return new Set(
+    [...tables.values()].flatMap((cells) => {
+      const column = serialColumn(cells)
+      return cells.flatMap(({ id, cell, text: words }) =>
+        cell?.column === column && !/\p{L}/u.test(words) ? id : [],
+      )
+    }),
+  )
+})
+
+/** What a row's line says, without the numbers that only follow from its position. */
+export const wordsOfLine = memoizeWeak(({ version, block }: PlanRow): string =>
+  lineOf(version, block)
+    .filter(({ id }) => !serialsIn(version).has(id))
+    .map(({ kind, text, months = [], fix }) => `${kind} ${months.join()} ${fix ?? ''} ${withoutNumber(text)}`)
+    .join('\n'),
+)
+
+/** A row for a conflict's card: its block if it has that to itself, or else its title and its values. */
+export function describeRow(row: PlanRow | undefined): string {
+  if (row === undefined) return ''
+  const { version, block, cells } = row
+  const [own, other] = lineOf(version, block)
+  const isAlone = other === undefined && rowsIn(version).every((one) => one === row || one.block !== block)
+  if (own && isAlone) return own.text
+  const values = FIELD_NAMES.map((field) => wordsIn(row, field))
+  return [cells.title, ...values.filter((words) => !cells.title.includes(words))].join(' | ')
+}

@@ -1,0 +1,188 @@
+/** The three-way merge of rows: which rows the merged text is to have, and whose value each field takes. */
+import type { FieldName } from '#shared/plan/fields.ts'
+import { bareWords, similarity } from '#shared/plan/similarity.ts'
+import type { Cells } from '#shared/reading/table/cells.ts'
+import { matchRows, matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
+import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
+import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
+import { follow } from './follow.ts'
+import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
+import type { Version } from './version.ts'
+
+/** One row in each version that has it. */
+export type Lineage = Record<keyof Versions<never>, PlanRow | undefined> & {
+  /** A side removed its words. Without this, a side that lacks the row only reads the same words differently. */
+  isDeleted?: boolean
+}
+
+/** What both sides changed differently. `row` is a deletion against an edit. */
+export type Contested = FieldName | 'what' | 'row'
+
+export type Wanted = Lineage & {
+  /** The row that gives its kind and place; undefined if it is to be gone. */
+  model: PlanRow | undefined
+  /** The row that has each field's value. */
+  values: Partial<Record<FieldName, PlanRow>>
+  /** Its new sentence, if a side reworded it. */
+  what?: string
+  contested: Contested[]
+}
+
+const isSameAddition = (a: PlanRow, b: PlanRow): boolean =>
+  a.kind === b.kind &&
+  ((a.sum?.role === 'stated' && b.sum?.role === 'stated' && a.cells.title === b.cells.title) ||
+    (bareWords(a.cells.title) === bareWords(b.cells.title) &&
+      fieldsOf(a).every((field) => hasSameValue(a, b, field))))
+
+export function lineagesOf({ base, ours, theirs }: Versions<Version>): Lineage[] {
+  const [own, other] = [follow(base, ours), follow(base, theirs)]
+  const addedIn = (side: Version, known: Map<PlanRow, PlanRow>): Set<PlanRow> => {
+    const old = new Set(known.values())
+    return new Set(rowsIn(side).filter((row) => !old.has(row)))
+  }
+  const [added, theirAdded] = [addedIn(ours, own), addedIn(theirs, other)]
+  const twins = matchRows([...theirAdded], [...added])
+  const both = [...added].map((row): Lineage => {
+    const twin = twins.get(row)
+    return twin && isSameAddition(row, twin) && theirAdded.delete(twin)
+      ? { base: undefined, ours: row, theirs: twin }
+      : { base: undefined, ours: row, theirs: undefined }
+  })
+  const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): boolean =>
+    !followed.has(row) && wordsOfLine({ ...row, version: side }) !== wordsOfLine(row)
+  return [
+    ...rowsIn(base).map((row) => ({
+      base: row,
+      ours: own.get(row),
+      theirs: other.get(row),
+      isDeleted: deletes(ours, own, row) || deletes(theirs, other, row),
+    })),
+    ...Array.from(theirAdded, (row) => ({ base: undefined, ours: undefined, theirs: row })),
+    ...both,
+  ]
+}
+
+export const isTouched = (base: PlanRow | undefined, row: PlanRow | undefined): boolean =>
+  base === undefined || row === undefined ? base !== row : wordsOfLine(base) !== wordsOfLine(row)
+
+const isReworded = (base: PlanRow, row: PlanRow): boolean =>
+  isTouched(base, row) &&
+  sentenceIn(base).words !== sentenceIn(row).words &&
+  sentenceIn(base).gist !== sentenceIn(row).gist
+
+const hasOtherValue = (base: PlanRow | undefined, row: PlanRow, field: FieldName): boolean =>
+  base === undefined || !hasSameValue(base, row, field)
+
+/** A month's heading changes the rows below it, but that is no edit of theirs. */
+const isEdited = (base: PlanRow, row: PlanRow, isTotal: boolean): boolean =>
+  isTouched(base, row) &&
+  (isReworded(base, row) || (!isTotal && fieldsOf(row).some((field) => hasOtherValue(base, row, field))))
+
+const allFrom = (row: PlanRow | undefined): Pick<Wanted, 'model' | 'values'> => ({
+  model: row,
+  values: row ? Object.fromEntries(fieldsOf(row).map((field) => [field, row])) : {},
+})
+
+/** A sentence that is less like its earlier self is another name for the row. */
+const MIN_REWORDED = 0.5
+
+/** The sentence with both sides' words; null if they changed the same ones, and undefined if neither reworded it. */
+function mergedSentence(rows: Versions<PlanRow>): string | null | undefined {
+  const [side, second] = SIDES.filter((one) => isReworded(rows.base, rows[one]))
+  if (side === undefined) return undefined
+  const [old, own, other] = [sentenceIn(rows.base), sentenceIn(rows[side]), sentenceIn(rows[opposite(side)])]
+  if (other.words === old.words || other.gist === own.gist) return own.words
+  // Words that were added to one name do not belong to another.
+  if (second !== undefined && [own, other].some(({ gist }) => similarity(gist, old.gist) < MIN_REWORDED))
+    return null
+  const { text, hasConflict } = mergeSentence(old.words, other.words, own.words)
+  if (!hasConflict) return text
+  // The other side only changed values in the sentence. If the new one has none of those, they go into labels.
+  const isKept = (value: string): boolean => !other.words.includes(value) && own.words.includes(value)
+  return second !== undefined || old.values.some(isKept) ? null : own.words
+}
+
+/** Theirs holds where both changed one thing. A total's amount is left open, because it follows from its parts. */
+export function resolve(lineage: Lineage, isTotal: boolean): Wanted {
+  const { base, ours, theirs } = lineage
+  if (ours === undefined || theirs === undefined) {
+    const left = ours ?? theirs
+    const isContested = !!base && !!left && !!lineage.isDeleted && isEdited(base, left, isTotal)
+    const own = allFrom(base === undefined ? left : isContested ? theirs : undefined)
+    return { ...lineage, ...own, ...(isTotal && { values: {} }), contested: isContested ? ['row'] : [] }
+  }
+  const model = base && (ours.kind !== base.kind || ours.block !== base.block) ? ours : theirs
+  const wanted: Wanted = { ...lineage, model, values: {}, contested: [] }
+  for (const field of isTotal ? [] : fieldsOf(model)) {
+    const has = (row: PlanRow): boolean => fieldsOf(row).includes(field)
+    const isChanged = (row: PlanRow): boolean => has(row) && hasOtherValue(base, row, field)
+    const isRewritten = (row: PlanRow): boolean => !base || wordsIn(base, field) !== wordsIn(row, field)
+    wanted.values[field] =
+      [theirs, ours].find(isChanged) ?? [theirs, ours].filter(has).find(isRewritten) ?? model
+    // The reader takes 5月第二周 and 5月第三周 for one month, so a time is also compared by its words.
+    const differ =
+      !hasSameValue(ours, theirs, field) ||
+      (field === 'due' && !!base && wordsIn(ours, field) !== wordsIn(theirs, field))
+    const isSet = (row: PlanRow): boolean =>
+      isChanged(row) || (has(row) && isRewritten(row) && isTouched(base, row))
+    if (differ && isSet(ours) && isSet(theirs)) wanted.contested.push(field)
+  }
+  const what = base && mergedSentence({ base, ours, theirs })
+  if (what === null) wanted.contested.push('what')
+  return what === undefined ? wanted : { ...wanted, what: what ?? sentenceIn(theirs).words }
+}
+
+/** The row as it is wanted if our version wins one contest. */
+export function withOurs(wanted: Wanted, contested: Contested): Wanted {
+  const { ours } = wanted
+  if (contested === 'row' || ours === undefined) return { ...wanted, ...allFrom(ours) }
+  if (contested === 'what') return { ...wanted, what: sentenceIn(ours).words }
+  return { ...wanted, values: { ...wanted.values, [contested]: ours } }
+}
+
+/** The sides that reworded a row. */
+export const rewordersOf = ({ base, ...sides }: Lineage): Side[] =>
+  SIDES.filter((side) => base && sides[side] && isReworded(base, sides[side]))
+
+/** The cells by which a wanted row is recognised. Those of a row that is to be gone are its last. */
+function cellsOf(wanted: Wanted, row: PlanRow): Cells {
+  const { base, ours, theirs, values, what } = wanted
+  if (wanted.model === undefined || base === undefined) return row.cells
+  const titled = [ours, theirs].find((one) => one && what !== undefined && sentenceIn(one).words === what)
+  const { title } = (titled ?? [theirs, ours].find((one) => one?.cells.title !== base.cells.title) ?? row)
+    .cells
+  if (title === row.cells.title && Object.values(values).every((one) => one.cells === row.cells))
+    return row.cells
+  const [target = '', time = '', frequency = '', owners = '', budget = ''] = (
+    ['target', 'due', 'frequency', 'owners', 'budget'] as const
+  ).map((field) => wordsIn(values[field] ?? row, field))
+  return { title, target, time, frequency, owners, budget }
+}
+
+/** Finds wanted rows in a text. A row that is to be gone is found only by its title, among those that are left over. */
+export function locate(all: readonly Wanted[], version: Version): Map<Wanted, PlanRow> {
+  const probe = (wanted: Wanted, row: PlanRow | undefined) =>
+    row ? [{ wanted, block: row.block, kind: row.kind, cells: cellsOf(wanted, row) }] : []
+  const found = new Map<Wanted, PlanRow>()
+  const left = new Set(rowsIn(version))
+  const gone = all.flatMap((one) => (one.model ? [] : probe(one, one.ours ?? one.theirs ?? one.base)))
+  const probes = [...all.flatMap((one) => probe(one, one.model)), ...gone]
+  for (const [row, { old, by }] of matchRowsWithEvidence(probes, [...left]))
+    if (old.wanted.model || by === 'title' || by === 'order') {
+      found.set(old.wanted, row)
+      left.delete(row)
+    }
+  // The text may still have a row's earlier title, or have it in its earlier block.
+  for (const name of ['theirs', 'ours', 'base'] as const) {
+    const others = all.flatMap((wanted) => {
+      const row = wanted[name]
+      return row && !found.has(wanted) ? [{ ...row, wanted }] : []
+    })
+    for (const [row, { old, by }] of others.length > 0 ? matchRowsWithEvidence(others, [...left]) : [])
+      if (old.wanted.model || by === 'title' || by === 'order') {
+        found.set(old.wanted, row)
+        left.delete(row)
+      }
+  }
+  return found
+}
