@@ -2,7 +2,7 @@
 import { inspect } from 'node:util'
 import { bundleClient } from './browser/bundle.ts'
 import { noActivity } from './browser/tab.ts'
-import { checkEnding } from './checks/ending.ts'
+import { checkEnding, settle } from './checks/ending.ts'
 import { Ledger } from './checks/ledger.ts'
 import { Monitor } from './checks/monitor.ts'
 import { Violation } from './checks/rules.ts'
@@ -11,6 +11,7 @@ import { stopFaults } from './steps/faults.ts'
 import type { Schedule } from './steps/schedule.ts'
 import { foundCommittee } from './world/committee.ts'
 import { MOMENTS } from './world/context.ts'
+import { PROSE, ROWS } from './world/planText.ts'
 import { type Fixtures, type TraceLine, World } from './world/world.ts'
 
 export type Outcome = { violation: Violation | null; trace: TraceLine[]; counts: Map<string, number> }
@@ -23,16 +24,28 @@ const LAST_STEP_MS = 6_000
 let prepared: Fixtures | undefined
 
 export const prepare = async (): Promise<Fixtures> =>
-  (prepared ??= { loadClient: await bundleClient(), committee: await foundCommittee() })
+  (prepared ??= {
+    loadClient: await bundleClient(),
+    committees: { prose: await foundCommittee(PROSE), rows: await foundCommittee(PROSE + ROWS) },
+  })
+
+/** Ends the faults, and their own ends with them. */
+async function calm(world: World, endings: (() => void)[]): Promise<void> {
+  world.tell('All faults stop.')
+  for (const cancel of endings.splice(0)) cancel()
+  await world.clock.perform(() => stopFaults(world))
+  await settle(world)
+}
 
 /** `endings` collects the functions that cancel the faults' own ends. */
 async function play(world: World, ledger: Ledger, step: Step, endings: (() => void)[]): Promise<void> {
   const { clock } = world
   const device = world.devices[step.device]
   if (device === undefined) return
-  const { moment } = step
+  const { action, moment } = step
   const isAimed = moment !== null && (await clock.advance(MOMENT_MS, () => device.moments.has(moment)))
   await clock.advance(step.delay)
+  if (action === 'calm') return calm(world, endings)
   await clock.perform(() => {
     world.random.reseed(step.salt)
     for (const { moments } of world.devices) moments.clear()
@@ -42,9 +55,9 @@ async function play(world: World, ledger: Ledger, step: Step, endings: (() => vo
       return `until ${((clock.now + step.length) / 1_000).toFixed(1)} s`
     }
     const tab = device.tabs.at(-1 - (step.tab % device.tabs.length))
-    const story = ACTIONS[step.action]({ world, ledger, device, tab, untilOver })
+    const story = ACTIONS[action]({ world, ledger, device, tab, row: step.row, untilOver })
     if (story === null) return
-    world.count(`step: ${step.action}`)
+    world.count(`step: ${action}`)
     world.tell(isAimed ? `${story.slice(0, -1)}, ${MOMENTS[moment]}.` : story)
   })
 }
@@ -60,9 +73,7 @@ export async function run(fixtures: Fixtures, { settings, steps }: Schedule): Pr
       const endings: (() => void)[] = []
       for (const step of steps) await play(world, ledger, step, endings)
       await clock.advance(LAST_STEP_MS)
-      world.tell('All faults stop.')
-      for (const cancel of endings) cancel()
-      await clock.perform(() => stopFaults(world))
+      await calm(world, endings)
       await checkEnding(world, ledger)
       return { violation: null, trace, counts }
     } catch (cause) {

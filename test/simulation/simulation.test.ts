@@ -13,6 +13,8 @@ import { World } from './world/world.ts'
 const EXPECTED = [
   ...Object.keys(ACTIONS).map((action) => `step: ${action}`),
   ...Object.keys(STORAGE_FAULTS).filter((fault) => !/evicted|one tab/u.test(fault)),
+  'commit: fails',
+  'commit: fails when written',
   'storage: absent',
   'sync over HTTP',
   'compacted rows',
@@ -22,7 +24,7 @@ const EXPECTED = [
 const totals = new Map(EXPECTED.map((name) => [name, 0]))
 
 scenario({
-  title: 'devices that fail keep their work and invent no figure (RULES L1, L3, L7)',
+  title: 'devices that fail keep their work, and each value on its row (RULES L1, L3, L7, W1, O3)',
   test: 28,
   soak: 2_000,
   // A failure is run again many times, to shorten it.

@@ -1,9 +1,11 @@
 /** The checks that need the faults to have stopped. */
 import type { Device } from '../browser/device.ts'
 import type { Tab } from '../browser/tab.ts'
-import { figureIn, textOf, wordsIn } from '../world/planText.ts'
+import { figureIn, wordsIn } from '../world/planText.ts'
+import { viewOf } from '../world/view.ts'
 import type { World } from '../world/world.ts'
-import { describe, deviceOf, type Entry, isOpen, keptIn, type Ledger, offersOf, timesOn } from './ledger.ts'
+import { describe, deviceOf, type Entry, isOffered, isOpen, type Ledger, timesOn } from './ledger.ts'
+import { keptIn, type Offer, offersOf } from './offers.ts'
 import { type Rule, verify } from './rules.ts'
 
 /** Longer than the longest backoff and the longest timeout together. */
@@ -28,13 +30,14 @@ function lagOf(world: World, { name, session, status }: Tab): string | null {
   if (session.access.get()?.mayWrite !== true) return `${name} stays read-only`
   if (session.journal.waiting.get().some(({ refused }) => refused === null))
     return `${name} has unsent events`
-  const [text, { content }] = [textOf(session.doc), world.server]
+  const [{ text, whole }, { content }] = [viewOf(session.doc), world.server]
   if (text !== content.text) return `${name} shows "${text}", and the server has "${content.text}"`
+  if (whole !== content.view.whole) return `${name} has other rows or front matter than the server`
   const events = session.journal.history().length
   return events === content.length ? null : `${name} has ${events} of ${content.length} events`
 }
 
-async function settle(world: World): Promise<void> {
+export async function settle(world: World): Promise<void> {
   const lag = (): string | undefined => openTabs(world).flatMap((tab) => lagOf(world, tab) ?? [])[0]
   const end = world.clock.now + SETTLE_MS
   do await world.clock.advance(1_000)
@@ -56,7 +59,7 @@ async function expectQuiet(world: World): Promise<void> {
 }
 
 /** All that a device's pages offer, with the events that the server has lost. */
-async function offersOn(world: World, tabs: readonly Tab[]): Promise<string> {
+async function offersOn(world: World, tabs: readonly Tab[]): Promise<Offer[]> {
   const offers = tabs.flatMap(({ session }) => (session === null ? [] : offersOf(session)))
   // Each tab has its own list of those that the store did not take.
   for (const tab of tabs) {
@@ -69,7 +72,7 @@ async function offersOn(world: World, tabs: readonly Tab[]): Promise<string> {
     })
     await world.clock.advance(SETTLE_MS, () => isRead)
   }
-  return offers.join()
+  return offers
 }
 
 async function expectKept(
@@ -80,20 +83,22 @@ async function expectKept(
 ): Promise<void> {
   const offers = await offersOn(world, device.tabs)
   for (const entry of entries.filter((one) => deviceOf(one) === device)) {
-    const isKept = timesOn(world.server.content, entry) > 0 || offers.includes(entry.mark)
+    const isKept = timesOn(world.server.content, entry) > 0 || isOffered(entry, offers)
     verify(world, rule, isKept, () => `${describe(entry)} is gone`)
   }
 }
 
-/** Nobody deletes words, so an edit that was set aside must bring something that the text lacks. */
-function expectUsefulOffers(world: World, { name, session }: Tab): void {
+/** An edit that was set aside must bring something that the text lacks: a word, a figure or a deletion. */
+function expectUsefulOffers(world: World, { history }: Ledger, { name, session }: Tab): void {
   const { text } = world.server.content
   for (const { ours, theirs } of session?.setAsideEdits.get().flatMap(({ edits }) => edits) ?? []) {
-    const addsSomething =
-      wordsIn(ours).some((word) => !text.includes(word)) || figureIn(ours) !== figureIn(theirs)
-    const strikesOut = wordsIn(theirs).some((word) => !ours.includes(word))
+    const struck = wordsIn(theirs).filter((word) => !ours.includes(word))
+    const bringsSomething =
+      wordsIn(ours).some((word) => !text.includes(word)) ||
+      figureIn(ours) !== figureIn(theirs) ||
+      struck.some((word) => history.isDeleted(word))
     const detail = (): string => `${name} offers "${ours}" for "${theirs}"`
-    verify(world, 'an offer strikes out no newer words', addsSomething || !strikesOut, detail)
+    verify(world, 'an offer strikes out no newer words', bringsSomething || struck.length === 0, detail)
   }
 }
 
@@ -132,7 +137,6 @@ const isPromised = (entry: Entry): boolean => entry.wasStored && !entry.wasEvict
 
 export async function checkEnding(world: World, ledger: Ledger): Promise<void> {
   const { clock, devices } = world
-  await settle(world)
   await expectQuiet(world)
   await settle(world)
   // An event that a restore took is kept in the device's store alone, so an eviction may then take the last copy.
@@ -140,7 +144,7 @@ export async function checkEnding(world: World, ledger: Ledger): Promise<void> {
     (entry) => isOpen(entry.visit) && !(entry.wasInRecord && entry.wasEvicted),
   )
   for (const device of devices) await expectKept(world, 'an open tab loses nothing', device, inOpenTabs)
-  for (const tab of openTabs(world)) expectUsefulOffers(world, tab)
+  for (const tab of openTabs(world)) expectUsefulOffers(world, ledger, tab)
   expectProgramsWork(world)
 
   world.tell('Everybody closes the plan, and opens it in a new tab.')
@@ -154,7 +158,7 @@ export async function checkEnding(world: World, ledger: Ledger): Promise<void> {
   const promised = ledger.entries.filter(isPromised)
   for (const device of devices)
     await expectKept(world, 'stored work is on the server or offered', device, promised)
-  for (const tab of openTabs(world)) expectUsefulOffers(world, tab)
+  for (const tab of openTabs(world)) expectUsefulOffers(world, ledger, tab)
 
   await clock.perform(() => world.tabs.forEach((tab) => tab.closePlan()))
   await clock.advance(1_000)
@@ -162,4 +166,7 @@ export async function checkEnding(world: World, ledger: Ledger): Promise<void> {
   await clock.advance(SETTLE_MS)
   for (const tab of world.tabs) expectNothingLeft(world, tab)
   verify(world, 'nothing throws uncaught', world.errors.length === 0, () => String(world.errors))
+
+  const failure: unknown = await world.server.roundTrip().catch((cause: unknown) => cause)
+  verify(world, 'the data verifies, backs up and restores', failure === undefined, () => String(failure))
 }

@@ -2,22 +2,24 @@
 import { inspect } from 'node:util'
 import type * as Y from 'yjs'
 import type { PlanSession } from '../../../client/sync/planSession.ts'
+import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import type { Tab, Visit } from '../browser/tab.ts'
-import { figureIn, FIRST_FIGURE, PARAGRAPHS, textOf } from '../world/planText.ts'
+import { figureIn, FIRST_FIGURE, PARAGRAPHS } from '../world/planText.ts'
 import type { ServerContent } from '../world/serverContent.ts'
+import { describeTable, NOTHING, type View, viewOf } from '../world/view.ts'
 import type { World } from '../world/world.ts'
 import {
   describe,
   deviceOf,
   type Entry,
+  isOffered,
   isOpen,
   isShownIn,
-  keptIn,
   type Ledger,
-  offersOf,
   timesOn,
 } from './ledger.ts'
-import { verify } from './rules.ts'
+import { keptIn, offersOf } from './offers.ts'
+import { verify, Violation } from './rules.ts'
 
 /** Without a new step, one tab may connect, and replace its text, this often within the window. */
 const MAX_CONNECTIONS = { socket: 12, request: 80, text: 5 }
@@ -27,6 +29,8 @@ const HANDOVER_MS = 10_000
 
 type Seen = { doc: Y.Doc | undefined; isEditable: boolean; summary: string }
 
+const summaryOf = ({ text, table }: View): string => `${text.replaceAll('\n', ' ')} ${describeTable(table)}`
+
 export class Monitor {
   private readonly world: World
   private readonly ledger: Ledger
@@ -34,7 +38,6 @@ export class Monitor {
   private readonly seen = new Map<Visit, Seen>()
   private readonly present = new Map<Entry, ServerContent>()
   private readonly leftOffered = new Map<Y.Doc, Entry[]>()
-  private serverText = ''
 
   constructor(world: World, ledger: Ledger) {
     this.world = world
@@ -44,6 +47,7 @@ export class Monitor {
   afterTask(): void {
     const { world } = this
     const [error] = world.errors
+    if (error instanceof Violation) throw error
     if (error !== undefined) verify(world, 'nothing throws uncaught', false, () => inspect(error))
     if (world.server.hasChanged) this.checkServer()
     if (world.changed.size === 0) return
@@ -56,15 +60,21 @@ export class Monitor {
     world.server.read()
     const { content, epoch } = world.server
     this.epochs.set(epoch, content)
-    if (content.text !== this.serverText) world.log(`the server has ${content.text.replaceAll('\n', ' ')}`)
-    this.serverText = content.text
+    for (const { before, after, returned } of content.unchecked.splice(0)) {
+      world.log(`the server has ${summaryOf(after)}`)
+      ledger.history.checkTable(after.table, 'the server')
+      ledger.history.checkUpdate(before, after, returned)
+    }
     for (const figure of content.figures) this.checkFigure(figure, 'the server')
-    const conflicts = keptIn(content.events.filter(({ kind }) => kind === 'conflict-opened')).join()
+    const conflicts = keptIn(content.events.filter(({ kind }) => kind === 'conflict-opened'))
+    for (const body of content.events) if (body.kind === 'conflict-opened') this.checkConflict(body.conflict)
     for (const entry of ledger.entries) {
       const times = timesOn(content, entry)
       if (entry.undone === 'known as saved')
         verify(world, 'what a restore undid stays undone', times === 0, () => `${describe(entry)} is back`)
-      if (times > 0 || this.present.get(entry) === content) {
+      // The server also lacks a deleted word that is still on its way there.
+      if (entry.kind === 'deletion') entry.wasOnServer ||= times > 0
+      else if (times > 0 || this.present.get(entry) === content) {
         verify(
           world,
           'the server has each piece of work once',
@@ -74,7 +84,7 @@ export class Monitor {
         this.present.set(entry, content)
         entry.wasOnServer = true
       }
-      const sender = content.senders.get(entry.mark)
+      const sender = entry.kind === 'deletion' ? undefined : content.senders.get(entry.mark)
       if (sender !== undefined) {
         const isAuthor = sender === deviceOf(entry).member.me.user.id
         verify(
@@ -84,9 +94,15 @@ export class Monitor {
           () => `somebody else sent ${describe(entry)}`,
         )
       }
-      entry.wasOffered ||= conflicts.includes(entry.mark)
-      entry.wasInRecord ||= entry.kind === 'comment' ? times > 0 : conflicts.includes(entry.mark)
+      entry.wasOffered ||= isOffered(entry, conflicts)
+      entry.wasInRecord ||= entry.kind === 'comment' ? times > 0 : isOffered(entry, conflicts)
     }
+  }
+
+  private checkConflict({ ours, theirs, before }: Conflict): void {
+    const isDerived = before.endsWith('合计') || [ours, theirs].every((side) => /^合计\d+元$/u.test(side))
+    const detail = (): string => `"${ours}" is offered for "${theirs}"`
+    verify(this.world, '合计 is never a conflict', !isDerived, detail)
   }
 
   private checkFigure(figure: string, place: string): void {
@@ -104,33 +120,37 @@ export class Monitor {
     this.checkConnections(tab)
     const { visit, session } = tab
     if (visit === null) return
-    const text = session === null ? '' : textOf(session.doc)
-    this.checkReplacement(visit, text)
+    const view = session === null ? NOTHING : viewOf(session.doc)
+    const { text } = view
+    this.checkReplacement(visit, view)
     if (session === null) return
     if (tab.editable !== null) {
       const isWhole = text.split('\n').length === PARAGRAPHS && !session.doc.isDestroyed
       verify(this.world, 'an editable text is whole', isWhole, () => `${tab.name} shows "${text}"`)
     }
-    if (text !== '') this.checkFigure(figureIn(text), tab.name)
+    if (text !== '') {
+      this.checkFigure(figureIn(text), tab.name)
+      this.ledger.history.checkTable(view.table, tab.name)
+    }
     const entries = this.ledger.entries.filter((entry) => deviceOf(entry) === tab.device)
     this.noteClaims(visit, session, entries)
-    this.checkNothingWasDue(visit, session, text)
+    this.checkNothingWasDue(visit, session, view)
     this.checkErased(visit, session)
-    if (tab.status === 'saved') this.checkSaved(visit, session, text)
+    if (tab.status === 'saved') this.checkSaved(visit, session, view)
   }
 
   /** A tab that says 已保存 beside an offer has finished with that work, and does not merge it a moment later. */
-  private checkNothingWasDue(visit: Visit, { doc }: PlanSession, text: string): void {
+  private checkNothingWasDue(visit: Visit, { doc }: PlanSession, view: View): void {
     const { device, name, status } = visit.tab
     const left = this.leftOffered.get(doc) ?? []
     for (const entry of left.filter((one) => !one.wasOnServer && this.ledger.entries.includes(one))) {
       const detail = (): string => `${name} said so before it had merged ${describe(entry)}`
-      verify(this.world, '已保存 is true of the device', !isShownIn(entry, text), detail)
+      verify(this.world, '已保存 is true of the device', !isShownIn(entry, view), detail)
     }
     // Another tab may be the one that merges.
     const isFinished = status === 'saved' && device.tabs.length === 1
     const offered = this.ledger.entries.filter((entry) => deviceOf(entry) === device && entry.wasOffered)
-    this.leftOffered.set(doc, isFinished ? offered.filter((entry) => !isShownIn(entry, text)) : [])
+    this.leftOffered.set(doc, isFinished ? offered.filter((entry) => !isShownIn(entry, view)) : [])
   }
 
   private checkConnections({ name, recent: connections }: Tab): void {
@@ -149,14 +169,12 @@ export class Monitor {
   }
 
   /** Typing goes into the document that the editor has, until the editor gets another. */
-  private checkReplacement(visit: Visit, text: string): void {
+  private checkReplacement(visit: Visit, view: View): void {
     const { world } = this
     const { name, session, editable, status } = visit.tab
     const before = this.seen.get(visit)
-    const offers = session === null ? [] : offersOf(session)
-    const summary = [status, editable ? 'editable' : 'locked', text.replaceAll('\n', ' '), ...offers].join(
-      ' | ',
-    )
+    const offers = session === null ? [] : offersOf(session).map(({ ours }) => ours)
+    const summary = [status, editable ? 'editable' : 'locked', summaryOf(view), ...offers].join(' | ')
     if (summary !== before?.summary) world.log(`${name} shows ${summary}`)
     this.seen.set(visit, { doc: session?.doc, isEditable: editable !== null, summary })
     if (before?.doc === undefined || before.doc === session?.doc) return
@@ -183,15 +201,15 @@ export class Monitor {
     // Once the server has a piece of work, these flags no longer say whether the device has it too.
     const isTextStored = storedLocally && !localStoreBroken && pendingPlaces > 0
     const storedEvents = stored.get() ? keptIn(waiting.get().map(({ body }) => body)) : []
-    const offers = offersOf(session).join()
+    const offers = offersOf(session)
     for (const entry of entries) {
-      entry.wasOffered ||= offers.includes(entry.mark)
+      entry.wasOffered ||= isOffered(entry, offers)
       if (entry.visit !== visit) continue
-      entry.wasStored ||= entry.kind === 'comment' ? storedEvents.includes(entry.mark) : isTextStored
+      entry.wasStored ||= entry.kind === 'comment' ? isOffered(entry, storedEvents) : isTextStored
     }
   }
 
-  private checkSaved(visit: Visit, session: PlanSession, text: string): void {
+  private checkSaved(visit: Visit, session: PlanSession, view: View): void {
     const { world } = this
     const { name, device } = visit.tab
     // A tab cannot know of a restore before its connection breaks.
@@ -199,7 +217,8 @@ export class Monitor {
     for (const entry of this.ledger.entries) {
       if (entry.kind === 'comment') continue
       const lacks = (): string => `${name} says so, and the server lacks ${describe(entry)}`
-      if (isShownIn(entry, text)) {
+      // A tab also lacks a deleted word that it has yet to receive.
+      if (isShownIn(entry, view) && (entry.kind !== 'deletion' || entry.visit === visit)) {
         verify(world, '已保存 is true of the tab', server !== undefined && timesOn(server, entry) > 0, lacks)
         entry.savedIn.add(visit)
       }

@@ -4,6 +4,15 @@ export const RULES = [
   '已保存 is true of the tab',
   '已保存 is true of the device',
   'no figure appears that nobody typed',
+  'a row has only values that it was given',
+  'no value is replaced unseen',
+  'nothing is deleted unseen',
+  'nothing deleted is brought back',
+  'no row is doubled',
+  '合计 and 序号 are true',
+  '合计 is never a conflict',
+  'a choice loses no other value',
+  'a suggestion takes effect or says why not',
   'the server has each piece of work once',
   'work is sent in its author’s name',
   'what a restore undid stays undone',
@@ -20,6 +29,7 @@ export const RULES = [
   'a closed plan leaves nothing behind',
   'a program’s accepted request took effect once',
   'a program’s refused request took no effect',
+  'the data verifies, backs up and restores',
 ] as const
 
 export type Rule = (typeof RULES)[number]

@@ -22,7 +22,8 @@ export const TRANSPORTS: [name: string, fault: LinkFault | null][] = [
 ]
 
 const SETTINGS: Settings = {
-  latency: { storage: 1, network: 1 },
+  hasRows: false,
+  latency: { storage: 1, network: 1, commit: 1 },
   withoutStorage: null,
   isOldWebKit: false,
   maxLooseRows: 300,

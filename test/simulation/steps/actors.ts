@@ -1,6 +1,16 @@
 /** What members do. */
 import { MAX_TABS } from '../browser/device.ts'
-import { appendWord, figureIn, PARAGRAPHS, replaceDigit, textOf } from '../world/planText.ts'
+import { offerOf } from '../checks/offers.ts'
+import {
+  appendWord,
+  deleteWord,
+  figureIn,
+  PARAGRAPHS,
+  replaceDigit,
+  textOf,
+  wordsIn,
+} from '../world/planText.ts'
+import { viewOf } from '../world/view.ts'
 import type { Action } from './step.ts'
 import { ANCHOR } from '../../harness/testApp.ts'
 
@@ -23,6 +33,18 @@ export const ACTORS = {
     return `${tab.name} types ${word} in paragraph ${paragraph + 1}.`
   },
 
+  /** Anybody's word, but for the owners that the program has written. */
+  'delete a word': ({ world, ledger, tab }) => {
+    if (!tab?.editable || tab.visit === null) return null
+    const { doc } = tab.editable
+    const words = textOf(doc).split('\n').slice(1).flatMap(wordsIn)
+    if (words.length === 0) return null
+    const word = world.random.pick(words)
+    ledger.addDeletion(word, tab.visit)
+    deleteWord(doc, word)
+    return `${tab.name} deletes ${word}.`
+  },
+
   'change the figure': ({ ledger, tab }) => {
     if (!tab?.editable || tab.visit === null) return null
     const { doc } = tab.editable
@@ -32,10 +54,18 @@ export const ACTORS = {
     if (digit === undefined) return null
     const before = figureIn(textOf(doc))
     const after = Array.from(before).with(place, digit).join('')
-    ledger.release(before)
+    ledger.release([before])
     ledger.add('figure', after, tab.visit)
     replaceDigit(doc, place, digit)
     return `${tab.name} changes ${before} to ${after}.`
+  },
+
+  /** Gives the front matter a second writer. */
+  'ask for an annex': ({ tab }) => {
+    const front = tab?.editable?.front
+    if (!tab || !front || front.has('fields')) return null
+    front.set('fields', 'annex')
+    return `${tab.name} puts the fields into an annex.`
   },
 
   comment: ({ ledger, tab }) => {
@@ -50,7 +80,7 @@ export const ACTORS = {
   'erase a comment': ({ ledger, device, tab }) => {
     const entry = ledger.entries.findLast(({ kind, visit }) => kind === 'comment' && visit === tab?.visit)
     if (!tab?.session || entry?.event === undefined || device.tabs.length > 1) return null
-    ledger.release(entry.mark)
+    ledger.release([entry.mark])
     ledger.erased.push(entry)
     tab.session.journal.erase(entry.event)
     return `${tab.name} erases the comment ${entry.mark}.`
@@ -71,9 +101,16 @@ export const ACTORS = {
         ),
     ]
     if (offers.length === 0) return null
-    const { ours, theirs, accept } = world.random.pick(offers)
-    ledger.release(`${ours} ${theirs}`)
-    void accept()
+    const offer = world.random.pick(offers)
+    const { ours, theirs } = offer
+    const before = viewOf(session.doc)
+    ledger.releaseOffers([offerOf(offer)])
+    ledger.release([...wordsIn(ours + theirs), ...theirs.split(/\D/u)])
+    void offer.accept().then(() => {
+      const after = viewOf(session.doc)
+      ledger.history.choose(before, after)
+      ledger.releaseChanges(before, after)
+    })
     return `${tab.name} accepts the offer of "${ours}" for "${theirs}".`
   },
 
@@ -81,7 +118,7 @@ export const ACTORS = {
     const [work] = tab?.session?.setAsideEdits.get() ?? []
     if (!tab?.session || work === undefined || work.edits.length === 0) return null
     const words = work.edits.map(({ ours }) => ours).join(' ')
-    ledger.release(words, tab.device)
+    ledger.releaseOffers(work.edits.map(offerOf), tab.device)
     void tab.session.dropSetAside(work.id)
     return `${tab.name} discards "${words}", which was set aside.`
   },

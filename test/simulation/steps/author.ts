@@ -4,17 +4,21 @@ import type { Random } from '../world/random.ts'
 import { ACTORS } from './actors.ts'
 import { NETWORK_FAULTS, SERVER_FAULTS, STORAGE_FAULTS } from './faults.ts'
 import { PROGRAM } from './program.ts'
+import { TABLE } from './table.ts'
 
 export const FAULTS = { ...NETWORK_FAULTS, ...SERVER_FAULTS, ...STORAGE_FAULTS }
-export const ACTIONS = { ...ACTORS, ...PROGRAM, ...FAULTS }
+export const ACTIONS = { ...ACTORS, ...TABLE, ...PROGRAM, ...FAULTS }
 
-export type ActionName = keyof typeof ACTIONS
+/** `calm` stops all faults, and waits until the replicas agree. Later edits would hide that a retry is missing. */
+export type ActionName = 'calm' | keyof typeof ACTIONS
 
 export type Step = {
   action: ActionName
   device: number
   /** Counts back from the device's newest tab. */
   tab: number
+  /** The title of the row that an edit of the table is aimed at. */
+  row: string | null
   /** The step waits for this moment on its device, if it comes soon, and then for `delay`. */
   moment: Moment | null
   delay: number
@@ -26,16 +30,27 @@ export type Step = {
 
 export const DEVICES = 3
 
+const ROW_EDITS = [
+  'set a budget',
+  'set a budget',
+  'set an owner',
+  'set a month',
+  'add a row',
+  'delete a row',
+] as const
+
 export const namesOf = <Name extends string>(actions: Record<Name, unknown>): Name[] =>
   Object.keys(actions) as Name[]
 
 export class Author {
   readonly steps: Step[] = []
   readonly random: Random
+  private readonly hasRows: boolean
   private readonly faults: ActionName[]
   private readonly storageFaults: ActionName[]
 
-  constructor(random: Random) {
+  constructor(random: Random, hasRows: boolean) {
+    this.hasRows = hasRows
     this.random = random
     const some = <T>(all: T[], share: number): T[] => [
       random.pick(all),
@@ -52,7 +67,17 @@ export class Author {
   add(action: ActionName, device: number, details: Partial<Step> = {}): void {
     const { random } = this
     const [tab, delay, length] = [random.below(3), random.duration(20, 2_500), random.duration(300, 20_000)]
-    this.steps.push({ action, device, tab, moment: null, delay, length, salt: random.uint32(), ...details })
+    this.steps.push({
+      action,
+      device,
+      tab,
+      row: null,
+      moment: null,
+      delay,
+      length,
+      salt: random.uint32(),
+      ...details,
+    })
   }
 
   maybe(probability: number, action: ActionName, device: number, details: Partial<Step> = {}): void {
@@ -60,7 +85,14 @@ export class Author {
   }
 
   edit(device: number, details: Partial<Step> = {}): void {
-    this.add(this.random.pick(['type', 'type', 'type', 'change the figure', 'comment']), device, details)
+    const { random } = this
+    if (this.hasRows && random.chance(0.6)) this.editRow(device, details)
+    else if (random.chance(0.12)) this.add('delete a word', device, details)
+    else this.add(random.pick(['type', 'type', 'type', 'change the figure', 'comment']), device, details)
+  }
+
+  editRow(device: number, details: Partial<Step> = {}): void {
+    this.add(this.random.pick(ROW_EDITS), device, details)
   }
 
   leave(device: number): void {

@@ -1,11 +1,12 @@
 /** Runs of steps that lead up to a merge or a restore, with faults aimed at the moments of loading and writing. */
 import { MOMENTS } from '../world/context.ts'
-import { type ActionName, type Author, namesOf } from './author.ts'
+import { COSTS, GRID, LIST, SENTENCE } from '../world/planText.ts'
+import { type ActionName, type Author, DEVICES, namesOf, type Step } from './author.ts'
 
 const AT_LOADING: ActionName[] = ['storage: slow to open', 'storage: fails to open']
 const AT_WRITING: ActionName[] = ['storage: full', 'storage: throws', 'storage: slow']
 
-type Episode = (author: Author, one: number, other: number) => void
+export type Episode = (author: Author, one: number, other: number) => void
 
 /** Two people change the same figure, one of them without a connection. */
 const crossedEdits: Episode = (author, one, other) => {
@@ -49,6 +50,28 @@ const settingAside: Episode = (author, one, other) => {
   author.maybe(0.6, 'type', one, { moment: 'replaced', delay: random.duration(1, 2_500) })
   author.maybe(0.2, 'accept an offer', one)
   author.maybe(0.3, 'discard what was set aside', other)
+}
+
+/** Rows whose edits meet: in one block, in one list or table, or in one total. */
+const NEIGHBOURS = [SENTENCE, SENTENCE, LIST, GRID, COSTS]
+
+/** Two or three members edit neighbouring rows: at the same instant, without a connection, or by a late suggestion. */
+export const crossedRows: Episode = (author, one, other) => {
+  const { random } = author
+  const rows = random.pick(NEIGHBOURS)
+  const aimed = (delay = random.duration(20, 300)): Partial<Step> => ({ row: random.pick(rows), delay })
+  const way = random.pick(['live', 'offline', 'offline', 'suggestion'])
+  if (way === 'offline') author.cutOff(one)
+  if (way === 'suggestion') author.add('suggest', one, aimed())
+  else author.editRow(one, aimed())
+  if (rows === SENTENCE && random.chance(0.25)) author.add('stop counting a row', other, aimed())
+  else author.editRow(other, way === 'live' ? aimed(random.duration(0.1, 2)) : aimed())
+  if (random.chance(0.5)) author.editRow(random.below(DEVICES), aimed())
+  if (way === 'suggestion') author.add('accept a suggestion', random.below(DEVICES), { delay: 1_500 })
+  else {
+    author.maybe(0.5, 'calm', one)
+    author.maybe(0.7, 'accept an offer', random.below(DEVICES))
+  }
 }
 
 const anotherTab: Episode = (author, one) => {

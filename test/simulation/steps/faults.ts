@@ -3,7 +3,9 @@ import { openBallot, post, withdraw } from '../../harness/adoption.ts'
 import type { Device } from '../browser/device.ts'
 import type { Outage, StorageFault } from '../browser/storage.ts'
 import type { Ledger } from '../checks/ledger.ts'
+import { offerOf } from '../checks/offers.ts'
 import type { LinkFault } from '../world/network.ts'
+import type { CommitFault } from '../world/server.ts'
 import type { World } from '../world/world.ts'
 import type { Action } from './step.ts'
 
@@ -26,6 +28,13 @@ const storageFault =
     return `${name}’s ${outage.isTextOnly ? 'database of the text' : 'storage'} ${story} ${length}.`
   }
 
+const commitFault =
+  (fault: CommitFault, story: string): Action =>
+  ({ world: { server }, untilOver }) => {
+    server.commitFault = fault
+    return `The server’s commits ${story} ${untilOver(() => (server.commitFault = null))}.`
+  }
+
 async function signIn({ server }: World, device: Device): Promise<void> {
   const sessions = server.process?.store.sessions
   const { user, committee } = device.member.me
@@ -39,7 +48,7 @@ async function freeze({ server, committee: { plan } }: World, ledger: Ledger): P
   const chair = server.chair()
   for (const [id, body] of server.content.unsettled) {
     const isConflict = body.kind === 'conflict-opened'
-    if (isConflict) ledger.release(body.conflict.ours)
+    if (isConflict) ledger.releaseOffers([offerOf(body.conflict)])
     await post(
       chair,
       plan,
@@ -64,6 +73,7 @@ export const NETWORK_FAULTS = {
   'link: stalled': linkFault('stalled', 'stalls'),
   'link: answers lost': linkFault('deaf', 'loses every answer'),
   'link: no sockets': linkFault('no sockets', 'blocks WebSockets'),
+  'link: no requests': linkFault('no requests', 'carries only WebSockets'),
 
   /** Only the device's other tabs then learn what happens on the server. */
   'link: one tab cut off': ({ device, tab, untilOver }) => {
@@ -83,6 +93,19 @@ export const SERVER_FAULTS = {
     if (server.process === null) return null
     server.crash()
     return `The server crashes, and is down ${untilOver(() => server.start())}.`
+  },
+
+  'commit: slow': commitFault('slow', 'are slow'),
+  'commit: fails': commitFault('fails', 'often fail'),
+  'commit: fails when written': commitFault(
+    'fails when written',
+    'often report an error although they are written',
+  ),
+
+  /** A run is too short for the relay to ask for one. A plan that is loaded later starts from it. */
+  snapshot: ({ world: { server } }) => {
+    void server.compact()
+    return server.process && 'The server stores a snapshot.'
   },
 
   backup: ({ world: { server } }) => {
@@ -153,6 +176,7 @@ export const STORAGE_FAULTS = {
 
 /** Ends every fault but the absence of IndexedDB. */
 export function stopFaults(world: World): void {
+  world.server.commitFault = null
   world.server.start()
   withdrawBallot(world)
   for (const device of world.devices) {

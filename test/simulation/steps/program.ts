@@ -13,7 +13,7 @@ function write({ world, ledger }: Scene, how: 'owner' | 'figure' | 'suggestion')
   const digit = how === 'figure' ? ledger.unusedDigits[place]?.shift() : undefined
   if (digit !== undefined) {
     const figure = Array.from(String(goal.value)).with(place, digit).join('')
-    ledger.release(String(goal.value))
+    ledger.release([String(goal.value)])
     ledger.typedFigures.add(figure)
     changes.target = `${figure}个`
   }

@@ -10,6 +10,8 @@ export type Scene = {
   device: Device
   /** One of the device's tabs, if it has any. */
   tab: Tab | undefined
+  /** The title of the row that the step is aimed at. */
+  row: string | null
   /** Arranges the end of a fault, and returns how the story says its length. */
   untilOver: (end: () => void) => string
 }

@@ -8,6 +8,7 @@ export const MOMENTS = {
   writing: 'during a write',
   connecting: 'as a connection begins',
   sending: 'as an edit is sent',
+  committing: 'as the server begins a commit',
   polling: 'as an HTTP exchange begins',
   locked: 'as the text turns read-only',
   replaced: 'as a text is shown',
@@ -17,8 +18,10 @@ export type Moment = keyof typeof MOMENTS
 
 /** What differs between seeds, besides their steps. */
 export type Settings = {
+  /** Whether the plan has rows below its prose. */
+  hasRows: boolean
   /** The longest usual delays, in milliseconds. */
-  latency: { storage: number; network: number }
+  latency: { storage: number; network: number; commit: number }
   /** The device that has no IndexedDB. */
   withoutStorage: number | null
   /** Older WebKit does not commit early. */

@@ -2,7 +2,7 @@
 import type { Context } from './context.ts'
 
 /** `deaf` delivers to the server and loses its answers. `offline` is `down` with a browser that knows it. */
-export type LinkFault = 'down' | 'offline' | 'stalled' | 'deaf' | 'no sockets'
+export type LinkFault = 'down' | 'offline' | 'stalled' | 'deaf' | 'no sockets' | 'no requests'
 
 /** A socket or a request that is under way. */
 export type Connection = { isSocket: boolean; cut: (closeCode?: number) => void; resume: () => void }
@@ -16,7 +16,11 @@ export class Link {
   proxy: (() => Response) | null = null
 
   refuses(isSocket: boolean): boolean {
-    return this.fault === 'down' || this.fault === 'offline' || (isSocket && this.fault === 'no sockets')
+    return (
+      this.fault === 'down' ||
+      this.fault === 'offline' ||
+      this.fault === (isSocket ? 'no sockets' : 'no requests')
+    )
   }
 
   set(fault: LinkFault | null): void {

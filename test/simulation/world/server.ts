@@ -12,6 +12,7 @@ import { randomId } from '../../../server/store/secrets.ts'
 import { databaseFile, SqliteConnection } from '../../../server/store/sqlite/connection.ts'
 import type { Store } from '../../../server/store/store.ts'
 import type { Ballot } from '../../harness/adoption.ts'
+import { backupRoundTrip } from '../../harness/backupRoundTrip.ts'
 import { storeOn } from '../../harness/store.ts'
 import { type TestApp, Visitor } from '../../harness/testApp.ts'
 import { Timers } from './clock.ts'
@@ -30,6 +31,11 @@ pool.run = async ({ filename, name, input }) => {
   return structuredClone(await jobs[name]?.(structuredClone(input)))
 }
 
+export type CommitFault = 'slow' | 'fails' | 'fails when written'
+
+/** The fault that the simulation itself causes, and that the relay rightly reports. */
+class DiskError extends Error {}
+
 export type Backup = { file: Uint8Array; ballot: Ballot | null }
 
 type Process = { db: SqliteConnection; store: Store; relay: Relay; hono: ReturnType<typeof makeApp> }
@@ -41,6 +47,8 @@ export class Server {
   epoch = 'first'
   ballot: Ballot | null = null
   backup: Backup
+  commitFault: CommitFault | null = null
+  onCommitting = (): void => undefined
   content = new ServerContent()
   /** Whether something may have been committed since `content` was read. */
   hasChanged = true
@@ -71,10 +79,10 @@ export class Server {
     const { now } = Date
     // What a crashed process had begun fails on its closed database.
     const fault = (cause: unknown): void => {
-      if (this.process?.db === db) this.onFault(cause)
+      if (this.process?.db === db && !(cause instanceof DiskError)) this.onFault(cause)
     }
     const append: Store['forRelay']['append'] = (batch, at) =>
-      store.forRelay.append(batch, at).finally(() => (this.hasChanged = true))
+      this.commit(() => store.forRelay.append(batch, at))
     const compactor = { compact: () => undefined }
     const relay = new Relay({ store: { ...store.forRelay, append }, compactor, epoch, now, onFault: fault })
     const ops = { ...this.committee.ops, clock: new ClockWatch(store, now, this.committee.ops.log), fault }
@@ -83,12 +91,35 @@ export class Server {
     this.hasChanged = true
   }
 
+  /** Takes time before the write and after it. A crash stops the timers, so the relay never hears the outcome. */
+  private async commit<T>(write: () => Promise<T>): Promise<T> {
+    const { timers, context } = this
+    const { random, settings } = context
+    const pass = async (failure: CommitFault): Promise<void> => {
+      const [least, most] = this.commitFault === 'slow' ? [100, 2_500] : [1, settings.latency.commit]
+      await new Promise((resolve) => void timers.setTimeout(resolve, random.duration(least, most)))
+      if (this.commitFault !== failure || random.chance(0.3)) return
+      context.count(`commit: ${failure}`)
+      context.log(`a commit ${failure}`)
+      throw new DiskError(failure)
+    }
+    this.onCommitting()
+    await pass('fails')
+    const outcome = await write().finally(() => (this.hasChanged = true))
+    await pass('fails when written')
+    return outcome
+  }
+
   /** Only what was committed survives. */
   crash(): void {
     this.timers.stop()
     this.process?.db.close()
     this.process = null
     for (const connection of Array.from(this.connections)) connection.cut()
+  }
+
+  async compact(): Promise<void> {
+    await this.process?.store.texts.compact(this.committee.plan, Date.now())
   }
 
   takeBackup(): void {
@@ -128,6 +159,13 @@ export class Server {
   chair(): Visitor {
     const app = { ...this.process, url: ORIGIN } as unknown as TestApp
     return Object.assign(new Visitor(app), { cookie: this.committee.chairCookie })
+  }
+
+  /** Stops the server. It first stores the text as a snapshot, which the verifier compares with the log. */
+  async roundTrip(): Promise<void> {
+    await this.compact()
+    this.crash()
+    await backupRoundTrip(this.folder, TEMP)
   }
 
   dispose(): void {

@@ -10,7 +10,7 @@ import { Random } from './random.ts'
 import { Server } from './server.ts'
 
 /** What is costly to make, and the same for every seed. */
-export type Fixtures = { committee: Committee; loadClient: LoadClient }
+export type Fixtures = { committees: Record<'prose' | 'rows', Committee>; loadClient: LoadClient }
 
 export type TraceLine = { at: number; text: string; isDetail: boolean }
 
@@ -31,13 +31,15 @@ export class World implements Surroundings {
   /** Uncaught errors of the pages, and faults of the server. */
   readonly errors: unknown[] = []
 
-  constructor({ committee, loadClient }: Fixtures, settings: Settings, afterTask: () => void) {
+  constructor({ committees, loadClient }: Fixtures, settings: Settings, afterTask: () => void) {
+    const committee = settings.hasRows ? committees.rows : committees.prose
     this.clock = new Clock(afterTask)
     this.settings = settings
     this.committee = committee
     this.loadClient = loadClient
     this.server = new Server(this, committee, (cause) => this.errors.push(cause))
     this.devices = committee.members.map((member) => new Device(this, member))
+    this.server.onCommitting = () => this.devices.forEach(({ moments }) => moments.add('committing'))
   }
 
   get tabs(): Tab[] {
