@@ -35,6 +35,21 @@ const stateOf = (rows: readonly UpdateRow[]): Uint8Array => mergeAll(updatesOf(r
 const hasWholeBase = (rows: readonly UpdateRow[]): boolean =>
   !hasPendingUpdates(docOf(stateOf(rows.filter(isSettled))))
 
+/**
+ * The relay's answers carry all its deletions. If it took a replacement of 3 by 4 and its acknowledgement was lost, the
+ * acknowledged rows thus have neither digit.
+ */
+function mayHoldHalfAnEdit(rows: readonly UpdateRow[]): boolean {
+  const { ds: deleted } = Y.decodeUpdate(stateOf(rows.filter(isSettled)))
+  const { structs, ds } = Y.decodeUpdate(stateOf(rows.filter(isPending)))
+  const isDeleted = (client: number, clock: number): boolean =>
+    Y.isDeleted(deleted, Y.createID(client, clock))
+  return (
+    structs.length > 0 &&
+    [...ds.clients].some(([client, ranges]) => ranges.some(({ clock }) => isDeleted(client, clock)))
+  )
+}
+
 function recordOf(reason: SetAsideReason, rows: readonly UpdateRow[], doc: Y.Doc): SetAsideRecord {
   const [settled, keys] = [rows.filter(isSettled), rows.filter(isPending).map(({ key }) => key)]
   const hasBase = !isReset(reason) || (reason === 'restored' && keys.length > 0 && settled.length > 0)
@@ -53,7 +68,7 @@ export function setAsideInMemory(
 ): SetAside {
   const rows = [...copy.rows(), ...stored.filter(({ key }) => !copy.has(key))]
   const moved = isReset(reason) ? rows : rows.filter(isPending)
-  const kept = isReset(reason) || !hasWholeBase(rows) ? [] : rows.filter(isSettled)
+  const kept = isReset(reason) || !hasWholeBase(rows) || mayHoldHalfAnEdit(rows) ? [] : rows.filter(isSettled)
   const meta = { generation: copy.meta.generation + 1, standing: isReset(reason) ? null : copy.meta.standing }
   return {
     record: moved.length === 0 ? null : recordOf(reason, rows, doc),
