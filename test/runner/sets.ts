@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs'
 import { source } from '../harness/programs.ts'
 
-/** Between them: import, co-writing, offline work, merging, comments, adoption and every download. */
-export const MAIN_JOURNEYS = ['mainJob', 'comments', 'editing', 'merging', 'offline'].map(
+/** Between them: import, co-writing, offline work, the table, merging, comments, adoption and every download. */
+export const MAIN_JOURNEYS = ['mainJob', 'comments', 'editing', 'merging', 'offline', 'rightRow'].map(
   (name) => `test/browser/${name}.test.ts`,
 )
 
