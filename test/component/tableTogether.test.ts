@@ -44,6 +44,26 @@ test('a cell that a colleague changed meanwhile shows her words before it is sav
   await expect.poll(() => colleague.table.group('2月').sum.textContent()).toBe('5,000元')
 })
 
+test('[T5] undo takes back an owner that the merge has rewritten, and names a row that it must leave', async () => {
+  const plan = await mountTable()
+  const colleague = await plan.openAs('member')
+  await colleague.table.openTab()
+  await colleague.tab.setOffline(true)
+  await colleague.table.row('春节送温暖').set('budget', '7000')
+  await colleague.table.row('春游').set('owners', '李老师')
+  await plan.table.row('春游').set('budget', '800')
+  await expect.poll(() => storedText(plan.id)).toContain('800元')
+  await colleague.tab.setOffline(false)
+  await expect.poll(() => plan.table.row('春游').cell('owners').textContent()).toBe('李老师')
+  await plan.table.row('春节送温暖').set('budget', '5000')
+  await expect.poll(() => colleague.editor.content()).toContain('5000元')
+  await colleague.press('ControlOrMeta+z')
+  await expect.poll(() => plan.editor.lines()).toContain('春游（经费：800元）')
+  await colleague.press('ControlOrMeta+z')
+  await colleague.text('未能撤销或重做：春节送温暖').first().waitFor()
+  expect(await storedText(plan.id)).toContain('5000元')
+})
+
 test('offline, two fields of one row merge, and two sums for one cell are a conflict on its row', async () => {
   const plan = await mountTable()
   const colleague = await plan.openAs('member')

@@ -9,6 +9,8 @@ import { typedPlanOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { bindingOf, undoManagerOf } from '../yjs/binding.ts'
 import { editDirectly } from '../yjs/editDirectly.ts'
+import { asOneUndo } from '../yjs/undo.ts'
+import { loadUndoMerge, reverseByMerge } from './mergeUndo.ts'
 
 /** The cursor goes to the end of the last new goal or item. */
 function selectNewEntry(editor: Editor, steps: readonly Step[]): void {
@@ -26,7 +28,12 @@ export function applyToEditor(editor: Editor, change: Change): void {
   const doc = bindingOf(editor.state)?.doc
   if (doc === undefined) throw new Error('The editor has no document')
   if (Object.keys(change.verdicts).length > 0) undoManagerOf(editor.state)?.addToScope(doc.getMap(FRONT))
-  editDirectly(editor, doc, () => applyToDoc(doc, change, newBlockId))
+  asOneUndo(
+    editor,
+    () => editDirectly(editor, doc, () => applyToDoc(doc, change, newBlockId)),
+    reverseByMerge,
+  )
+  void loadUndoMerge()
   selectNewEntry(editor, change.steps)
 }
 

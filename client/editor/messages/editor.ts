@@ -70,6 +70,8 @@ export const editorWords = messages({
     tableDelete: '删除表格',
     comment: '提意见',
     undoSkipped: '其他人已修改此处，已跳过这一步。',
+    undoLeft: (rows: readonly string[], count: number) =>
+      `其他人已修改此处，未能撤销或重做：${rows.join('、')}${count > rows.length ? `等${count}处` : ''}。`,
   },
   'zh-Hant': {
     nothing: '沒有符合的項目',
@@ -161,5 +163,7 @@ export const editorWords = messages({
     tableDelete: 'Delete table',
     comment: 'Comment',
     undoSkipped: 'This step was skipped because someone else has edited the same text.',
+    undoLeft: (rows: readonly string[], count: number) =>
+      `Someone else has edited these, so they were not undone or redone: ${rows.join(', ')}${count > rows.length ? ` and ${count - rows.length} more` : ''}.`,
   },
 })

@@ -9,6 +9,7 @@ import { FRONT } from '#shared/text/schema.ts'
 import { type ChoiceRecord, CHOSEN } from '../../sync/merge/origins.ts'
 import { undoManagerOf } from './binding.ts'
 import { itemsOf, parentOf, textOf } from './items.ts'
+import { UndoByText } from './undoByText.ts'
 import type { Step } from './undoPreview.ts'
 import { checkUndo } from './undoRules.ts'
 import { repeatedSteps } from './undoShared.ts'
@@ -38,8 +39,8 @@ function trackChoices(manager: Y.UndoManager): void {
 
 declare module '@tiptap/core' {
   interface EditorEvents {
-    /** An undo or redo step was dropped because a colleague has edited the same words. */
-    undoSkipped: null
+    /** A colleague has edited the same words, so an undo or redo left these rows. With none, it may have left any. */
+    undoSkipped: readonly string[]
   }
 }
 
@@ -76,7 +77,12 @@ type Repair = (transaction: Y.Transaction, step: Step) => readonly Y.Item[]
 export const undoRepairKey = new PluginKey('undoRepair')
 
 /** Makes undo and redo keep colleagues' words, and drop a step that cannot be taken without damaging them. */
-export function guardUndo(manager: Y.UndoManager, onSkipped: () => void, repair?: Repair): void {
+export function guardUndo(
+  manager: Y.UndoManager,
+  onSkipped: () => void,
+  repair?: Repair,
+  byText?: UndoByText,
+): void {
   const { doc, deleteFilter } = manager
   const records = new WeakMap<Step, Map<Y.XmlText, string>>()
   let kept: ReadonlySet<Y.Item | null> = new Set()
@@ -120,6 +126,11 @@ export function guardUndo(manager: Y.UndoManager, onSkipped: () => void, repair?
       const stack = manager[name]
       for (let step = stack.pop(); step !== undefined; step = stack.pop()) {
         const checked = check(step)
+        if (exposed.has(step) && !repeated.has(step) && byText?.take(action, step, checked === null)) {
+          // Yjs cannot tell that the words which came back are those of older steps.
+          for (const other of [...manager.undoStack, ...manager.redoStack]) exposed.add(other)
+          return step
+        }
         if (checked !== null) {
           kept = checked
           // Yjs runs on to older steps when one has no effect, so it is handed only the checked one. It reads the
@@ -130,7 +141,7 @@ export function guardUndo(manager: Y.UndoManager, onSkipped: () => void, repair?
             if (repair && exposed.has(step)) kept = new Set([...checked, ...repair(transaction, step)])
             splitRestored(transaction, step)
           })
-          const applied = apply()
+          const applied = byText ? byText.record(action, step, apply) : apply()
           if (applied !== null) return applied
           if (kept.size === 0) continue
         }
@@ -147,10 +158,10 @@ export const SafeUndo = Extension.create({
   name: 'safeUndo',
   addProseMirrorPlugins() {
     const { editor } = this
-    const onSkipped = (): void => {
+    const onSkipped = (names: readonly string[] = []): void => {
       // Lets the undo buttons see the shorter stack.
       editor.view.dispatch(editor.state.tr)
-      editor.emit('undoSkipped', null)
+      editor.emit('undoSkipped', names)
     }
     const repair: Repair = (transaction, step) =>
       (undoRepairKey.get(editor.state)?.spec['repair'] as Repair | undefined)?.(transaction, step) ?? []
@@ -159,7 +170,7 @@ export const SafeUndo = Extension.create({
         view: ({ state }) => {
           const manager = undoManagerOf(state)
           if (manager === undefined || Object.hasOwn(manager, 'undo')) return {}
-          guardUndo(manager, onSkipped, repair)
+          guardUndo(manager, onSkipped, repair, new UndoByText(editor, manager, onSkipped))
           trackChoices(manager)
           return {}
         },

@@ -5,6 +5,7 @@
 import * as Y from 'yjs'
 import { DELETED_BY_THEM, type DeletionTest } from '../../sync/merge/origins.ts'
 import { idsOf, itemsOf, structAt, textOf } from './items.ts'
+import { textSteps } from './undo.ts'
 import type { Step } from './undoPreview.ts'
 
 /** What a transaction both brought and dropped, as a merge's repair drops the second copy of a change. */
@@ -62,6 +63,29 @@ function typedBy(doc: Y.Doc, { insertions, deletions }: Step): Map<Y.XmlText, st
   return typed
 }
 
+const bare = (text: string): string => text.replaceAll(/[^\p{L}\p{N}]/gu, '')
+
+/**
+ * Whether a colleague wrote the step's words into the same gap without having seen them, whichever copy the repair keeps.
+ * The repair itself has seen them, so its items have other neighbours.
+ */
+function hasTwin({ changed, beforeState }: Y.Transaction, { insertions }: Step): boolean {
+  const isNew = ({ id }: Y.Item): boolean => id.clock >= (beforeState.get(id.client) ?? 0)
+  const isOwn = ({ id }: Y.Item): boolean => Y.isDeleted(insertions, id)
+  const isSameGap = (a: Y.Item, b: Y.Item): boolean =>
+    Y.compareIDs(a.origin, b.origin) && Y.compareIDs(a.rightOrigin, b.rightOrigin)
+  return [...changed.keys()].some((text) => {
+    if (!(text instanceof Y.XmlText)) return false
+    const items = [...itemsOf(text)]
+    const [own, words] = [items.filter(isOwn), bare(join(text, isOwn))]
+    const twins =
+      words === '' ? [] : items.filter((item) => isNew(item) && own.some((one) => isSameGap(one, item)))
+    return twins.some(({ id }) =>
+      bare(join(text, (item) => isNew(item) && item.id.client === id.client)).includes(words),
+    )
+  })
+}
+
 /** Those of the steps that a colleague's transaction repeats, wholly or in part. Call it in `afterTransaction`. */
 export function repeatedSteps(transaction: Y.Transaction, steps: readonly Step[]): Step[] {
   if (steps.length === 0) return []
@@ -71,12 +95,21 @@ export function repeatedSteps(transaction: Y.Transaction, steps: readonly Step[]
     isDeletedByThem !== undefined && [...idsOf(deletions, insertions)].some(isDeletedByThem)
   const repeatsAttribute = ({ insertions }: Step): boolean =>
     attributes.some(({ id }) => Y.isDeleted(insertions, id))
+  // Two different fields of one row share their brackets, and the undo of a table edit keeps those.
+  const isChange = (step: Step, run: string): boolean => !textSteps.has(step) || bare(run) !== ''
   const repeatsText = (step: Step): boolean =>
     runs.size > 0 &&
     [...typedBy(transaction.doc, step)].some(
       ([text, typed]) =>
-        runs.get(text)?.some((run) => run.includes(typed) || typed.includes(run)) === true ||
+        runs.get(text)?.some((run) => isChange(step, run) && (run.includes(typed) || typed.includes(run))) ===
+          true ||
         (blocks.size > 0 && blocks.has(join(text, ({ deleted }) => !deleted))),
     )
-  return steps.filter((step) => repeatsDeletion(step) || repeatsAttribute(step) || repeatsText(step))
+  return steps.filter(
+    (step) =>
+      repeatsDeletion(step) ||
+      repeatsAttribute(step) ||
+      repeatsText(step) ||
+      (textSteps.has(step) && hasTwin(transaction, step)),
+  )
 }

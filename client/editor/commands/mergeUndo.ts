@@ -1,0 +1,66 @@
+/**
+ * Undoes or redoes a table edit whose words a colleague or a merge has rewritten since. Yjs knows only the characters
+ * that the edit wrote, and would leave a value that now has others. So the way back is merged with today's text.
+ */
+import { prosemirrorToYXmlFragment } from '@tiptap/y-tiptap'
+import * as Y from 'yjs'
+import { FIELD_NAMES, type FieldName } from '#shared/plan/fields.ts'
+import { hasSameCells } from '#shared/reading/table/matchRows.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { withoutSource } from '#shared/text/merge/node.ts'
+import { readTree, type Tree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
+import { BODY, FRONT } from '#shared/text/schema.ts'
+import { type AnyRow, followRows, rowsOf, valueOf } from '#shared/writing/rowValues.ts'
+import { readText } from '#shared/writing/write.ts'
+import { loadWithRetry } from '../../lib/prefetch.ts'
+import type { Reverse, Snapshot } from '../yjs/undo.ts'
+
+const importMerge = () => import('#shared/writing/merge/mergePlans.ts')
+let loading: Promise<void> | undefined
+let merge: Awaited<ReturnType<typeof importMerge>> | undefined
+
+/** Undo cannot wait for a chunk, so the first table edit loads the merge. */
+export const loadUndoMerge = (): Promise<void> =>
+  (loading ??= loadWithRetry(importMerge).then((loaded) => void (merge = loaded)))
+
+function docOf({ body, front }: Snapshot): Y.Doc {
+  const doc = new Y.Doc()
+  prosemirrorToYXmlFragment(body, doc.getXmlFragment(BODY))
+  for (const [key, value] of Object.entries(front)) doc.getMap(FRONT).set(key, value)
+  return doc
+}
+
+/** A snapshot's Yjs ids are new, so they must not guide the merge. */
+function treeOf(doc: Y.Doc): Tree {
+  const { front, body } = readTree(doc)
+  return { front, body: body.map(withoutSource) }
+}
+
+const rowsIn = (doc: Y.Doc): AnyRow[] => rowsOf(readText(blocksOfDoc(doc)))
+
+/** The titles of the rows that the step added or changed, and in which `current` lacks a value of `before`. */
+function rowsLeft(before: Y.Doc, after: Y.Doc, current: Y.Doc): string[] {
+  const rows = rowsIn(after)
+  const [old, now] = [followRows(rows, rowsIn(before)), followRows(rows, rowsIn(current))]
+  return rows.flatMap((row) => {
+    const [wanted, own] = [old.get(row), now.get(row)]
+    const lacks = (one: AnyRow, field: FieldName): boolean =>
+      valueOf(one, field) !== (wanted && valueOf(wanted, field))
+    if (own === undefined) return wanted && !hasSameCells(wanted.cells, row.cells) ? row.cells.title : []
+    const isRenamed = wanted && ![row, own].some(({ cells }) => cells.title === wanted.cells.title)
+    return isRenamed || FIELD_NAMES.some((field) => lacks(row, field) && lacks(own, field))
+      ? own.cells.title
+      : []
+  })
+}
+
+export const reverseByMerge: Reverse = (doc, step) => {
+  if (merge === undefined) return null
+  const [before, after] = [docOf(step.before), docOf(step.after)]
+  const { tree, conflicts } = merge.mergePlans(treeOf(after), treeOf(before), readTree(doc))
+  return {
+    write: () => writeTree(doc, tree),
+    left: () => (conflicts.length > 0 ? rowsLeft(before, after, doc) : null),
+  }
+}
