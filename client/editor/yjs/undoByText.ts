@@ -4,6 +4,7 @@
  */
 import type { Editor } from '@tiptap/core'
 import type * as Y from 'yjs'
+import { EXCLUSIVE } from '#shared/text/exclusive.ts'
 import { FRONT } from '#shared/text/schema.ts'
 import { snapshotOf, type TextStep, textSteps } from './undo.ts'
 import { type Step, UndoPreview } from './undoPreview.ts'
@@ -56,13 +57,14 @@ export class UndoByText {
     return true
   }
 
-  /** Runs the undo or redo of a step, and gives the opposite step its texts. */
+  /** Runs the undo or redo of a step. That of a table edit is one too: it is exclusive, and has its texts. */
   record<T>(action: Action, step: Step, run: () => T): T {
     const { editor, manager } = this
     const texts = textSteps.get(step)
     const opposite = (): object | undefined => manager[action === 'undo' ? 'redoStack' : 'undoStack'].at(-1)
     if (texts === undefined) return run()
     const [before, last] = [snapshotOf(editor, manager.doc), opposite()]
+    manager.doc.once('beforeTransaction', ({ meta }) => meta.set(EXCLUSIVE, true))
     const result = run()
     const added = opposite()
     if (added && added !== last)

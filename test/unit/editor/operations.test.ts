@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { verdictKey } from '#shared/plan/verdicts.ts'
 import * as Y from 'yjs'
 import { anchorOn, heldSpan } from '#shared/text/anchors.ts'
+import { EXCLUSIVE } from '#shared/text/exclusive.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { passagesOfDoc, wordsOfSpan } from '#shared/text/passages.ts'
 import { BODY } from '#shared/text/schema.ts'
@@ -12,8 +13,6 @@ import type { Operation, SetFields } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { asOneUndo } from '../../../client/editor/yjs/undo.ts'
-import { changesStructure } from '../../../client/sync/yjs/changedBlocks.ts'
-import { changesFigure } from '../../../client/sync/yjs/structStore.ts'
 import { testId } from '../../harness/ids.ts'
 import { applyToEditor, markSelection, runOperations } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
@@ -207,27 +206,27 @@ const setOn =
   (words: string, changes: SetFields['changes']) =>
   (text: ReadText): Operation => ({ type: 'set', entry: entryWith(text, words), changes })
 
-test.each<[string, boolean, string, (text: ReadText) => Operation]>([
-  ['another budget', true, PRICED, setOn('体检', { budget: '1500元' })],
-  ['a cleared budget', true, PRICED, setOn('体检', { budget: '' })],
-  ['a row’s new month', true, PRICED, setOn('春游', { due: '6月' })],
-  ['an item’s new month', true, BLOCKS, setOn('春游', { due: '6月' })],
-  ['a deleted row', true, PRICED, (text) => ({ type: 'delete', entry: entryWith(text, '读书') })],
-  ['a first budget', false, PRICED, setOn('读书', { budget: '300元' })],
-  ['another owner', false, PRICED, setOn('体检', { owners: '陈静' })],
-  ['a cleared owner', false, PRICED, setOn('体检', { owners: '' })],
-  ['an item’s first owner', false, BLOCKS, setOn('体检', { owners: '陈静' })],
-])('%s is sent as an exclusive update: %s', (_name, expected, source, operationOn) => {
+test.each<[string, string, (text: ReadText) => Operation]>([
+  ['another budget', PRICED, setOn('体检', { budget: '1500元' })],
+  ['a cleared budget', PRICED, setOn('体检', { budget: '' })],
+  ['a row’s new month', PRICED, setOn('春游', { due: '6月' })],
+  ['an item’s new month', BLOCKS, setOn('春游', { due: '6月' })],
+  ['a deleted row', PRICED, (text) => ({ type: 'delete', entry: entryWith(text, '读书') })],
+  ['a first budget', PRICED, setOn('读书', { budget: '300元' })],
+  ['another owner', PRICED, setOn('体检', { owners: '陈静' })],
+  ['a cleared owner', PRICED, setOn('体检', { owners: '' })],
+  ['an item’s first owner', BLOCKS, setOn('体检', { owners: '陈静' })],
+])('%s is one exclusive update, and so is its undo', (_name, source, operationOn) => {
   const doc = new Y.Doc()
   Y.applyUpdate(doc, Y.encodeStateAsUpdate(docWithCells(source)))
   const author = new HeadlessEditor(doc)
   const updates: boolean[] = []
   doc.on('afterTransaction', (transaction) => {
-    if (transaction.changed.size > 0)
-      updates.push(changesStructure(transaction) || changesFigure(transaction))
+    if (transaction.changed.size > 0) updates.push(transaction.meta.has(EXCLUSIVE))
   })
   runOperations(author.editor, [operationOn(typedOf(author))])
-  expect(updates).toEqual([expected])
+  author.editor.commands.undo()
+  expect(updates).toEqual([true, true])
 })
 
 test.each([
