@@ -77,12 +77,16 @@ function hasTwin({ changed, beforeState }: Y.Transaction, { insertions }: Step):
   return [...changed.keys()].some((text) => {
     if (!(text instanceof Y.XmlText)) return false
     const items = [...itemsOf(text)]
-    const [own, words] = [items.filter(isOwn), bare(join(text, isOwn))]
-    const twins =
-      words === '' ? [] : items.filter((item) => isNew(item) && own.some((one) => isSameGap(one, item)))
-    return twins.some(({ id }) =>
-      bare(join(text, (item) => isNew(item) && item.id.client === id.client)).includes(words),
-    )
+    const own = items.filter(isOwn)
+    return items.filter(isNew).some((twin) => {
+      if (!own.some((item) => isSameGap(item, twin))) return false
+      // The pieces of one insertion share their right neighbour.
+      const words = bare(
+        join(text, (item) => isOwn(item) && Y.compareIDs(item.rightOrigin, twin.rightOrigin)),
+      )
+      const theirs = bare(join(text, (item) => isNew(item) && item.id.client === twin.id.client))
+      return words !== '' && theirs.includes(words)
+    })
   })
 }
 
