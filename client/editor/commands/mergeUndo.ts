@@ -7,7 +7,7 @@ import * as Y from 'yjs'
 import { FIELD_NAMES, type FieldName } from '#shared/plan/fields.ts'
 import { hasSameCells } from '#shared/reading/table/matchRows.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { withoutSource } from '#shared/text/merge/node.ts'
+import { changedKeys, withoutSource } from '#shared/text/merge/node.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { BODY, FRONT } from '#shared/text/schema.ts'
@@ -39,11 +39,13 @@ function treeOf(doc: Y.Doc): Tree {
 
 const rowsIn = (doc: Y.Doc): AnyRow[] => rowsOf(readText(blocksOfDoc(doc)))
 
-/** The titles of the rows that the step added or changed, and in which `current` lacks a value of `before`. */
+/** The titles of the rows that the step added, changed or removed, and that `current` does not have as `before` does. */
 function rowsLeft(before: Y.Doc, after: Y.Doc, current: Y.Doc): string[] {
-  const rows = rowsIn(after)
-  const [old, now] = [followRows(rows, rowsIn(before)), followRows(rows, rowsIn(current))]
-  return rows.flatMap((row) => {
+  const [earlier, rows, today] = [rowsIn(before), rowsIn(after), rowsIn(current)]
+  const [old, now] = [followRows(rows, earlier), followRows(rows, today)]
+  const present = new Set([...old.values(), ...followRows(earlier, today).keys()])
+  const missing = earlier.filter((row) => !present.has(row)).map(({ cells }) => cells.title)
+  const changed = rows.flatMap((row) => {
     const [wanted, own] = [old.get(row), now.get(row)]
     const lacks = (one: AnyRow, field: FieldName): boolean =>
       valueOf(one, field) !== (wanted && valueOf(wanted, field))
@@ -53,6 +55,7 @@ function rowsLeft(before: Y.Doc, after: Y.Doc, current: Y.Doc): string[] {
       ? own.cells.title
       : []
   })
+  return [...changed, ...missing]
 }
 
 export const reverseByMerge: Reverse = (doc, step) => {
@@ -61,6 +64,12 @@ export const reverseByMerge: Reverse = (doc, step) => {
   const { tree, conflicts } = merge.mergePlans(treeOf(after), treeOf(before), readTree(doc))
   return {
     write: () => writeTree(doc, tree),
-    left: () => (conflicts.length > 0 ? rowsLeft(before, after, doc) : null),
+    left: () => {
+      if (conflicts.length > 0) return rowsLeft(before, after, doc)
+      // A verdict that a merge has stored under new words looks like a colleague's, and is no conflict.
+      const left =
+        changedKeys(step.before.front, step.after.front).length > 0 ? rowsLeft(before, after, doc) : []
+      return left.length > 0 ? left : null
+    },
   }
 }

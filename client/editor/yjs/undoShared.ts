@@ -65,6 +65,9 @@ function typedBy(doc: Y.Doc, { insertions, deletions }: Step): Map<Y.XmlText, st
 
 const bare = (text: string): string => text.replaceAll(/[^\p{L}\p{N}]/gu, '')
 
+const isSameGap = (a: Y.Item, b: Y.Item): boolean =>
+  Y.compareIDs(a.origin, b.origin) && Y.compareIDs(a.rightOrigin, b.rightOrigin)
+
 /**
  * Whether a colleague wrote the step's words into the same gap without having seen them, whichever copy the repair keeps.
  * The repair itself has seen them, so its items have other neighbours.
@@ -72,8 +75,6 @@ const bare = (text: string): string => text.replaceAll(/[^\p{L}\p{N}]/gu, '')
 function hasTwin({ changed, beforeState }: Y.Transaction, { insertions }: Step): boolean {
   const isNew = ({ id }: Y.Item): boolean => id.clock >= (beforeState.get(id.client) ?? 0)
   const isOwn = ({ id }: Y.Item): boolean => Y.isDeleted(insertions, id)
-  const isSameGap = (a: Y.Item, b: Y.Item): boolean =>
-    Y.compareIDs(a.origin, b.origin) && Y.compareIDs(a.rightOrigin, b.rightOrigin)
   return [...changed.keys()].some((text) => {
     if (!(text instanceof Y.XmlText)) return false
     const items = [...itemsOf(text)]
@@ -90,6 +91,9 @@ function hasTwin({ changed, beforeState }: Y.Transaction, { insertions }: Step):
   })
 }
 
+/** Two different fields of one row share their brackets, and the undo of a table edit keeps those. */
+const isChange = (step: Step, run: string): boolean => !textSteps.has(step) || bare(run) !== ''
+
 /** Those of the steps that a colleague's transaction repeats, wholly or in part. Call it in `afterTransaction`. */
 export function repeatedSteps(transaction: Y.Transaction, steps: readonly Step[]): Step[] {
   if (steps.length === 0) return []
@@ -99,8 +103,6 @@ export function repeatedSteps(transaction: Y.Transaction, steps: readonly Step[]
     isDeletedByThem !== undefined && [...idsOf(deletions, insertions)].some(isDeletedByThem)
   const repeatsAttribute = ({ insertions }: Step): boolean =>
     attributes.some(({ id }) => Y.isDeleted(insertions, id))
-  // Two different fields of one row share their brackets, and the undo of a table edit keeps those.
-  const isChange = (step: Step, run: string): boolean => !textSteps.has(step) || bare(run) !== ''
   const repeatsText = (step: Step): boolean =>
     runs.size > 0 &&
     [...typedBy(transaction.doc, step)].some(

@@ -1,12 +1,13 @@
 /** Undo and redo of a table edit after a colleague's edit, or a merge's repair, has rewritten its words. */
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
+import { verdictKey } from '#shared/plan/verdicts.ts'
 import type { Operation, SetFields } from '#shared/writing/operations.ts'
 import { rowsOf } from '#shared/writing/rowValues.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { mergeBacklog } from '../../../client/sync/merge/backlog.ts'
 import { testId } from '../../harness/ids.ts'
-import { runOperations } from '../../harness/merge/clientModules.ts'
+import { applyToEditor, runOperations } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
 import { fork } from '../../harness/merge/replicas.ts'
 import { entryWith } from '../../harness/operations.ts'
@@ -23,11 +24,17 @@ function run(author: HeadlessEditor, ...edits: Edit[]): void {
 }
 
 /** The author makes one undo step. The colleague edits after it, or apart from it if `clients` orders their edits. */
-function afterBoth(source: string, mine: Edit[], theirs: Edit[], clients?: readonly [number, number]) {
+function afterBoth(
+  source: string,
+  mine: Edit[] | ((author: HeadlessEditor) => void),
+  theirs: Edit[],
+  clients?: readonly [number, number],
+) {
   const base = docOf(`# 2027年工会工作计划\n${source}`)
   const [own, other] = [fork(clients?.[0] ?? 1, base), fork(clients?.[1] ?? 2, base)]
   const [author, colleague] = [new HeadlessEditor(own), new HeadlessEditor(other)]
-  run(author, ...mine)
+  if (Array.isArray(mine)) run(author, ...mine)
+  else mine(author)
   if (!clients) Y.applyUpdate(other, Y.encodeStateAsUpdate(own), 'remote')
   run(colleague, ...theirs)
   const update = Y.encodeStateAsUpdate(other, Y.encodeStateVector(base))
@@ -99,30 +106,50 @@ describe.each(
   })
 })
 
+const add: Edit = () => ({
+  type: 'add',
+  id: testId(),
+  kind: 'monthlyItem',
+  months: [3],
+  changes: { what: '举办棋赛' },
+})
+
 test('[T5] a new row stays whole once a colleague has given it a budget', () => {
-  const add: Edit = () => ({
-    type: 'add',
-    id: testId(),
-    kind: 'monthlyItem',
-    months: [3],
-    changes: { what: '举办棋赛' },
-  })
   const source = '## 一、月程安排\n三月份：\n1、开展节日慰问。'
   const { author, notices, rows } = afterBoth(source, [add], [set('棋赛', { budget: '700元' })])
   author.editor.commands.undo()
   expect([rows(), notices]).toEqual([['开展节日慰问', '举办棋赛|700元'], [['举办棋赛']]])
 })
 
+const cost =
+  (title: string, budget: string): Edit =>
+  (text) => {
+    const row = rowsOf(text).find(({ cells }) => cells.title === title)
+    if (row === undefined) throw new Error(`no cost ${title}`)
+    return { type: 'set', entry: row, changes: { budget } }
+  }
+
 test('[T5] undoing a cost keeps a colleague’s other cost, and the total follows', () => {
-  const cost =
-    (title: string, budget: string): Edit =>
-    (text) => {
-      const row = rowsOf(text).find(({ cells }) => cells.title === title)
-      if (row === undefined) throw new Error(`no cost ${title}`)
-      return { type: 'set', entry: row, changes: { budget } }
-    }
   const source = '## 一、经费预算\n奖品：1000元\n饮用水：500元\n合计：1500元'
   const { author, notices } = afterBoth(source, [cost('奖品', '1200元')], [cost('饮用水', '700元')])
   author.editor.commands.undo()
   expect([author.lines().slice(2), notices]).toEqual([['奖品：1000元', '饮用水：700元', '合计：1700元'], []])
+})
+
+function stopCountingFirst(author: HeadlessEditor): void {
+  const keys = typedOf(author).plan.monthly.slice(0, 1).map(verdictKey)
+  applyToEditor(author.editor, { steps: [], verdicts: Object.fromEntries(keys.map((key) => [key, 'wrong'])) })
+}
+
+test('[T5] the notice names a row that stays uncounted, because the merge has stored that under its new words', () => {
+  const source = '## 一、主要措施\n3月开展节日慰问。5月组织职工体检。'
+  const { author, notices, rows } = afterBoth(
+    source,
+    stopCountingFirst,
+    [set('慰问', { due: '4月' })],
+    [1, 2],
+  )
+  expect(rows()).toEqual(['组织职工体检'])
+  author.editor.commands.undo()
+  expect([rows(), notices]).toEqual([['组织职工体检'], [['开展节日慰问']]])
 })
