@@ -1,7 +1,7 @@
 /** Undo and redo of a table edit after a colleague's edit, or a merge's repair, has rewritten its words. */
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { verdictKey } from '#shared/plan/verdicts.ts'
+import { droppedKey } from '#shared/plan/verdicts.ts'
 import type { Operation, SetFields } from '#shared/writing/operations.ts'
 import { rowsOf } from '#shared/writing/rowValues.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
@@ -137,7 +137,7 @@ test('[T5] undoing a cost keeps a colleague’s other cost, and the total follow
 })
 
 function stopCountingFirst(author: HeadlessEditor): void {
-  const keys = typedOf(author).plan.monthly.slice(0, 1).map(verdictKey)
+  const keys = typedOf(author).plan.monthly.slice(0, 1).map(droppedKey)
   applyToEditor(author.editor, { steps: [], verdicts: Object.fromEntries(keys.map((key) => [key, 'wrong'])) })
 }
 
