@@ -84,6 +84,11 @@ const PLUGIN_LIST: Pattern = {
   regex: '/plugins/index\\.ts$',
   message: 'Take the list that the entry point passes down.',
 }
+const BARE_MERGE: Pattern = {
+  regex: '/merging/merge\\.ts$',
+  importNames: ['mergeTrees'],
+  message: 'It knows no rows. Use mergePlans.',
+}
 const BY_ALIAS: Pattern = { regex: '^(\\.\\./)+shared/', message: 'Import it as #shared/….' }
 const NODE = ['node:*', 'node:*/*', 'ws', 'kysely']
 
@@ -100,7 +105,11 @@ function otherPlugins(folder: string): Pattern {
   }
 }
 
-const forbiddenIn = (folder: string): Pattern[] => [...packagesOutside(folder), otherPlugins(folder)]
+const forbiddenIn = (folder: string): Pattern[] => [
+  ...packagesOutside(folder),
+  otherPlugins(folder),
+  ...(/^shared\/(?:text|writing)\/merge/u.test(folder) ? [] : [BARE_MERGE]),
+]
 
 /** The packages and top-level folders that a folder may not import. */
 function packagesOutside(folder: string): Pattern[] {

@@ -6,6 +6,8 @@ import { redlineOf } from '#shared/plan/wordDifference.ts'
 import type { Choice } from '#shared/record/conflicts.ts'
 import type { Conflict, Patch } from '#shared/text/merge/merging/conflict.ts'
 import type { ChoiceResult } from '#shared/writing/merge/resolve.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { isAboutSum, sumChoiceOf } from '#shared/writing/merge/sumChoice.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { reviewWords } from './messages/review.ts'
@@ -63,12 +65,17 @@ export function VersionsCard({
   const id = useId()
   const [failed, setFailed] = useState<{ choice: Choice | 'both'; outcome: ChoiceResult } | null>(null)
   const task = useTask({ concurrent: true })
-  const { subject, isField, before, after, ...versions } = describeConflict(conflict, useLanguage())
+  const sum = useMemo(
+    () => (isAboutSum(conflict) ? sumChoiceOf(readTree(doc), conflict) : null),
+    [doc, conflict],
+  )
+  const { subject, isField, before, after, ...versions } = describeConflict(conflict, useLanguage(), sum)
   const { entry, fields } = useMemo(() => readVersions(doc, conflict.patch, onScreen()), [doc, conflict])
   const both = useMemo(() => keepBoth?.(doc, conflict), [keepBoth, doc, conflict])
   const field = conflict.kind === 'text' || subject === '' ? fields[0]?.field : undefined
-  // A cell's place names its row and column already.
-  const title = place === '' ? changes.subject(entry, field ? changes.fields[field] : subject) : subject
+  // A cell's place names its row and column, but the cell may hold several tasks.
+  const isNamed = place !== '' && (field === undefined || place.includes(entry))
+  const title = isNamed ? subject : changes.subject(entry, field ? changes.fields[field] : subject)
   const base = labels.base === undefined ? versions.theirs : versions.base
   const { block } = conflict
   const decide = (choice: Choice | 'both', force: boolean): void =>

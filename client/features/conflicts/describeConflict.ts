@@ -1,7 +1,10 @@
 import { type FieldName, fieldsIn } from '#shared/plan/fields.ts'
 import { parseFix } from '#shared/plan/fix.ts'
 import { parsePage } from '#shared/plan/layout.ts'
+import { sumWords } from '#shared/reading/table/costRows.ts'
 import { type Conflict, CONTEXT_LENGTH, describe } from '#shared/text/merge/merging/conflict.ts'
+import { isVerdictKey } from '#shared/text/verdicts.ts'
+import type { SumChoice } from '#shared/writing/merge/sumChoice.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { layoutWords } from '../../editor/messages/layout.ts'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
@@ -44,6 +47,10 @@ function describeValue(topic: string, value: string, language: Language): string
       return reading.list((value.match(/\d+/gu) ?? []).map(Number).map(reading.month))
     case 'correction':
       return describeCorrection(value, language) || words.automatic
+    case 'verdict':
+      return (
+        lookUp({ right: words.sumRoles.counted, wrong: words.sumRoles.leftOut }, value) ?? words.sumRoles.none
+      )
     case 'type':
       return lookUp(types, value) ?? value
     case 'list':
@@ -84,6 +91,23 @@ function labelOf({ kind, ours, theirs, patch }: Described): string | undefined {
     ?.label
 }
 
+function describeSumChoice(
+  { sum, ours, theirs }: SumChoice,
+  language: Language,
+): Texts & { subject: string; isField: boolean } {
+  const { sumRoles } = reviewWords[language]
+  const [own, other] = [sumRoles[ours ?? 'none'], sumRoles[theirs ?? 'none']]
+  return {
+    subject: `${sum.title} ${sumWords(sum)}`.trim(),
+    isField: true,
+    base: '',
+    ours: own,
+    theirs: other,
+    before: '',
+    after: '',
+  }
+}
+
 /**
  * Formats a conflict for display. `subject` names what differs, and is empty for a conflict in a sentence. The values of
  * a labelled field stand alone: with the words around them, the original would be a line that nobody wrote.
@@ -91,12 +115,15 @@ function labelOf({ kind, ours, theirs, patch }: Described): string | undefined {
 export function describeConflict(
   conflict: Described,
   language: Language,
+  choice: SumChoice | null = null,
 ): Texts & { subject: string; isField: boolean } {
   const { kind, field, base, ours, theirs, before, after } = conflict
+  if (choice !== null) return describeSumChoice(choice, language)
   const label = labelOf(conflict)
   if (label !== undefined) return { subject: label, isField: true, base, ours, theirs, before: '', after: '' }
   const { subjects } = reviewWords[language]
-  const topic = field?.startsWith('fix') === true ? 'correction' : (field ?? kind)
+  const topic =
+    field?.startsWith('fix') === true ? 'correction' : isVerdictKey(field ?? '') ? 'verdict' : (field ?? kind)
   const lines = describe(conflict.patch?.from ?? []).split('\n')
   const ellipsis = (context: string, edge: 'startsWith' | 'endsWith'): string =>
     context.length >= CONTEXT_LENGTH && !lines.some((line) => line[edge](context)) ? '…' : ''

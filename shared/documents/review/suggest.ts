@@ -4,7 +4,8 @@ import { MAX_COMMENT_LENGTH, MAX_JSON_BYTES } from '#shared/plan/limits.ts'
 import { suggestedText, type Thread } from '#shared/record/threads.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
-import { changesBetween } from '#shared/text/merge/applying/divide.ts'
+import { applyToPlan } from '#shared/writing/merge/applyToPlan.ts'
+import { divideByRows } from '#shared/writing/merge/divideByRows.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { withoutListConversions } from '#shared/text/merge/merging/listNumbers.ts'
 import { at, type Node, ownText } from '#shared/text/merge/node.ts'
@@ -81,14 +82,15 @@ function contentOf(current: CurrentText, change: Change, passage: number): Conte
 
 /** Usually one. None if the text has the change already. */
 function suggestionsOf(current: CurrentText, change: Change): Suggested[] {
-  const result = applyChanges([change], current.body)
-  if (result.outcome === 'unchanged') return []
-  const body = 'forced' in result ? result.forced : result.body
   const isIntact = leavesOf(change.from, change.cell).every((own) =>
     current.leaves.some(({ id, text }) => id === own.id && text === own.text),
   )
+  const rebased = isIntact ? null : applyToPlan([change], { front: {}, body: current.body })
+  const result = rebased ?? applyChanges([change], current.body)
+  if (result.outcome === 'unchanged') return []
+  const tree = rebased && ('forced' in rebased ? rebased.forced : rebased.tree)
   // Where colleagues edited its blocks, a suggestion shows the wanted words against today's.
-  const today = isIntact || body === null ? [change] : changesBetween(current.body, body).filter(isShown)
+  const today = tree === null ? [change] : divideByRows(current.body, tree.body).filter(isShown)
   // A change that is refused is shown even if forcing it would do nothing: its words may be in another block.
   return (today.length === 0 && 'forced' in result ? [change] : today).map((one) => {
     const passage = passageOf(current, one)
@@ -107,7 +109,7 @@ export function* suggestChanges(
   base: readonly Node[],
   wanted: readonly Node[],
 ): Generator<{ change: Change; suggestions: Suggested[] }> {
-  for (const change of changesBetween(base, withoutListConversions(base, wanted)))
+  for (const change of divideByRows(base, withoutListConversions(base, wanted)))
     if (isShown(change)) yield { change, suggestions: suggestionsOf(current, change) }
 }
 

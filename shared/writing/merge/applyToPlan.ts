@@ -4,8 +4,8 @@ import { findBlocks } from '#shared/text/merge/applying/findBlocks.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { changedKeys, idsOf, type Node, sameList, sameNode } from '#shared/text/merge/node.ts'
-import { type Body, hasId } from '#shared/text/merge/outline.ts'
+import { changedKeys, idsOf, type Node, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
+import { type Body, hasId, isHeading, levelOf, until } from '#shared/text/merge/outline.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
@@ -36,6 +36,22 @@ function asKnownTo({ cell, from }: Pick<Change, 'cell' | 'from'>, body: Body): B
   })
 }
 
+/** Today's text without a section that a colleague began meanwhile under the very heading that the change adds. */
+function withoutTwinSection({ from, to: [heading], places = [] }: Change, body: Body): Body {
+  if (from.length > 0 || heading === undefined || !isHeading(heading)) return body
+  const neighbours = places.flatMap(({ above, below }) => [...above, ...below])
+  const isTwin = (node: Node): boolean =>
+    levelOf(node) === levelOf(heading) &&
+    textOf(node) === textOf(heading) &&
+    !hasId(node, [...neighbours, ...idsOf(heading)])
+  const start = body.findIndex(isTwin)
+  const own = until(
+    body.slice(start + 1),
+    (node) => levelOf(node) <= levelOf(heading) || hasId(node, neighbours),
+  )
+  return start < 0 ? body : body.toSpliced(start, own.length + 1)
+}
+
 /** False if a split or a join has given the change's words to other blocks. Only the merge of words can follow those. */
 function isWhole(change: Change, body: Body): boolean {
   const ids = [...change.from, ...change.to].flatMap(idsOf)
@@ -48,7 +64,10 @@ export function applyToPlan(changes: readonly Change[], current: Tree): PlanChan
   const words = applyChanges(changes, current.body)
   if (words.outcome === 'unchanged') return { outcome: 'unchanged', tree: current }
   const written = 'body' in words ? words.body : words.forced
-  const known = changes.reduce((body, change) => asKnownTo(change, body), current.body)
+  const known = changes.reduce(
+    (body, change) => asKnownTo(change, withoutTwinSection(change, body)),
+    current.body,
+  )
   const wanted = applyChanges(
     changes.map((change) => ({ ...change, isContested: false })),
     known,
@@ -70,7 +89,9 @@ export function applyToPlan(changes: readonly Change[], current: Tree): PlanChan
     new RowMerge(versioner, { base, ours: today, theirs: ours }, [today]).run(report).tree
   const merge = (): Merged =>
     new RowMerge(versioner, versions, [today]).run(
-      'body' in words ? report : mergeTrees(base.tree, ours.tree, current),
+      'body' in words && known.length === current.body.length
+        ? report
+        : mergeTrees(base.tree, ours.tree, current),
     )
 
   const isContested = changes.some((change) => change.isContested)

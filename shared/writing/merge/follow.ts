@@ -17,7 +17,7 @@ const charactersIn = memoizeWeak(({ tree }: Version) => {
     )
 })
 
-/** The ids of the letters and digits of an entry's task in a cell, with its number and its fields. */
+/** The ids of the characters of an entry's task in a cell, with its number and its fields. */
 function charactersOf({ version, block, entry }: PlanRow): number[] {
   const text = blockIn(version).get(block)?.text ?? ''
   const at = entry?.start ?? 0
@@ -26,7 +26,7 @@ function charactersOf({ version, block, entry }: PlanRow): number[] {
   const length = /^(?:[（(][^（()）]*[)）]|[^\n；;])*/u.exec(text.slice(from))?.[0].length ?? 0
   return charactersIn(version)(block)
     .slice(from, from + length)
-    .filter((id, index) => !Number.isNaN(id) && /[\p{L}\p{N}]/u.test(text.charAt(from + index)))
+    .filter((id) => !Number.isNaN(id))
 }
 
 /** Whether a row is in a cell that lists a month's tasks. There a new task looks like a deleted one that was renamed. */

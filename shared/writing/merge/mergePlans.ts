@@ -20,7 +20,6 @@ import {
 } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
-import { isSumVerdictKey } from '#shared/text/verdicts.ts'
 import { mergeDecisions } from './decisions.ts'
 import { isDerived, withDerived } from './derived.ts'
 import { findDeviations } from './deviations.ts'
@@ -28,6 +27,7 @@ import { type Dispute, findDisputes, idsOfRow } from './disputes.ts'
 import { replay } from './replay.ts'
 import { revert, revertedIds } from './revert.ts'
 import { patchBetween, rowConflict } from './rowConflicts.ts'
+import { isAboutSum } from './sumChoice.ts'
 import { areTableEdits } from './tableEdits.ts'
 import { blockIn, type Version, Versioner } from './version.ts'
 import { type Contested, lineagesOf, locate, resolve, type Wanted, withOurs } from './wanted.ts'
@@ -211,7 +211,7 @@ export class RowMerge {
       untried = failed
       if (failed.length > 0) continue
       const conflicts = [
-        ...result.conflicts.filter(({ kind, field }) => kind !== 'front' || !isSumVerdictKey(field ?? '')),
+        ...result.conflicts.filter((conflict) => !isAboutSum(conflict)),
         ...subjects.keys(),
         ...disputes.flatMap((dispute) =>
           dispute.ways[0] === 'conflict' ? this.blockConflict(version, dispute) : [],

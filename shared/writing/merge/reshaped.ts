@@ -1,6 +1,6 @@
 /** Finds edits after which a row's values say little about what its author meant, so that only its words can be followed. */
 import { compare } from '#shared/text/merge/applying/comparison.ts'
-import type { Node } from '#shared/text/merge/node.ts'
+import { idsOf, type Node } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import { blockIdsOf, isTable, twinOf } from './revert.ts'
 
@@ -10,12 +10,12 @@ const cellsIn = ({ children }: Node): Node[] => children.flatMap((row) => row.ch
 function hasOtherColumns(table: Node, twin: Node): boolean {
   const kept = new Map(cellsIn(twin).map(({ attrs }) => [attrs['id'], attrs]))
   const isKept = ({ attrs }: Node): boolean => kept.has(attrs['id'])
-  // A cell that covers several rows outlives the first.
-  const lostCell = ({ children }: Node): boolean =>
-    !children.every(isKept) && children.some((cell) => isKept(cell) && !('rowspan' in cell.attrs))
+  const lines = new Set(cellsIn(twin).flatMap(({ children }) => children.flatMap(idsOf)))
+  const isMerged = (cell: Node): boolean =>
+    !isKept(cell) && cell.children.flatMap(idsOf).some((id) => lines.has(id))
   return (
     table.children[0]?.children.length !== twin.children[0]?.children.length ||
-    table.children.some(lostCell) ||
+    cellsIn(table).some(isMerged) ||
     cellsIn(table).some(
       (cell) => isKept(cell) && kept.get(cell.attrs['id'])?.['colspan'] !== cell.attrs['colspan'],
     )

@@ -1,10 +1,13 @@
 import type * as Y from 'yjs'
+import { sumVerdicts } from '#shared/plan/verdicts.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import { type Conflict, describeValue } from '#shared/text/merge/merging/conflict.ts'
 import type { Side } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
+import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { applyToPlan, type PlanChange } from './applyToPlan.ts'
+import { isAboutSum, sumChoiceOf } from './sumChoice.ts'
 
 /** `changed`: something is in the way, which `force` overrides. `missing`: their cell is gone. Neither writes anything. */
 export type ChoiceResult = PlanChange['outcome']
@@ -23,6 +26,15 @@ function applyToFront(
   return 'applied'
 }
 
+/** A decision replaces the other one whole, or the sum would have two roles. */
+function applyToSum(doc: Y.Doc, conflict: Conflict): ChoiceResult {
+  const choice = sumChoiceOf(readTree(doc), conflict)
+  if (choice === null) return 'missing'
+  if (choice.ours === choice.theirs) return 'unchanged'
+  doc.transact(() => writeVerdicts(doc, sumVerdicts(choice.sum, choice.ours)))
+  return 'applied'
+}
+
 /** Applies one version of a conflict to the current text. `force` overwrites later edits to the same words. */
 export function applyChoice(
   doc: Y.Doc,
@@ -31,6 +43,7 @@ export function applyChoice(
   { force = false } = {},
 ): ChoiceResult {
   if (choice === 'theirs') return 'unchanged'
+  if (isAboutSum(conflict) && conflict.ours === 'right') return applyToSum(doc, conflict)
   if (conflict.kind === 'front' && conflict.field !== null)
     return applyToFront(doc, conflict.field, conflict, force)
   const result = applyToPlan([conflict.patch], readTree(doc))

@@ -80,9 +80,15 @@ export const sentenceIn = memoizeWeak((row: PlanRow): { words: string; gist: str
     .flat()
     .filter(({ label }) => label === undefined)
     .map(({ start, end }) => entry.text.slice(start, end))
-  const rest = values.reduce((all, value) => all.replace(value, ''), withoutNumber(withoutLabelled(words)))
+  const rest = values.reduce(withoutValue, withoutNumber(withoutLabelled(words)))
   return { words, gist: bareWords(rest), values }
 })
+
+/** A short word before a value goes with it, since "in July" may become "on 17 July". */
+function withoutValue(text: string, value: string): string {
+  const at = text.indexOf(value)
+  return at < 0 ? text : text.slice(0, at).replace(/\b[a-z]{2} $/iu, '') + text.slice(at + value.length)
+}
 
 const withoutNumber = (text: string): string => text.slice(paragraphNumber(text)?.text.length ?? 0)
 

@@ -59,7 +59,15 @@ export const reviewWords = messages({
       title: '计划名称',
       organisation: '单位',
       period: '计划期间',
+      verdict: '是否计入',
       format: '格式或属性',
+    },
+    sumRoles: {
+      counted: '计入经费',
+      stated: '是总预算',
+      subtotal: '是小计',
+      leftOut: '不计入',
+      none: '尚未确定',
     },
     placements: { annex: '印在附件里', inline: '印在正文里' },
     alignments: {
@@ -136,7 +144,15 @@ export const reviewWords = messages({
       title: 'Plan title',
       organisation: 'Organisation',
       period: 'Plan period',
+      verdict: 'Whether it counts',
       format: 'Format or properties',
+    },
+    sumRoles: {
+      counted: 'Counted as a cost',
+      stated: 'The total budget',
+      subtotal: 'A subtotal',
+      leftOut: 'Not counted',
+      none: 'Not decided',
     },
     placements: { annex: 'In an annex', inline: 'In the text' },
     alignments: {
