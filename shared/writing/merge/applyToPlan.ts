@@ -6,11 +6,10 @@ import { describe } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { changedKeys, idsOf, type Node, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
 import { type Body, hasId, isHeading, levelOf, until } from '#shared/text/merge/outline.ts'
-import { NODES } from '#shared/text/schema.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { type Merged, RowMerge, versionerFor } from './mergePlans.ts'
-import { blockIdsOf } from './revert.ts'
+import { blockIdsOf, isTable, withRowsOf } from './revert.ts'
 
 export type PlanChange =
   | { outcome: 'applied' | 'unchanged'; tree: Tree }
@@ -29,9 +28,7 @@ function asKnownTo({ cell, from }: Pick<Change, 'cell' | 'from'>, body: Body): B
   return body.map((node): Node => {
     const [old] = blockIdsOf(node).flatMap((id) => known.get(id) ?? [])
     if (old === undefined || old.type !== node.type) return node
-    // A change of a table stores only some of its rows.
-    const isGrid = node.type === NODES.table || node.type === NODES.tableRow
-    if (isGrid) return { ...node, children: asKnownTo({ cell, from: [...old.children] }, node.children) }
+    if (isTable(node)) return withRowsOf(node, old)
     return { ...old, attrs: copyValues(old.attrs, node.attrs, ['monthHeading', 'number']) }
   })
 }

@@ -31,10 +31,11 @@ const changed = <T>({ base, ours, theirs }: Versions<T>): T => (theirs === base 
 const verdictOf = (row: PlanRow | undefined, keyOf: KeyOf): Verdict | undefined =>
   row?.entry && row.version.verdicts[keyOf(row.entry)]
 
+const drops = (one: PlanRow | undefined): boolean =>
+  [droppedKey, verdictKey].some((keyOf) => verdictOf(one, keyOf) === 'wrong')
+
 /** A row that was dropped while the other side gave it a budget must not leave that sum behind as a cost. */
 function sumsLeftOut({ base, ours, theirs }: Wanted, row: PlanRow): Verdicts {
-  const drops = (one: PlanRow | undefined): boolean =>
-    [droppedKey, verdictKey].some((keyOf) => verdictOf(one, keyOf) === 'wrong')
   const dropped = [ours, theirs, base].find(drops)
   if (dropped === undefined || hasSameValue(dropped, row, 'budget')) return {}
   const sums = lineOf(row.version, row.block).flatMap(({ id }) => sumsOfBlock(row.version.text, id))

@@ -22,9 +22,10 @@ export function isDerived({ ours, theirs }: Lineage, models: readonly Version[])
   return rows.length > 0 && rows.every(isRight)
 }
 
+const sumsOf = (version: Version): PlanRow[] => rowsIn(version).filter(({ sum }) => sum)
+
 function totalSteps(merged: Version, models: readonly Version[]): Step[] {
   if (models.every((model) => totalsIn(model).right.length === 0)) return []
-  const sumsOf = (version: Version): PlanRow[] => rowsIn(version).filter(({ sum }) => sum)
   const pairs = models.flatMap((model) => [...matchRows(sumsOf(model), sumsOf(merged))])
   const now = new Map(pairs.map(([row, old]) => [old.sum, row.sum]))
   const wrong = new Set(pairs.flatMap(([row, old]) => (isRight(old) ? [] : [row.sum])))

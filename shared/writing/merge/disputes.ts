@@ -1,18 +1,18 @@
 /** Finds the places where the merge of words does not give the wanted rows, or asks more than the rows do. */
+import type { Block } from '#shared/plan/block.ts'
+import { fieldsIn } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
 import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
-import { type Node, type Side, SIDES, textOf, type Versions } from '#shared/text/merge/node.ts'
-import type { Body } from '#shared/text/merge/outline.ts'
-import { NODES } from '#shared/text/schema.ts'
+import { type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import { type Deviation, findDeviations } from './deviations.ts'
 import { reshapedIds } from './reshaped.ts'
-import { blockIdsOf } from './revert.ts'
+import { blockIdsOf, differingCells } from './revert.ts'
 import { fieldsOf, hasSameValue, lineOf, type PlanRow, serialsIn, wordsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
-import { type Wanted, withOurs } from './wanted.ts'
+import { isTotal, rewordersOf, type Wanted, withOurs } from './wanted.ts'
 
 /**
  * How a dispute is settled. A side's name: its edits there are taken back, and its rows written again. `words`: the merge
@@ -24,26 +24,18 @@ export type Dispute = {
   /** The blocks of its lines, in any version. */
   ids: Set<string>
   rows: Wanted[]
+  /** No label, cell or total shows that the table was used, so the edits may be prose that only resembles table edits. */
+  mayBeProse: boolean
   /** The best first. The last cannot fail. */
   ways: Way[]
 }
-
-const cellsIn = (nodes: Body): Node[] =>
-  nodes.flatMap((node) =>
-    node.type === NODES.table || node.type === NODES.tableRow ? cellsIn(node.children) : node,
-  )
 
 /** The blocks that choosing a conflict's other version changes. */
 function blocksOf({ kind, patch }: Conflict): string[] {
   if (patch.cell !== null) return [patch.cell]
   if (kind !== 'row' && kind !== 'table')
     return [...patch.move, ...[...patch.from, ...patch.to].flatMap(blockIdsOf)]
-  const [from = [], to = []] = [patch.from, patch.to].map((nodes) =>
-    cellsIn(nodes).map((cell) => ({ id: blockIdsOf(cell)[0] ?? '', text: textOf(cell) })),
-  )
-  const only = (own: typeof from, other: typeof from): string[] =>
-    own.filter(({ id, text }) => !other.some((one) => one.id === id && one.text === text)).map(({ id }) => id)
-  return [...only(from, to), ...only(to, from)]
+  return differingCells(patch.from, patch.to)
 }
 
 const idsOfLine = (row: PlanRow | undefined): string[] =>
@@ -75,11 +67,12 @@ function areAsked(
   )
 }
 
-/** Whether both sides gave one field a value, and not the same. */
+/** Whether both sides gave a row a name, or a field a value, and not the same. */
 const hasTwoValues = ({ ours, theirs, contested }: Wanted): boolean =>
   contested.some(
     (field) =>
-      field !== 'row' && field !== 'what' && [ours, theirs].every((row) => row && wordsIn(row, field) !== ''),
+      field === 'what' ||
+      (field !== 'row' && [ours, theirs].every((row) => row && wordsIn(row, field) !== '')),
   )
 
 /** Whether a deviation only means that our edit is withheld, so that the text has the row as they left it. */
@@ -99,6 +92,22 @@ function isRelisted(versions: Versions<Version>, { base, ours, theirs }: Wanted)
     return old?.cell !== undefined && sides.every((block) => block !== undefined && block.text !== old.text)
   })
 }
+
+const labelsOf = (block: Block | undefined): string =>
+  fieldsIn(block?.text ?? '')
+    .map(({ start, to }) => block?.text.slice(start, to))
+    .join()
+
+/** Whether a block is a cell, or a side changed its labelled fields. */
+function showsTable({ base, ours, theirs }: Versions<Version>, id: string): boolean {
+  const [old, ...sides] = [base, ours, theirs].map((version) => blockIn(version).get(id))
+  return (
+    [old, ...sides].some((block) => block?.cell) ||
+    sides.some((block) => block && labelsOf(block) !== labelsOf(old))
+  )
+}
+
+const isTotalOrStated = (wanted: Wanted): boolean => isTotal(wanted) || wanted.model?.sum?.role === 'stated'
 
 const ABOUT_WORDS: ReadonlySet<Conflict['kind']> = new Set(['text', 'row', 'table'])
 
@@ -150,7 +159,8 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
   return [...groups].flatMap((group): Dispute[] => {
     const [own = [], faults = [], questions = []] = [rows.get(group), wrong.get(group), cards.get(group)]
     const blocks = members.get(group) ?? []
-    const dispute = (...ways: Way[]): Dispute[] => [{ ids: new Set(blocks), rows: own, ways }]
+    const mayBeProse = !blocks.some((id) => showsTable(versions, id)) && !own.some(isTotalOrStated)
+    const dispute = (...ways: Way[]): Dispute[] => [{ ids: new Set(blocks), rows: own, mayBeProse, ways }]
     if (own.length === 0 && !blocks.some(isSerial)) return []
     const contests = own.flatMap((wanted) => wanted.contested).length
     const hasRivals = blocks.some((id) => rivals.has(id))
@@ -158,8 +168,10 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
     const counted = questions.filter(({ kind }) => contests > 0 || (ABOUT_WORDS.has(kind) && !hasRivals))
     const isExact = faults.length === 0 && counted.length === contests && areAsked(merge, own, questions)
     if (isExact && !own.some((wanted) => relisted.includes(wanted))) return []
-    if (blocks.some(isReshaped))
-      return questions.length === 0 && own.some(hasTwoValues) ? dispute('conflict') : []
+    const hasUnaskedValues = questions.length === 0 && own.some(hasTwoValues)
+    if (blocks.some(isReshaped) || (mayBeProse && own.some((wanted) => rewordersOf(wanted).length > 0)))
+      return hasUnaskedValues ? dispute('conflict') : []
+    if (mayBeProse) return dispute('ours', hasUnaskedValues ? 'conflict' : 'words')
     const isSafe = isExact || (questions.length > 0 && faults.every(isTheirs))
     return dispute('ours', 'theirs', isSafe ? 'words' : 'conflict')
   })

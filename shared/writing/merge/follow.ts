@@ -8,17 +8,19 @@ import { WorkingCopy } from '../workingCopy.ts'
 import { type PlanRow, rowsIn } from './rows.ts'
 import { blockIn, type Version } from './version.ts'
 
-/** For each block, the Yjs id of each character of its text. */
+/** For each character of a block's text, its Yjs id. A line's first has the line's id instead, which a rename keeps. */
 const charactersIn = memoizeWeak(({ tree }: Version) => {
   const leaves = Map.groupBy(leavesOf(tree.body), ({ id }) => id)
-  return (block: string): number[] =>
+  return (block: string): unknown[] =>
     (leaves.get(block) ?? []).flatMap(({ node, text }) =>
-      text === '' ? [] : [...(node.source?.text ?? []), NaN],
+      Array.from({ length: text.length && text.length + 1 }, (_, at) =>
+        at === 0 ? node.attrs['id'] : node.source?.text[at],
+      ),
     )
 })
 
 /** The ids of the characters of an entry's task in a cell, with its number and its fields. */
-function charactersOf({ version, block, entry }: PlanRow): number[] {
+function charactersOf({ version, block, entry }: PlanRow): unknown[] {
   const text = blockIn(version).get(block)?.text ?? ''
   const at = entry?.start ?? 0
   const start = text.slice(0, at).search(/[^\n；;]*$/u)
@@ -26,7 +28,7 @@ function charactersOf({ version, block, entry }: PlanRow): number[] {
   const length = /^(?:[（(][^（()）]*[)）]|[^\n；;])*/u.exec(text.slice(from))?.[0].length ?? 0
   return charactersIn(version)(block)
     .slice(from, from + length)
-    .filter((id) => !Number.isNaN(id))
+    .filter((id) => id !== undefined && !Number.isNaN(id))
 }
 
 /** Whether a row is in a cell that lists a month's tasks. There a new task looks like a deleted one that was renamed. */
@@ -49,7 +51,10 @@ export function follow(base: Version, side: Version): Map<PlanRow, PlanRow> {
   for (const old of rowsIn(base).filter((row) => !followed.has(row) && left.has(row.block))) {
     const own = charactersOf(old)
     const others = left.get(old.block)?.filter((row) => !taken.has(row)) ?? []
-    const row = others.find((one) => charactersOf(one).some((id) => own.includes(id)))
+    // A cell keeps its only line when its task is deleted.
+    const isOnlyLine = (id: unknown): boolean =>
+      typeof id === 'string' && !blockIn(side).get(old.block)?.text.includes('\n')
+    const row = others.find((one) => charactersOf(one).some((id) => own.includes(id) && !isOnlyLine(id)))
     if (row === undefined) continue
     followed.set(old, row)
     taken.add(row)

@@ -15,6 +15,7 @@ import {
   sameList,
   sameNode,
   type Side,
+  SIDES,
   textOf,
   type Versions,
 } from '#shared/text/merge/node.ts'
@@ -64,9 +65,9 @@ export class RowMerge {
     return { ids, rows: this.all.filter((wanted) => idsOfRow(wanted).some((id) => ids.has(id))) }
   }
 
-  private areTableEdits(cover: Cover, name: Side): boolean {
+  private areTableEdits(cover: Cover, name: Side, exactly = false): boolean {
     const { base, [name]: side } = this.versions
-    return areTableEdits(this.versioner, { base, side, name }, this.all, cover)
+    return areTableEdits(this.versioner, { base, side, name }, this.all, cover, { exactly })
   }
 
   /** Deleting a row's line again would take along whatever else the other side wrote there, such as a remark. */
@@ -85,6 +86,13 @@ export class RowMerge {
   /** Drops the ways that would lose a side's words. */
   private dropLossyWays(dispute: Dispute): void {
     const { ways } = dispute
+    // Prose is left to the merge of words, unless the writer gives both sides' texts to the letter.
+    if (
+      dispute.mayBeProse &&
+      ways[0] === 'ours' &&
+      !SIDES.every((side) => this.areTableEdits(this.coverOf(dispute, side), side, true))
+    )
+      ways.shift()
     while ((ways[0] === 'ours' || ways[0] === 'theirs') && !this.canReplay(dispute, ways[0])) ways.shift()
   }
 

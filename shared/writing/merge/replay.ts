@@ -76,10 +76,13 @@ const adding =
     ]
   }
 
+const place = (row: PlanRow | undefined): number => (row ? rowsIn(row.version).indexOf(row) : NaN)
+
+const time = ({ entry }: PlanRow): string => (entry && 'months' in entry ? entry.months.join() : '')
+
 /** The moves that give the scope's rows the order that a side gave them. The writer refuses those that mean nothing. */
 function reorderings(all: readonly Wanted[], scope: ReadonlySet<Wanted>, version: Version): Operation[] {
   const found = locate(all, version)
-  const place = (row: PlanRow | undefined): number => (row ? rowsIn(row.version).indexOf(row) : NaN)
   return (['theirs', 'ours'] as const).flatMap((side) => {
     const own = all.filter((one) => one[side] && one.model && found.has(one))
     own.sort((a, b) => place(a[side]) - place(b[side]))
@@ -89,7 +92,6 @@ function reorderings(all: readonly Wanted[], scope: ReadonlySet<Wanted>, version
       const [first, second] = [found.get(above), found.get(below)]
       const wasSo = place(above.base) < place(below.base)
       if (!first || !second || wasSo || place(first) < place(second)) return []
-      const time = ({ entry }: PlanRow): string => (entry && 'months' in entry ? entry.months.join() : '')
       if (first.kind !== second.kind || time(first) !== time(second)) return []
       return scope.has(below)
         ? [{ type: 'reorder', entry: refOf(second), place: 'after', other: refOf(first) }]
@@ -124,7 +126,8 @@ export function replay(
   // A new sentence may bring old values along, so the fields follow it. One field can also move another.
   for (const round of [deleting, rewording, adding(versioner.newId), setting(true), setting(false)])
     if (run([...scope].flatMap((wanted) => round(wanted, found, version)))) found = locate(all, version)
-  for (let moves = 0; moves < MAX_MOVES && !keepsOrder; moves++)
+  if (keepsOrder) return version
+  for (let moves = 0; moves < MAX_MOVES; moves++)
     if (!reorderings(all, scope, version).some((move) => run([move]))) break
   return version
 }

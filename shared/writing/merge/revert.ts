@@ -2,7 +2,7 @@
 import { keepMonthHeadings } from '#shared/text/merge/applying/months.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import { mergeNumbered } from '#shared/text/merge/merging/listNumbers.ts'
-import { idsOf, type Node, sameList, sameNode } from '#shared/text/merge/node.ts'
+import { idsOf, type Node, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import { NODES } from '#shared/text/schema.ts'
 
@@ -13,6 +13,18 @@ export const isTable = ({ type }: Node): boolean => type === NODES.table
 /** A table's and a row's are those of their cells. */
 export const blockIdsOf = (node: Node): string[] =>
   isTable(node) || node.type === NODES.tableRow ? node.children.flatMap(blockIdsOf) : idsOf(node)
+
+const cellsIn = (nodes: Body): Node[] =>
+  nodes.flatMap((node) => (isTable(node) || node.type === NODES.tableRow ? cellsIn(node.children) : node))
+
+/** The ids of the cells that two versions of a table do not both have with the same words. */
+export function differingCells(from: Body, to: Body): string[] {
+  const texts = [from, to].map(
+    (nodes) => new Map(cellsIn(nodes).map((cell) => [idsOf(cell)[0] ?? '', textOf(cell)])),
+  )
+  const ids = new Set(texts.flatMap((one) => [...one.keys()]))
+  return [...ids].filter((id) => texts[0]?.get(id) !== texts[1]?.get(id))
+}
 
 const isNamed = (node: Node, ids: Ids): boolean => blockIdsOf(node).some((id) => ids.has(id))
 
@@ -47,7 +59,7 @@ function replaceNamed(target: Body, source: Body, isOwn: (node: Node) => boolean
   return result
 }
 
-const hasSpans = (table: Node): boolean =>
+export const hasSpans = (table: Node): boolean =>
   table.children.some(({ children }) => children.some(({ attrs }) => 'rowspan' in attrs))
 
 const shapeOf = (table: Node): string =>
@@ -64,6 +76,14 @@ export const twinOf = (table: Node, body: Body): Node | undefined => {
 const goesWhole = (a: Node, b: Node): boolean =>
   shapeOf(a) !== shapeOf(b) &&
   (hasSpans(a) || hasSpans(b) || a.children[0]?.children.length !== b.children[0]?.children.length)
+
+/** A table with some rows as `part` has them. A change of a table stores only those, unless cells are merged. */
+export function withRowsOf(table: Node, part: Node): Node {
+  const ids = new Set(blockIdsOf(part))
+  return hasSpans(part)
+    ? part
+    : { ...table, children: replaceNamed(table.children, part.children, (row) => isNamed(row, ids)) }
+}
 
 /** `ids` with all other blocks that `revert` would replace along with them. */
 export function revertedIds(target: Body, source: Body, ids: Ids): Set<string> {

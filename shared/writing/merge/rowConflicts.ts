@@ -7,6 +7,7 @@ import { idsOf, mapVersions, type Node, sameNode, withoutSource } from '#shared/
 import type { Body } from '#shared/text/merge/outline.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
+import { hasSpans } from './revert.ts'
 import { describeRow, type PlanRow, sentenceIn, wordsIn } from './rows.ts'
 import type { Contested, Wanted } from './wanted.ts'
 
@@ -30,11 +31,8 @@ function tableChange(body: Body, table: Node, wanted: Node): Change {
       ...createChange(from.children, { from: from.children, to: to.children }),
       cell: idsOf(from)[0] ?? '',
     }
-  const hasSpans = [table, wanted].some(({ children }) =>
-    children.some((row) => row.children.some(({ attrs }) => 'rowspan' in attrs)),
-  )
   const around = (node: Node, rows: Body): Node =>
-    hasSpans
+    [table, wanted].some(hasSpans)
       ? node
       : {
           ...node,

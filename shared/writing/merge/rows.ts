@@ -70,19 +70,27 @@ export function valueIn(row: PlanRow, field: FieldName): string {
 export const hasSameValue = (a: PlanRow, b: PlanRow, field: FieldName): boolean =>
   (a.entry !== undefined && a.entry === b.entry) || valueIn(a, field) === valueIn(b, field)
 
-/** What is to be done, as the form shows it. Its `gist` lacks the values, so a new date in the sentence is no rename. */
-export const sentenceIn = memoizeWeak((row: PlanRow): { words: string; gist: string; values: string[] } => {
-  const { block, kind, index, cells, version } = row
-  const entry = kind === 'cost' ? null : entryIn(version.text, { block, kind, index })
-  if (entry === null) return { words: cells.title, gist: bareWords(cells.title), values: [] }
-  const words = titleWordsOf(entry)
-  const values = Object.values(placedOf(entry)?.spans ?? {})
-    .flat()
-    .filter(({ label }) => label === undefined)
-    .map(({ start, end }) => entry.text.slice(start, end))
-  const rest = values.reduce(withoutValue, withoutNumber(withoutLabelled(words)))
-  return { words, gist: bareWords(rest), values }
-})
+/** What is to be done, as the form shows it. Its `gist` lacks the values, so a new date in the sentence is no rename. Its `name` is the gist's first clause. */
+export const sentenceIn = memoizeWeak(
+  (row: PlanRow): { words: string; gist: string; name: string; values: string[] } => {
+    const { block, kind, index, cells, version } = row
+    const entry = kind === 'cost' ? null : entryIn(version.text, { block, kind, index })
+    if (entry === null)
+      return { words: cells.title, gist: bareWords(cells.title), name: bareWords(cells.title), values: [] }
+    const words = titleWordsOf(entry)
+    const values = Object.values(placedOf(entry)?.spans ?? {})
+      .flat()
+      .filter(({ label }) => label === undefined)
+      .map(({ start, end }) => entry.text.slice(start, end))
+    const rest = values.reduce(withoutValue, withoutNumber(withoutLabelled(words)))
+    return {
+      words,
+      gist: bareWords(rest),
+      name: rest.split(/[，,]/u).map(bareWords).find(Boolean) ?? '',
+      values,
+    }
+  },
+)
 
 /** A short word before a value goes with it, since "in July" may become "on 17 July". */
 function withoutValue(text: string, value: string): string {

@@ -10,7 +10,7 @@ import { replay } from './replay.ts'
 import { blockIdsOf, revert } from './revert.ts'
 import { fieldsOf, type PlanRow, sentenceIn, serialsIn, wordsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
-import { locate, resolve, type Wanted } from './wanted.ts'
+import { isTotal, locate, resolve, type Wanted } from './wanted.ts'
 
 const FORMAT = /^(?:textAlign|indent|page|level|list|fix\w*|columnRole)$/u
 /** The 2. or 2、 before a task, which follows from its position. */
@@ -69,18 +69,18 @@ function isInPlace(own: PlanRow, written: PlanRow | undefined): boolean {
   )
 }
 
-const isTotal = ({ model, values }: Wanted): boolean =>
-  model !== undefined && Object.keys(values).length === 0
+const wordsOf = ({ tree }: Version): string => tree.body.map(textOf).join('\n')
 
 /**
  * Takes the side's edits of these blocks back, and writes its rows again. They are table edits if that gives the same
- * words, apart from those of the values, which may stand in a label or in the sentence.
+ * words, apart from those of the values, which may stand in a label or in the sentence unless it is to be `exactly`.
  */
 export function areTableEdits(
   versioner: Versioner,
   { base, side, name }: { base: Version; side: Version; name: Side },
   all: readonly Wanted[],
   { ids, rows }: { ids: ReadonlySet<string>; rows: readonly Wanted[] },
+  { exactly = false } = {},
 ): boolean {
   const start = versioner.withBody(side, revert(side.tree.body, base.tree.body, ids))
   const alone = new Map(
@@ -92,6 +92,7 @@ export function areTableEdits(
   )
   const [own, scope] = [[...alone.values()], rows.flatMap((wanted) => alone.get(wanted) ?? [])]
   const written = replay(versioner, start, own, new Set(scope))
+  if (exactly && wordsOf(written) !== wordsOf(side)) return false
   // If no row changed, then only a total or a number may have.
   const isDerived = (id: string): boolean =>
     serialsIn(side).has(id) || scope.some((one) => one.ours?.block === id && isTotal(one))

@@ -34,12 +34,16 @@ const isSameAddition = (a: PlanRow, b: PlanRow): boolean =>
     (bareWords(a.cells.title) === bareWords(b.cells.title) &&
       fieldsOf(a).every((field) => hasSameValue(a, b, field))))
 
+const addedIn = (side: Version, known: Map<PlanRow, PlanRow>): Set<PlanRow> => {
+  const old = new Set(known.values())
+  return new Set(rowsIn(side).filter((row) => !old.has(row)))
+}
+
+const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): boolean =>
+  !followed.has(row) && wordsOfLine({ ...row, version: side }) !== wordsOfLine(row)
+
 export function lineagesOf({ base, ours, theirs }: Versions<Version>): Lineage[] {
   const [own, other] = [follow(base, ours), follow(base, theirs)]
-  const addedIn = (side: Version, known: Map<PlanRow, PlanRow>): Set<PlanRow> => {
-    const old = new Set(known.values())
-    return new Set(rowsIn(side).filter((row) => !old.has(row)))
-  }
   const [added, theirAdded] = [addedIn(ours, own), addedIn(theirs, other)]
   const twins = matchRows([...theirAdded], [...added])
   const both = [...added].map((row): Lineage => {
@@ -48,8 +52,6 @@ export function lineagesOf({ base, ours, theirs }: Versions<Version>): Lineage[]
       ? { base: undefined, ours: row, theirs: twin }
       : { base: undefined, ours: row, theirs: undefined }
   })
-  const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): boolean =>
-    !followed.has(row) && wordsOfLine({ ...row, version: side }) !== wordsOfLine(row)
   return [
     ...rowsIn(base).map((row) => ({
       base: row,
@@ -74,9 +76,9 @@ const hasOtherValue = (base: PlanRow | undefined, row: PlanRow, field: FieldName
   base === undefined || !hasSameValue(base, row, field)
 
 /** A month's heading changes the rows below it, but that is no edit of theirs. */
-const isEdited = (base: PlanRow, row: PlanRow, isTotal: boolean): boolean =>
+const isEdited = (base: PlanRow, row: PlanRow, isDerived: boolean): boolean =>
   isTouched(base, row) &&
-  (isReworded(base, row) || (!isTotal && fieldsOf(row).some((field) => hasOtherValue(base, row, field))))
+  (isReworded(base, row) || (!isDerived && fieldsOf(row).some((field) => hasOtherValue(base, row, field))))
 
 const allFrom = (row: PlanRow | undefined): Pick<Wanted, 'model' | 'values'> => ({
   model: row,
@@ -93,7 +95,12 @@ function mergedSentence(rows: Versions<PlanRow>): string | null | undefined {
   const [old, own, other] = [sentenceIn(rows.base), sentenceIn(rows[side]), sentenceIn(rows[opposite(side)])]
   if (other.words === old.words || other.gist === own.gist) return own.words
   // Words that were added to one name do not belong to another.
-  if (second !== undefined && [own, other].some(({ gist }) => similarity(gist, old.gist) < MIN_REWORDED))
+  const names = [own.name, other.name]
+  if (
+    !names.includes(old.name) &&
+    own.name !== other.name &&
+    names.some((name) => similarity(name, old.name) < MIN_REWORDED)
+  )
     return null
   const { text, hasConflict } = mergeSentence(old.words, other.words, own.words)
   if (!hasConflict) return text
@@ -103,17 +110,17 @@ function mergedSentence(rows: Versions<PlanRow>): string | null | undefined {
 }
 
 /** Theirs holds where both changed one thing. A total's amount is left open, because it follows from its parts. */
-export function resolve(lineage: Lineage, isTotal: boolean): Wanted {
+export function resolve(lineage: Lineage, isDerived: boolean): Wanted {
   const { base, ours, theirs } = lineage
   if (ours === undefined || theirs === undefined) {
     const left = ours ?? theirs
-    const isContested = !!base && !!left && !!lineage.isDeleted && isEdited(base, left, isTotal)
+    const isContested = !!base && !!left && !!lineage.isDeleted && isEdited(base, left, isDerived)
     const own = allFrom(base === undefined ? left : isContested ? theirs : undefined)
-    return { ...lineage, ...own, ...(isTotal && { values: {} }), contested: isContested ? ['row'] : [] }
+    return { ...lineage, ...own, ...(isDerived && { values: {} }), contested: isContested ? ['row'] : [] }
   }
   const model = base && (ours.kind !== base.kind || ours.block !== base.block) ? ours : theirs
   const wanted: Wanted = { ...lineage, model, values: {}, contested: [] }
-  for (const field of isTotal ? [] : fieldsOf(model)) {
+  for (const field of isDerived ? [] : fieldsOf(model)) {
     const has = (row: PlanRow): boolean => fieldsOf(row).includes(field)
     const isChanged = (row: PlanRow): boolean => has(row) && hasOtherValue(base, row, field)
     const isRewritten = (row: PlanRow): boolean => !base || wordsIn(base, field) !== wordsIn(row, field)
@@ -139,6 +146,9 @@ export function withOurs(wanted: Wanted, contested: Contested): Wanted {
   if (contested === 'what') return { ...wanted, what: sentenceIn(ours).words }
   return { ...wanted, values: { ...wanted.values, [contested]: ours } }
 }
+
+export const isTotal = ({ model, values }: Wanted): boolean =>
+  model !== undefined && Object.keys(values).length === 0
 
 /** The sides that reworded a row. */
 export const rewordersOf = ({ base, ...sides }: Lineage): Side[] =>
