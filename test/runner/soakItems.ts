@@ -112,6 +112,13 @@ export const ITEMS: readonly Item[] = [
     scenarios: 1,
     weight: 20,
   },
+  {
+    item: 28,
+    what: 'table edits of two and three members who work apart, and suggestions that are accepted late',
+    files: ['property/rowMerges'],
+    scenarios: 3,
+    weight: 30,
+  },
   { item: 10, what: 'first opens of a new plan', files: ['relay/createRace'], scenarios: 1, weight: 2 },
   {
     item: 12,

@@ -1,0 +1,39 @@
+/** Members edit the table apart. `test/harness/rows/main.ts` runs the cases of one layout, or replays one. */
+import { expect } from 'vitest'
+import { sampled, scenario } from '../harness/cases.ts'
+import { cutDown, type Mode, runCase } from '../harness/rows/cases.ts'
+import { storyOf, Tally } from '../harness/rows/report.ts'
+
+const MAX_NEEDLESS = 0.01
+
+const SCENARIOS: [Mode, title: string, cases: number][] = [
+  ['pair', 'each field of two members’ table edits reaches its own row, or is one conflict', 90],
+  ['triple', 'so does each of three members’', 27],
+  ['late', 'a suggestion that is accepted late gives the right rows, or is refused', 27],
+]
+
+for (const [mode, title, cases] of SCENARIOS) {
+  const tally = new Tally()
+  const needless: number[] = []
+  scenario({
+    title,
+    test: cases,
+    soak: 5_000,
+    run: (seed) => {
+      const one = runCase(mode, seed)
+      tally.add(one)
+      const fault = one.faults.find(({ kind }) => kind !== 'needless')
+      if (fault) throw new Error(storyOf(cutDown(one, fault.kind)))
+      if (one.faults.length > 0) needless.push(seed)
+    },
+    checkTotals: () => {
+      const { all } = tally
+      if (sampled(0, 1) > 0) console.log(`${title}\n${tally.toString()}`)
+      expect(all.clashing).toBeGreaterThan(all.cases / 10)
+      expect(all.edits).toBeGreaterThan(all.cases * 4)
+      expect(all.needless, `needless questions in seeds ${needless.join(', ')}`).toBeLessThanOrEqual(
+        Math.ceil(all.cases * MAX_NEEDLESS),
+      )
+    },
+  })
+}

@@ -1,0 +1,333 @@
+/** Two members edit the table apart, in several wordings and layouts. Each case also passes the oracle of harness/rows. */
+import { expect, test } from 'vitest'
+import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
+import { testId } from '../../harness/ids.ts'
+import { fork } from '../../harness/merge/replicas.ts'
+import { linesIn, planOf, tableOf } from '../../harness/operations.ts'
+import { type Base, baseOf } from '../../harness/rows/base.ts'
+import { judgeMerge, judgeSuggestions } from '../../harness/rows/judge.ts'
+import { type Edit, edited, type SetField, startOf, type Version } from '../../harness/rows/member.ts'
+import { type Field, TOTAL, viewOf } from '../../harness/rows/view.ts'
+
+/** Words typed at the end of the block that has `after`. */
+type Typing = { type: 'typing'; after: string; words: string }
+/** Null: no such row. */
+type Rows = Record<string, Partial<Record<Field, string>> | null>
+
+type Variant = {
+  title: string
+  text: string
+  /** The edits that reach the server first, and those of the device that returns. */
+  theirs: (Edit | Typing)[]
+  ours: (Edit | Typing)[]
+  /** The rows after the merge, by a word of their titles, and some of its lines. */
+  rows: Rows
+  lines?: string[]
+  /** The rows after Use mine, if there is a conflict. */
+  mine?: Rows
+  /** Whether ours is also tried as a suggestion that is accepted late. */
+  isAlsoSuggested?: boolean
+}
+
+const set = (id: string, field: SetField, words: string): Edit => ({
+  id,
+  type: 'set',
+  field,
+  words,
+  value: field === 'budget' ? words.replace(/\D/gu, '') : words,
+})
+const addItem = (id: string, near: string, month: number): Edit => ({
+  id,
+  type: 'add',
+  kind: 'monthlyItem',
+  words: `举办${id}`,
+  near,
+  month,
+})
+const total = (words: string): Edit => ({ id: TOTAL, type: 'total', words, value: words.replace(/\D/gu, '') })
+
+const schedule = (...rows: string[]): string => `## 一、月程安排${tableOf('时间|工作安排', ...rows)}`
+const LINES = schedule('5月|1、评选先进班组¶2、举办合唱比赛¶3、检查食堂卫生', '9月|1、看望退休教师')
+const JOINED = schedule('3月|1.换届选举；2.妇科普查；3.植树活动', '10月|1.登高比赛；2.财务检查')
+
+const VARIANTS: Variant[] = [
+  {
+    title: 'a deleted last task, and its budget',
+    text: '## 一、主要工作\n3月召开职代会；5月举办合唱比赛；9月看望退休教师。',
+    theirs: [{ id: '退休教师', type: 'delete' }],
+    ours: [set('退休教师', 'budget', '650元')],
+    rows: { 合唱比赛: { budget: '' }, 退休教师: null },
+    mine: { 合唱比赛: { budget: '' }, 退休教师: { budget: '650' } },
+    isAlsoSuggested: true,
+  },
+  {
+    title: 'a goal’s budget, and its deletion from a numbered sentence',
+    text: '## 一、工作目标\n1、建成母婴室2间，培训班组长60人。\n2、办好食堂。',
+    theirs: [set('班组长', 'budget', '4200元')],
+    ours: [{ id: '班组长', type: 'delete' }],
+    rows: { 母婴室: { budget: '' }, 班组长: { budget: '4200' } },
+    mine: { 母婴室: { budget: '' }, 班组长: null },
+    isAlsoSuggested: true,
+  },
+  {
+    title: 'a cell’s last line moved to the top, and its budget',
+    text: LINES,
+    theirs: [{ id: '食堂卫生', type: 'reorder', place: 'before', other: '先进班组' }],
+    ours: [set('食堂卫生', 'budget', '320元')],
+    rows: { 食堂卫生: { budget: '320' }, 先进班组: { budget: '' }, 合唱比赛: { budget: '' } },
+  },
+  {
+    title: 'an owner in a joined cell, and that task moved down',
+    text: JOINED,
+    theirs: [set('换届选举', 'owners', '马超')],
+    ours: [{ id: '换届选举', type: 'reorder', place: 'after', other: '妇科普查' }],
+    rows: { 换届选举: { owners: '马超' }, 妇科普查: { owners: '' } },
+  },
+  {
+    title: 'the budget and the owner of one line of a cell',
+    text: LINES,
+    theirs: [set('合唱比赛', 'budget', '2600元')],
+    ours: [set('合唱比赛', 'owners', '林娟')],
+    rows: { 合唱比赛: { budget: '2600', owners: '林娟' } },
+  },
+  {
+    title: 'the month and the owner of one task of a joined cell',
+    text: JOINED,
+    theirs: [set('妇科普查', 'time', '10月')],
+    ours: [set('妇科普查', 'owners', '林娟')],
+    rows: { 妇科普查: { time: '10月', owners: '林娟' }, 换届选举: { owners: '' }, 植树活动: { owners: '' } },
+  },
+  {
+    title: 'a cell’s line moved to a month that has a row, and to one that has none',
+    text: LINES,
+    theirs: [{ id: '合唱比赛', type: 'move', month: 9 }],
+    ours: [{ id: '合唱比赛', type: 'move', month: 12 }],
+    rows: { 合唱比赛: { time: '9月' } },
+    mine: { 合唱比赛: { time: '12月' } },
+  },
+  {
+    title: 'a task of a joined cell given two months',
+    text: JOINED,
+    theirs: [set('财务检查', 'time', '6月')],
+    ours: [set('财务检查', 'time', '3月')],
+    rows: { 财务检查: { time: '6月' } },
+    mine: { 财务检查: { time: '3月' } },
+  },
+  {
+    title: 'two new tasks in a joined cell',
+    text: JOINED,
+    theirs: [addItem('风筝节', '植树活动', 3)],
+    ours: [addItem('理财讲座', '植树活动', 3)],
+    rows: { 风筝节: { time: '3月' }, 理财讲座: { time: '3月' } },
+  },
+  {
+    title: 'three new tasks in a cell whose numbers end with 、',
+    text: schedule('8月|1、送清凉；2、金秋助学'),
+    theirs: [addItem('游泳比赛', '送清凉', 8), addItem('纳凉晚会', '送清凉', 8)],
+    ours: [addItem('安全考试', '送清凉', 8)],
+    rows: { 游泳比赛: { time: '8月' }, 纳凉晚会: { time: '8月' }, 安全考试: { time: '8月' } },
+  },
+  {
+    title: 'new rows in two months of a numbered table',
+    text: `## 一、月程安排${tableOf('序号|时间|活动|责任人', '1|2月|新春团拜|马超', '2|6月|安全检查|林娟', '3|11月|冬季长跑|')}`,
+    theirs: [addItem('风筝节', '团拜', 4)],
+    ours: [addItem('理财讲座', '团拜', 8)],
+    rows: { 风筝节: { time: '4月' }, 理财讲座: { time: '8月' } },
+    lines: ['2|4月|举办风筝节|', '3|6月|安全检查|林娟', '4|8月|举办理财讲座|', '5|11月|冬季长跑|'],
+  },
+  {
+    title: 'two new costs in a numbered table',
+    text: `## 一、经费预算${tableOf('序号|支出项目|金额（元）', '1|图书|800', '2|球拍|450', '|合计|1250')}`,
+    theirs: [{ id: '药箱', type: 'add', kind: 'cost', words: '药箱', budget: '120元', near: '图书' }],
+    ours: [{ id: '雨伞', type: 'add', kind: 'cost', words: '雨伞', budget: '300元', near: '图书' }],
+    rows: { 药箱: { budget: '120' }, 雨伞: { budget: '300' } },
+    lines: ['|合计|1670'],
+  },
+  {
+    title: 'another month, and a day in the old one',
+    text: '## 一、月程安排\n九月份：\n1、看望退休教师\n2、举办合唱比赛\n十一月份：\n1、冬季长跑',
+    theirs: [set('合唱比赛', 'time', '11月')],
+    ours: [set('合唱比赛', 'time', '9月28日')],
+    rows: { 合唱比赛: { time: '11月' } },
+    mine: { 合唱比赛: { time: '9月28日' } },
+  },
+  {
+    title: 'a day, and another month, in English',
+    text: '## Schedule\n### March\n• Hold a quiz\n• Run a book swap\n### October\n• Hold a raffle',
+    theirs: [set('quiz', 'time', '12 March')],
+    ours: [{ id: 'quiz', type: 'move', month: 10 }],
+    rows: { quiz: { time: '12 March' } },
+    mine: { quiz: { time: 'October' } },
+  },
+  {
+    title: 'two costs under different subtotals',
+    text: `## 一、经费预算${tableOf('项目|金额（元）', '图书|800', '球拍|450', '小计|1250', '药箱|120', '雨伞|300', '小计|420', '合计|1670')}`,
+    theirs: [set('球拍', 'budget', '500元')],
+    ours: [set('雨伞', 'budget', '390元')],
+    rows: { 球拍: { budget: '500' }, 雨伞: { budget: '390' } },
+    lines: ['小计|1300', '小计|510', '合计|1810'],
+    isAlsoSuggested: true,
+  },
+  {
+    title: 'two costs that rise by the same sum, in English',
+    text: '## Budget\n• Prizes: £120\n• Coach: £340\n• Drinks: £75\n• Total: £535',
+    theirs: [set('Prizes', 'budget', '£170')],
+    ours: [set('Coach', 'budget', '£390')],
+    rows: { Prizes: { budget: '170' }, Coach: { budget: '390' } },
+    lines: ['Total: £635'],
+    isAlsoSuggested: true,
+  },
+  {
+    title: 'two first total budgets below a table',
+    text: LINES,
+    theirs: [total('18000元')],
+    ours: [total('25000元')],
+    rows: { [TOTAL]: { budget: '18000' } },
+    mine: { [TOTAL]: { budget: '25000' } },
+  },
+  {
+    title: 'two first total budgets, in English',
+    text: '## Schedule\n### March\n• Hold a quiz\n## Review\nThe committee meets each term.',
+    theirs: [total('£900')],
+    ours: [total('£750')],
+    rows: { [TOTAL]: { budget: '900' } },
+    mine: { [TOTAL]: { budget: '750' } },
+  },
+  {
+    title: 'a goal that no longer counts, and its new target',
+    text: '## 一、工作目标\n建成母婴室2间；培训班组长60人。',
+    theirs: [{ id: '班组长', type: 'drop' }],
+    ours: [set('班组长', 'target', '80人')],
+    rows: { 班组长: { kind: 'dropped' }, 母婴室: { kind: 'goal' } },
+    lines: ['建成母婴室2间；培训班组长80人。'],
+  },
+  {
+    title: 'an item’s new budget, and that item made a cost',
+    text: '## 一、主要工作\n1、5月订购图书，预算800元。\n2、9月看望退休教师。',
+    theirs: [set('图书', 'budget', '950元')],
+    ours: [{ id: '图书', type: 'makeCost' }],
+    rows: { 图书: { kind: 'cost', budget: '950' }, 退休教师: { kind: 'monthlyItem' } },
+  },
+  {
+    title: 'a sum that is counted, and words added to its sentence',
+    text: '## 一、其他事项\n申请行政拨款6000元',
+    theirs: [{ id: '拨款', type: 'count' }],
+    ours: [{ type: 'typing', after: '拨款', words: '，年内到位。' }],
+    rows: { 拨款: { kind: 'cost', budget: '6000' } },
+    lines: ['申请行政拨款6000元，年内到位。'],
+  },
+  {
+    title: 'a grant that is dismissed, and counted',
+    text: '## 一、其他事项\n申请行政拨款6000元。',
+    theirs: [{ id: '拨款', type: 'dismiss' }],
+    ours: [{ id: '拨款', type: 'count' }],
+    rows: { 拨款: { kind: 'dismissed' } },
+    mine: { 拨款: { kind: 'cost', budget: '6000' } },
+  },
+  {
+    title: 'a balance among costs that is counted, and dismissed',
+    text: '## 一、经费预算\n1、图书：800元\n2、球拍：450元\n去年结转2300元。',
+    theirs: [{ id: '结转', type: 'count' }],
+    ours: [{ id: '结转', type: 'dismiss' }],
+    rows: { 结转: { kind: 'cost', budget: '2300' } },
+    mine: { 结转: { kind: 'dismissed' }, 图书: { budget: '800' } },
+  },
+  {
+    title: 'each keeps another of two owners in a sentence',
+    text: '## 一、主要工作\n5月举办合唱比赛，由马超和林娟负责。',
+    theirs: [set('合唱比赛', 'owners', '林娟')],
+    ours: [set('合唱比赛', 'owners', '马超')],
+    rows: { 合唱比赛: { owners: '林娟' } },
+    mine: { 合唱比赛: { owners: '马超' } },
+  },
+  {
+    title: 'each removes another of three owners in a cell',
+    text: `## 一、月程安排${tableOf('时间|活动|责任人', '6月|安全检查|马超、林娟、高峰', '11月|冬季长跑|')}`,
+    theirs: [set('安全检查', 'owners', '马超、林娟')],
+    ours: [set('安全检查', 'owners', '林娟、高峰')],
+    rows: { 安全检查: { owners: '马超、林娟' } },
+    mine: { 安全检查: { owners: '林娟、高峰' } },
+  },
+  {
+    title: 'a goal’s budget, and a second goal typed behind it',
+    text: '## 一、工作目标\n关心女职工，年内建成母婴室2间。',
+    theirs: [set('母婴室', 'budget', '7000元')],
+    ours: [{ type: 'typing', after: '母婴室', words: '培训班组长60人。' }],
+    rows: { 母婴室: { budget: '7000' }, 班组长: { budget: '' } },
+  },
+  {
+    title: 'a goal typed behind one without a full stop, and the first one’s budget',
+    text: '## 一、工作目标\n1、培训班组长60人\n2、建成母婴室2间',
+    theirs: [{ type: 'typing', after: '班组长', words: '。发放图书300册。' }],
+    ours: [set('班组长', 'budget', '4200元')],
+    rows: { 班组长: { budget: '4200' }, 图书: { budget: '' } },
+  },
+]
+
+function typed(base: Base, before: Version, { after, words }: Typing): Version {
+  const doc = fork(before.doc.clientID, before.doc)
+  const steps = before.text.blocks
+    .filter(({ text }) => text.includes(after))
+    .map(({ id, text: { length } }) => ({
+      type: 'edit' as const,
+      block: id,
+      from: length,
+      to: length,
+      text: words,
+    }))
+  applyToDoc(doc, { steps, verdicts: {} }, testId)
+  const text = base.read(doc)
+  return { ...before, doc, text, view: viewOf(text, before.names) }
+}
+
+function versionOf(base: Base, client: number, edits: Variant['ours'], isWordsOnly = false): Version {
+  return edits.reduce(
+    (before: Version, edit) => {
+      const next =
+        edit.type === 'typing' ? typed(base, before, edit) : edited(base, before, edit, isWordsOnly)
+      if (typeof next === 'string') throw new Error(`${JSON.stringify(edit)} is ${next}`)
+      return next
+    },
+    startOf(base, client),
+  )
+}
+
+/** The rows are known by the words that the variant calls them. */
+function baseFor({ text, rows, mine, theirs, ours }: Variant): Base {
+  const edits = [...theirs, ...ours]
+  const added = new Set(edits.flatMap((edit) => (edit.type === 'add' ? edit.id : [])))
+  const others = edits.flatMap((edit) => ('other' in edit ? edit.other : 'near' in edit ? edit.near : []))
+  const names = [...new Set([...Object.keys({ ...rows, ...mine }), ...others])]
+    .filter((word) => word !== TOTAL && !added.has(word))
+    .map((word) => ({ id: word, word }))
+  const base = baseOf(planOf(text))
+  return { ...base, names, view: viewOf(base.text, names) }
+}
+
+const rowsIn = ({ view }: Version, wanted: Rows): Rows =>
+  Object.fromEntries(Object.keys(wanted).map((id) => [id, view.get(id)?.values ?? null]))
+
+function expectRows(version: Version, { rows, lines = [] }: Pick<Variant, 'rows' | 'lines'>): void {
+  const story = linesIn(version.text).join('\n')
+  expect(rowsIn(version, rows), story).toMatchObject(rows)
+  expect(linesIn(version.text)).toEqual(expect.arrayContaining(lines))
+}
+
+test.for(VARIANTS)('$title', (variant) => {
+  const base = baseFor(variant)
+  const [theirs, ours] = [versionOf(base, 2, variant.theirs), versionOf(base, 3, variant.ours)]
+  const { result, questions, mine = result, faults } = judgeMerge(base, ours, theirs)
+  expectRows(result, variant)
+  expect(questions).toHaveLength(variant.mine ? 1 : 0)
+  if (variant.mine) expectRows(mine, { rows: variant.mine })
+  expect(faults).toEqual([])
+})
+
+test.for(VARIANTS.filter(({ isAlsoSuggested }) => isAlsoSuggested))('accepted late: $title', (variant) => {
+  const base = baseFor(variant)
+  const [theirs, draft] = [versionOf(base, 2, variant.theirs), versionOf(base, 3, variant.ours, true)]
+  const { result, questions, faults } = judgeSuggestions(base, draft, theirs)
+  expectRows(result, variant)
+  expect(questions.length > 0).toBe(variant.mine !== undefined)
+  expect(faults).toEqual([])
+})
