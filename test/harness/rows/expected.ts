@@ -66,6 +66,11 @@ function addUnseen(expected: Expected, id: string, side: Version, other: Version
 function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs: Version): void {
   const [mine, other] = [changesOf(ours, id, old), changesOf(theirs, id, old)]
   const differ = FIELDS.filter((field) => field in mine && field in other && mine[field] !== other[field])
+  // Whether a budget counts goes with the budget that is chosen.
+  if (differ.includes('budget')) {
+    mine.counted = ours.view.get(id)?.values.counted ?? ''
+    other.counted = theirs.view.get(id)?.values.counted ?? ''
+  }
   const decides = (side: Version): boolean =>
     editsOf(side, id).some(({ type }) => type === 'count' || type === 'dismiss' || type === 'makeCost')
   // A decision about a sum has nothing to follow once the other member has cleared that sum.
