@@ -19,7 +19,7 @@ import { type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
 import { hasSameValue, lineOf, type PlanRow } from './rows.ts'
 import type { Version } from './version.ts'
-import { locate, type Wanted } from './wanted.ts'
+import { isTouched, locate, type Wanted } from './wanted.ts'
 
 type KeyOf = (typeof ENTRY_KEYS)[number]
 
@@ -52,7 +52,9 @@ function entryVerdicts(all: readonly Wanted[], merged: Version): Verdicts {
       const [base, ours = base, theirs = base] = [wanted.base, wanted.ours, wanted.theirs].map((one) =>
         verdictOf(one, keyOf),
       )
-      const verdict = changed({ base, ours, theirs })
+      // Editing a row confirms it, which counts less than a colleague's dropping it.
+      const isDropped = ours === 'wrong' && ours !== base && isTouched(wanted.base, wanted.theirs)
+      const verdict = isDropped ? ours : changed({ base, ours, theirs })
       if (verdict) verdicts[keyOf(row.entry)] = verdict
     }
     Object.assign(verdicts, sumsLeftOut(wanted, row))

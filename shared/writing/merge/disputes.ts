@@ -67,13 +67,23 @@ function areAsked(
   )
 }
 
-/** Whether both sides gave a row a name, or a field a value, and not the same. */
-const hasTwoValues = ({ ours, theirs, contested }: Wanted): boolean =>
-  contested.some(
+/** Whether both sides gave a row another name, or a field another value. Two new clauses of prose can both hold. */
+function hasTwoValues({ base, ours, theirs, contested }: Wanted, isReworded: boolean): boolean {
+  const rows = isReworded ? [base, ours, theirs] : [ours, theirs]
+  return contested.some(
     (field) =>
-      field === 'what' ||
-      (field !== 'row' && [ours, theirs].every((row) => row && wordsIn(row, field) !== '')),
+      field === 'what' || (field !== 'row' && rows.every((row) => row && wordsIn(row, field) !== '')),
   )
+}
+
+/** False if a side may have split or joined a block, so that it cannot be taken back alone. */
+function hasSameNeighbours(versions: Versions<Version>, id: string): boolean {
+  const around = Object.values(versions).map(({ text: { blocks } }) => {
+    const at = blocks.findIndex((block) => block.id === id)
+    return at < 0 ? '' : `${blocks[at - 1]?.id} ${blocks[at + 1]?.id}`
+  })
+  return new Set(around).size === 1
+}
 
 /** Whether a deviation only means that our edit is withheld, so that the text has the row as they left it. */
 function isTheirs({ wanted: { theirs }, row, what }: Deviation): boolean {
@@ -168,10 +178,13 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
     const counted = questions.filter(({ kind }) => contests > 0 || (ABOUT_WORDS.has(kind) && !hasRivals))
     const isExact = faults.length === 0 && counted.length === contests && areAsked(merge, own, questions)
     if (isExact && !own.some((wanted) => relisted.includes(wanted))) return []
-    const hasUnaskedValues = questions.length === 0 && own.some(hasTwoValues)
-    if (blocks.some(isReshaped) || (mayBeProse && own.some((wanted) => rewordersOf(wanted).length > 0)))
-      return hasUnaskedValues ? dispute('conflict') : []
-    if (mayBeProse) return dispute('ours', hasUnaskedValues ? 'conflict' : 'words')
+    if (blocks.some(isReshaped)) return []
+    if (mayBeProse) {
+      const isReworded = own.some((wanted) => rewordersOf(wanted).length > 0)
+      const isUnasked = questions.length === 0 && own.some((wanted) => hasTwoValues(wanted, isReworded))
+      const last = isUnasked && blocks.every((id) => hasSameNeighbours(versions, id)) ? 'conflict' : 'words'
+      return isReworded ? dispute(last) : dispute('ours', last)
+    }
     const isSafe = isExact || (questions.length > 0 && faults.every(isTheirs))
     return dispute('ours', 'theirs', isSafe ? 'words' : 'conflict')
   })

@@ -1,24 +1,21 @@
 /** Finds edits after which a row's values say little about what its author meant, so that only its words can be followed. */
 import { compare } from '#shared/text/merge/applying/comparison.ts'
-import { idsOf, type Node } from '#shared/text/merge/node.ts'
+import type { Node } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import { blockIdsOf, isTable, twinOf } from './revert.ts'
 
 const cellsIn = ({ children }: Node): Node[] => children.flatMap((row) => row.children)
 
-/** Whether columns were added or deleted, or cells merged or split. */
+/** Whether columns were added or deleted, or cells merged. A month's cell also covers more rows, but keeps its words. */
 function hasOtherColumns(table: Node, twin: Node): boolean {
-  const kept = new Map(cellsIn(twin).map(({ attrs }) => [attrs['id'], attrs]))
-  const isKept = ({ attrs }: Node): boolean => kept.has(attrs['id'])
-  const lines = new Set(cellsIn(twin).flatMap(({ children }) => children.flatMap(idsOf)))
-  const isMerged = (cell: Node): boolean =>
-    !isKept(cell) && cell.children.flatMap(idsOf).some((id) => lines.has(id))
+  const kept = new Map(cellsIn(twin).map((cell) => [cell.attrs['id'], cell]))
+  const isMerged = (cell: Node): boolean => {
+    const now = kept.get(cell.attrs['id']) ?? cell
+    const hasOther = (span: string): boolean => now.attrs[span] !== cell.attrs[span]
+    return hasOther('colspan') || (hasOther('rowspan') && now.children.length > cell.children.length)
+  }
   return (
-    table.children[0]?.children.length !== twin.children[0]?.children.length ||
-    cellsIn(table).some(isMerged) ||
-    cellsIn(table).some(
-      (cell) => isKept(cell) && kept.get(cell.attrs['id'])?.['colspan'] !== cell.attrs['colspan'],
-    )
+    table.children[0]?.children.length !== twin.children[0]?.children.length || cellsIn(table).some(isMerged)
   )
 }
 

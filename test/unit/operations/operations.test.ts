@@ -327,7 +327,7 @@ test('an operation that needs more than words makes no suggestion of the list', 
   expect(await commentsOf(chair, plan)).toEqual([])
 })
 
-test('a suggestion whose value would go to the row beside it is a clash', async () => {
+test('a suggested value follows a row that has changed places', async () => {
   const { chair, plan, program, colleague, seq, typed } = await setUp(
     '## Goals\nHold 4 socials; recruit 20 members.',
   )
@@ -336,7 +336,10 @@ test('a suggestion whose value would go to the row beside it is a clash', async 
   const answer = await program.operate(seq, [{ type: 'set', entry, changes: { budget: '£900' } }], {
     suggest: true,
   })
-  expect([answer.said, await commentsOf(chair, plan)]).toEqual(['409 conflict', []])
+  expect([answer.said, await commentsOf(chair, plan)]).toMatchObject([
+    '200',
+    [{ anchor: { quote: 'Hold 4 socials.' }, suggestion: 'Hold 4 socials (Budget: £900).' }],
+  ])
 })
 
 test('a member’s suggestion on a changed value is marked, and a delegate’s shows no earlier text', async () => {
