@@ -17,7 +17,7 @@ import { mapVersions, type Versions } from '#shared/text/merge/node.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
 import { type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
-import { hasSameValue, lineOf, type PlanRow } from './rows.ts'
+import { lineOf, type PlanRow, wordsIn } from './rows.ts'
 import type { Version } from './version.ts'
 import { isTouched, locate, type Wanted } from './wanted.ts'
 
@@ -37,7 +37,7 @@ const drops = (one: PlanRow | undefined): boolean =>
 /** A row that was dropped while the other side gave it a budget must not leave that sum behind as a cost. */
 function sumsLeftOut({ base, ours, theirs }: Wanted, row: PlanRow): Verdicts {
   const dropped = [ours, theirs, base].find(drops)
-  if (dropped === undefined || hasSameValue(dropped, row, 'budget')) return {}
+  if (dropped === undefined || wordsIn(dropped, 'budget') !== '') return {}
   const sums = lineOf(row.version, row.block).flatMap(({ id }) => sumsOfBlock(row.version.text, id))
   const own = sums.find(({ role, sum }) => role === 'entry' && sum.amount.value === row.entry?.amount?.value)
   return own ? sumVerdicts(own.sum, 'leftOut') : {}
