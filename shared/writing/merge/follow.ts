@@ -59,5 +59,16 @@ export function follow(base: Version, side: Version): Map<PlanRow, PlanRow> {
     followed.set(old, row)
     taken.add(row)
   }
+  // A task may have got another month's cell and a longer name. Outside tables, a block keeps its id when it moves.
+  const [lost = [], unknown = []] = [
+    rowsIn(base).filter((row) => !followed.has(row)),
+    rowsIn(side).filter((row) => !taken.has(row)),
+  ].map((rows) =>
+    rows.flatMap((row) =>
+      blockIn(row.version).get(row.block)?.cell ? { cells: row.cells, kind: row.kind, row } : [],
+    ),
+  )
+  for (const [now, { old }] of matchRowsWithEvidence(lost, unknown, 'likeness'))
+    if (now.cells.title.includes(old.cells.title)) followed.set(old.row, now.row)
   return followed
 }

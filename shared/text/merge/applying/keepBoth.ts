@@ -6,6 +6,8 @@ export function keepingBoth(conflict: Conflict): Conflict | null {
   const { kind, base, patch } = conflict
   const [[theirs, ...more], [ours]] = [patch.from, patch.to]
   if (kind !== 'text' || base !== '' || theirs === undefined || ours === undefined) return null
+  // A cell's lines may have no ids, but new words inside a line have a context.
+  if (conflict.before + conflict.after !== '') return null
   if (more.length > 0 || patch.to.length > 1 || idsOf(ours).some((id) => idsOf(theirs).includes(id)))
     return null
   // A month's heading and a typed number stay with the first.
