@@ -38,10 +38,14 @@ function isInMonthCell({ version, block, kind }: PlanRow): boolean {
   return monthCellsOf(new WorkingCopy(version.text, () => block), table) !== null
 }
 
+/** A new task joins its cell at the end. */
+const isLast = ({ version, block, kind, index }: PlanRow): boolean =>
+  !rowsIn(version).some((row) => row.block === block && row.kind === kind && row.index > index)
+
 /** What each row of `base` is in `side`. A guess that could hand a value to another task needs the same characters. */
 export function follow(base: Version, side: Version): Map<PlanRow, PlanRow> {
   const matches = [...matchRowsWithEvidence(rowsIn(base), rowsIn(side))]
-  const sure = matches.filter(([row, { by }]) => by !== 'elimination' || !isInMonthCell(row))
+  const sure = matches.filter(([row, { by }]) => by !== 'elimination' || !isInMonthCell(row) || !isLast(row))
   const followed = new Map(sure.map(([row, { old }]) => [old, row]))
   const taken = new Set(followed.values())
   const left = Map.groupBy(

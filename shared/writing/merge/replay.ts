@@ -57,7 +57,9 @@ const adding =
     const { model, what } = wanted
     if (model === undefined || found.has(wanted)) return []
     if (isStated(model)) return [{ type: 'budget', words: wordsIn(model, 'budget') }]
-    const { block, kind, entry } = model
+    const { block, kind, entry, index } = model
+    // A sum that is no cost must not become one.
+    if (index < 0) return []
     const blocks = blockIn(version)
     const mates = rowsIn(model.version).filter((row) => row.kind === kind)
     const near = mates.slice(0, mates.indexOf(model) + 1).findLast((row) => blocks.has(row.block))?.block

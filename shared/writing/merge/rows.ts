@@ -35,12 +35,11 @@ export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
     version,
     entry,
   }))
-  const taken = new Set(
-    plan.budget?.leftOut.filter(({ hasEntry, reason }) => hasEntry || reason === 'target').map(placeOf),
-  )
+  // A sum that is left out beside an entry is among that entry's words, like a budget that a label has replaced.
+  const taken = new Set(entries.flatMap(({ block }) => lineOf(version, block).map(({ id }) => id)))
   const counts = new Map<BlockId, number>()
   const sums = sumsIn(version.text)
-    .filter(({ role, sum }) => role !== 'entry' && !taken.has(placeOf(sum)))
+    .filter(({ role, sum }) => role !== 'entry' && !(role === 'leftOut' && taken.has(sum.block)))
     .map((sum): PlanRow => {
       const { block } = sum.words
       const index = sum.role === 'cost' ? (counts.get(block) ?? 0) : -1
@@ -49,8 +48,6 @@ export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
     })
   return [...entries, ...sums]
 })
-
-const placeOf = ({ block, start }: PlacedSum['sum']): string => `${block} ${start}`
 
 /** A field as its cell shows it, which the writer also takes. */
 export function wordsIn({ cells, entry, version }: PlanRow, field: FieldName): string {
