@@ -95,6 +95,14 @@ export function applyToPlan(changes: readonly Change[], current: Tree): PlanChan
   if (!('body' in words) && (!isKnown || isContested || words.outcome === 'missing'))
     return { ...words, forced: force() }
   const { tree, conflicts, subjects, isReplayed } = merge()
+  // A second total budget would leave the plan with none.
+  const stated = today.text.plan.budget?.stated
+  if (
+    stated &&
+    changes.every(({ from }) => from.length === 0) &&
+    !versioner.read(tree).text.plan.budget?.stated
+  )
+    return { outcome: 'changed', current: stated.quote, forced: tree }
   if (conflicts.length === 0 && ('body' in words || isReplayed)) {
     const isSame =
       sameList(tree.body, current.body, sameNode) && changedKeys(tree.front, current.front).length === 0
