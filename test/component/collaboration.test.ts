@@ -125,7 +125,8 @@ test('[T6] a composition continues while a colleague replaces values in its bloc
     ['4场', '6'],
   ] as const) {
     await b.correctValue(chip, value)
-    await a.editor.readings(chip.replace(/\d+/u, value)).waitFor()
+    // The colleague's caret may divide the underline.
+    await a.editor.readings(chip.replace(/\d+/u, value)).first().waitFor()
     await a.editor.compose(`gonghui${value}`)
   }
   await a.page.keyboard.insertText('工会')

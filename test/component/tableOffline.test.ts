@@ -140,14 +140,13 @@ test.each(layouts)(
   },
 )
 
-test('two changes of costs made apart both count, and the 合计 that neither got right is corrected with a click', async () => {
+test('two changes of costs made apart both count, and the 合计 follows them', async () => {
   const [plan, colleague] = await mountBoth('tables')
   await apart(plan, colleague, async () => {
     await plan.table.row('场地').choose('删除')
     await colleague.table.row('饮用水').set('budget', '650')
   })
   await expect.poll(() => colleague.table.group('其他经费').sum.textContent()).toBe('3,650元')
-  await colleague.table.leftovers.click('改为3,650元')
   await expect.poll(() => plan.editor.content()).toContain('合计3650')
 })
 

@@ -185,7 +185,7 @@ export class RowMerge {
   private check(
     version: Version,
     disputes: readonly Dispute[],
-  ): { subjects: Merged['subjects']; failed: Dispute[] } {
+  ): { subjects: Map<Conflict, Contested>; failed: Dispute[] } {
     const subjects = new Map<Conflict, Contested>()
     const asked = new Set<Wanted>()
     const failed = disputes.filter(isReplayed).filter((dispute) => {
@@ -218,12 +218,12 @@ export class RowMerge {
       for (const { ways } of failed) ways.shift()
       untried = failed
       if (failed.length > 0) continue
+      for (const dispute of disputes.filter(({ ways }) => ways[0] === 'conflict'))
+        for (const conflict of this.blockConflict(version, dispute))
+          subjects.set(conflict, dispute.rows.flatMap(({ contested }) => contested)[0] ?? 'what')
       const conflicts = [
         ...result.conflicts.filter((conflict) => !isAboutSum(conflict)),
         ...subjects.keys(),
-        ...disputes.flatMap((dispute) =>
-          dispute.ways[0] === 'conflict' ? this.blockConflict(version, dispute) : [],
-        ),
         ...decisions,
       ]
       const written = disputes.filter(

@@ -338,7 +338,7 @@ test('a suggested value follows a row that has changed places', async () => {
   })
   expect([answer.said, await commentsOf(chair, plan)]).toMatchObject([
     '200',
-    [{ anchor: { quote: 'Hold 4 socials.' }, suggestion: 'Hold 4 socials (Budget: £900).' }],
+    [{ anchor: { quote: 'Hold 4 socials.' }, suggestion: 'Hold 4 socials (Own budget: £900).' }],
   ])
 })
 
