@@ -91,7 +91,7 @@ test(`[W17] synced replicas, the log and its snapshot have the same digest input
       const relay = docOf(plan, log)
       const snapshot = docOf(plan, [Y.encodeStateAsUpdate(relay)])
       const merged = log.length === 0 ? relay : docOf(plan, [Y.mergeUpdates(log)])
-      const [content] = [relay, snapshot, merged, ...docs].map(contentOf)
+      const [content] = [relay, snapshot, merged, ...docs].map((doc) => contentOf(doc))
       for (const doc of [snapshot, merged, ...docs]) expect(contentOf(doc)).toBe(content)
     }),
     { seed: SEED, numRuns: RUNS },

@@ -34,9 +34,14 @@ const isSameAddition = (a: PlanRow, b: PlanRow): boolean =>
     (bareWords(a.cells.title) === bareWords(b.cells.title) &&
       fieldsOf(a).every((field) => hasSameValue(a, b, field))))
 
-const addedIn = (side: Version, known: Map<PlanRow, PlanRow>): Set<PlanRow> => {
+/** A sum in a line that is as it was is no new cost: only the reader has changed its mind. */
+const addedIn = (base: Version, side: Version, known: Map<PlanRow, PlanRow>): Set<PlanRow> => {
   const old = new Set(known.values())
-  return new Set(rowsIn(side).filter((row) => !old.has(row)))
+  return new Set(
+    rowsIn(side).filter(
+      (row) => !old.has(row) && (row.kind !== 'cost' || isTouched({ ...row, version: base }, row)),
+    ),
+  )
 }
 
 const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): boolean =>
@@ -44,7 +49,7 @@ const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): 
 
 export function lineagesOf({ base, ours, theirs }: Versions<Version>): Lineage[] {
   const [own, other] = [follow(base, ours), follow(base, theirs)]
-  const [added, theirAdded] = [addedIn(ours, own), addedIn(theirs, other)]
+  const [added, theirAdded] = [addedIn(base, ours, own), addedIn(base, theirs, other)]
   const twins = matchRows([...theirAdded], [...added])
   const both = [...added].map((row): Lineage => {
     const twin = twins.get(row)
