@@ -8,8 +8,9 @@ import { changedKeys, idsOf, type Node, sameList, sameNode, textOf } from '#shar
 import { type Body, hasId, isHeading, levelOf, until } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
-import { type Merged, RowMerge, versionerFor } from './mergePlans.ts'
+import { versionerFor } from './mergePlans.ts'
 import { blockIdsOf, isTable, withRowsOf } from './revert.ts'
+import { type Merged, RowMerge } from './rowMerge.ts'
 
 export type PlanChange =
   | { outcome: 'applied' | 'unchanged'; tree: Tree }

@@ -1,0 +1,222 @@
+/**
+ * Checks a merge of words by its rows. Where they are not as both sides left them, it takes one side's edits there back,
+ * and writes that side's rows with the table's own operations.
+ */
+import { BlockId } from '#shared/plan/ids.ts'
+import { type Conflict, createConflict, type Report } from '#shared/text/merge/merging/conflict.ts'
+import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
+import { mapVersions, opposite, type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
+import type { Tree } from '#shared/text/merge/tree.ts'
+import { mergeDecisions } from './decisions.ts'
+import { isDerived, withDerived } from './derived.ts'
+import { findDeviations } from './deviations.ts'
+import { type Dispute, findDisputes, idsOfRow } from './disputes.ts'
+import { replay } from './replay.ts'
+import { revert, revertedIds } from './revert.ts'
+import { patchBetween, rowConflict } from './rowConflicts.ts'
+import { isAboutSum } from './sumChoice.ts'
+import { areTableEdits } from './tableEdits.ts'
+import { blockIn, type Version, type Versioner } from './version.ts'
+import { type Contested, lineagesOf, locate, resolve, type Wanted, withOurs } from './wanted.ts'
+
+export type Merged = Report & {
+  tree: Tree
+  /** What each conflict of rows is about. */
+  subjects: ReadonlyMap<Conflict, Contested>
+  /** Whether the rows settled something that the words could not. */
+  isReplayed: boolean
+}
+
+type Cover = { ids: Set<string>; rows: Wanted[] }
+
+const isReplayed = ({ ways }: Dispute): boolean => ways.length > 1
+
+export class RowMerge {
+  private readonly versioner: Versioner
+  private readonly versions: Versions<Version>
+  private readonly models: readonly Version[]
+  private readonly all: readonly Wanted[]
+
+  /** A total or a column of row numbers is worked out again if it is right in each of the `models`. */
+  constructor(versioner: Versioner, versions: Versions<Version>, models = [versions.theirs, versions.ours]) {
+    this.versioner = versioner
+    this.versions = versions
+    this.models = models
+    this.all = lineagesOf(versions).map((lineage) => resolve(lineage, isDerived(lineage, models)))
+  }
+
+  /** What taking a side's edits of a dispute back covers. That may be a whole table. */
+  private coverOf({ ids: own }: Pick<Dispute, 'ids'>, side: Side): Cover {
+    const ids = revertedIds(this.versions[side].tree.body, this.versions.base.tree.body, own)
+    return { ids, rows: this.all.filter((wanted) => idsOfRow(wanted).some((id) => ids.has(id))) }
+  }
+
+  private areTableEdits(cover: Cover, name: Side, exactly = false): boolean {
+    const { base, [name]: side } = this.versions
+    return areTableEdits(this.versioner, { base, side, name }, this.all, cover, { exactly })
+  }
+
+  /** Deleting a row's line again would take along whatever else the other side wrote there, such as a remark. */
+  private canReplay(dispute: Pick<Dispute, 'ids'>, name: Side): boolean {
+    const cover = this.coverOf(dispute, name)
+    const blocks = blockIn(this.versions[name])
+    const deletesLine = cover.rows.some(
+      ({ base, model, [name]: own }) => base && !model && !own && !blocks.has(base.block),
+    )
+    return (
+      this.areTableEdits(cover, name) &&
+      (!deletesLine || this.areTableEdits(this.coverOf(dispute, opposite(name)), opposite(name)))
+    )
+  }
+
+  /** Drops the ways that would lose a side's words. */
+  private dropLossyWays(dispute: Dispute): void {
+    const { ways } = dispute
+    // Prose is left to the merge of words, unless the writer gives both sides' texts to the letter.
+    if (
+      dispute.mayBeProse &&
+      ways[0] === 'ours' &&
+      !SIDES.every((side) => this.areTableEdits(this.coverOf(dispute, side), side, true))
+    )
+      ways.shift()
+    while ((ways[0] === 'ours' || ways[0] === 'theirs') && !this.canReplay(dispute, ways[0])) ways.shift()
+  }
+
+  private withDecisions(version: Version): { version: Version; conflicts: Conflict[] } {
+    const { verdicts, conflicts } = mergeDecisions(this.versions, this.all, version)
+    return { version: this.versioner.apply(version, { steps: [], verdicts }), conflicts }
+  }
+
+  private readMerged(tree: Tree): Version {
+    return this.withDecisions(this.versioner.read(tree)).version
+  }
+
+  /** Merges the words again, without the edits that the disputes take back, and writes their rows. */
+  private attempt(disputes: readonly Dispute[]): Report & { version: Version } {
+    const { base } = this.versions
+    const taken = { ours: new Set<string>(), theirs: new Set<string>() }
+    const scope = new Set<Wanted>()
+    for (const dispute of disputes) {
+      const [way = 'words'] = dispute.ways
+      if (way === 'words') continue
+      const side = way === 'conflict' ? 'ours' : way
+      const { ids, rows } = this.coverOf(dispute, side)
+      for (const id of ids) taken[side].add(id)
+      if (way !== 'conflict') for (const wanted of rows) scope.add(wanted)
+    }
+    const without = (side: Side): Tree => {
+      const { tree } = this.versions[side]
+      return taken[side].size === 0 ? tree : { ...tree, body: revert(tree.body, base.tree.body, taken[side]) }
+    }
+    const { tree, ...report } = mergeTrees(base.tree, without('ours'), without('theirs'))
+    return { ...report, version: replay(this.versioner, this.readMerged(tree), this.all, scope) }
+  }
+
+  /** The text if our version wins one contest; undefined if that cannot be written. */
+  private chosen(version: Version, wanted: Wanted, contested: Contested): Version | undefined {
+    const flipped = withOurs(wanted, contested)
+    const all = this.all.with(this.all.indexOf(wanted), flipped)
+    const line = { ids: new Set(idsOfRow(wanted)) }
+    const starts = [{ start: version, rows: [wanted] }]
+    if (contested === 'row' && wanted.ours && this.canReplay(line, 'theirs')) {
+      // A row comes back in the words and the place that it has in our text.
+      const { ids, rows } = this.coverOf(line, 'ours')
+      const body = revert(version.tree.body, this.versions.ours.tree.body, ids)
+      starts.unshift({ start: this.versioner.withBody(version, body), rows })
+    }
+    for (const { start, rows } of starts) {
+      const scope = new Set(rows.map((row) => (row === wanted ? flipped : row)))
+      const result = replay(this.versioner, start, all, scope, { keepsOrder: start === version })
+      if (this.isRight(result, all, scope)) return result
+    }
+    return undefined
+  }
+
+  /** The writer may word a sentence differently, so only the rows and their values count. */
+  private isRight(version: Version, all: readonly Wanted[], scope: ReadonlySet<Wanted>): boolean {
+    return !findDeviations(all, version).some(({ wanted, what }) => scope.has(wanted) && what !== 'what')
+  }
+
+  /** The conflicts of these rows; undefined if one of them cannot be offered. */
+  private contests(version: Version, rows: readonly Wanted[]): [Conflict, Contested][] | undefined {
+    const contests: [Conflict, Contested][] = []
+    for (const wanted of rows)
+      for (const contested of wanted.contested) {
+        const chosen = this.chosen(version, wanted, contested)
+        const patch = chosen && patchBetween(version.tree.body, chosen.tree.body)
+        if (!patch) return undefined
+        contests.push([
+          rowConflict(wanted, contested, locate(this.all, version).get(wanted), patch),
+          contested,
+        ])
+      }
+    return contests
+  }
+
+  private blockConflict(version: Version, dispute: Dispute): Conflict[] {
+    const { ids } = this.coverOf(dispute, 'ours')
+    const { body } = version.tree
+    const patch = patchBetween(body, revert(body, this.versions.ours.tree.body, ids))
+    const texts = mapVersions(this.versions, ({ text }) =>
+      text.blocks
+        .flatMap(({ id, text: words }) => (dispute.ids.has(id) && words !== '' ? words : []))
+        .join('\n'),
+    )
+    const block = version.text.blocks.find(({ id }) => dispute.ids.has(id))?.id
+    const shown = block ?? BlockId.safeParse(patch?.after[0]).data ?? null
+    return patch ? [createConflict({ kind: 'text', block: shown, patch, ...texts })] : []
+  }
+
+  /** The conflicts of the disputes whose rows were written again, and those disputes that did not come out right. */
+  private check(
+    version: Version,
+    disputes: readonly Dispute[],
+  ): { subjects: Map<Conflict, Contested>; failed: Dispute[] } {
+    const subjects = new Map<Conflict, Contested>()
+    const asked = new Set<Wanted>()
+    const failed = disputes.filter(isReplayed).filter((dispute) => {
+      const { rows } = this.coverOf(dispute, dispute.ways[0] === 'theirs' ? 'theirs' : 'ours')
+      const unasked = rows.filter((row) => !asked.has(row))
+      const contests = this.isRight(version, this.all, new Set(rows))
+        ? this.contests(version, unasked)
+        : undefined
+      for (const row of rows) asked.add(row)
+      for (const [conflict, contested] of contests ?? []) subjects.set(conflict, contested)
+      return contests === undefined
+    })
+    return { subjects, failed }
+  }
+
+  /** `words` is the merge of the three versions' words. */
+  run(words: Report & { tree: Tree }): Merged {
+    const { versioner, versions, all } = this
+    const merged = this.readMerged(words.tree)
+    const disputes = findDisputes({ versioner, versions, all, merged }, words.conflicts)
+    for (let untried = disputes; ;) {
+      for (const dispute of untried) this.dropLossyWays(dispute)
+      const result = disputes.every(({ ways }) => ways[0] === 'words')
+        ? { ...words, version: merged }
+        : this.attempt(disputes)
+      const { version, conflicts: decisions } = this.withDecisions(
+        withDerived(versioner, result.version, this.models),
+      )
+      const { subjects, failed } = this.check(version, disputes)
+      for (const { ways } of failed) ways.shift()
+      untried = failed
+      if (failed.length > 0) continue
+      for (const dispute of disputes.filter(({ ways }) => ways[0] === 'conflict'))
+        for (const conflict of this.blockConflict(version, dispute))
+          subjects.set(conflict, dispute.rows.flatMap(({ contested }) => contested)[0] ?? 'what')
+      const conflicts = [
+        ...result.conflicts.filter((conflict) => !isAboutSum(conflict)),
+        ...subjects.keys(),
+        ...decisions,
+      ]
+      const written = disputes.filter(
+        (one) => isReplayed(one) && one.rows.every((row) => row.contested.length === 0),
+      )
+      const count = Math.max(words.merged, result.merged + written.length)
+      return { tree: version.tree, conflicts, subjects, isReplayed: disputes.some(isReplayed), merged: count }
+    }
+  }
+}
