@@ -2,6 +2,8 @@
  * Labelled fields as words: 发展新会员（目标：不少于30人；负责人：王芳）. Finds and removes them, for the reader, the
  * fields editor and the merge. What a value means is the reader's business.
  */
+import { allMatches } from './matches.ts'
+import { memoizeRecent } from './memoize.ts'
 
 /** In the order in which a tail lists them. */
 export const FIELD_NAMES = ['target', 'due', 'frequency', 'status', 'owners', 'budget'] as const
@@ -83,10 +85,9 @@ const isPartOf = ({ name, from }: Pair, label: Pair, text: string): boolean =>
     (name === 'budget' && /^(?:\p{Sc}|[\d.,]+[万萬]?元)/u.test(text.slice(label.from, label.from + 16))))
 
 /** Every `label: value` of a text. A value runs to the next label, or to the end of its brackets or its sentence. */
-function pairsIn(text: string): Pair[] {
-  if (!text.includes('：') && !text.includes(':')) return []
+function findPairs(text: string): readonly Pair[] {
   const labels = new Map<number, Pair>()
-  for (const label of text.matchAll(LABEL)) {
+  for (const label of allMatches(text, LABEL)) {
     const name = FIELD_NAMES.find((_, group) => label[group + 1] !== undefined) ?? null
     const scope = name && scopeOf(label[0])
     labels.set(label.index, {
@@ -129,6 +130,11 @@ function pairsIn(text: string): Pair[] {
   }
   return pairs
 }
+
+const recentPairs = memoizeRecent(findPairs)
+
+const pairsIn = (text: string): readonly Pair[] =>
+  text.includes('：') || text.includes(':') ? recentPairs(text) : []
 
 const isField = (pair: Pair): pair is LabelledField => pair.name !== null
 

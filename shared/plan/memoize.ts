@@ -2,17 +2,20 @@
 const MAX_ENTRIES = 2_000
 
 /** Memoizes a pure function of a string. */
-export function memoize<T>(work: (words: string) => T): (words: string) => T {
+export function memoize<T>(work: (words: string) => T, maxEntries = MAX_ENTRIES): (words: string) => T {
   const known = new Map<string, T>()
   return (words) => {
     const before = known.get(words)
     if (before !== undefined || known.has(words)) return before as T
     const now = work(words)
-    if (known.size >= MAX_ENTRIES) known.clear()
+    if (known.size >= maxEntries) known.clear()
     known.set(words, now)
     return now
   }
 }
+
+/** The same for work that several rules repeat while one block is read. It keeps only the last few texts. */
+export const memoizeRecent = <T>(work: (words: string) => T): ((words: string) => T) => memoize(work, 16)
 
 /** Memoizes a pure function of an immutable object, for that object's lifetime. */
 export function memoizeWeak<K extends object, T>(work: (of: K) => T): (of: K) => T {

@@ -63,7 +63,7 @@ function entryBudgets(plan: Plan): EntryBudgets {
       words === '' ||
       costsNothing(words) ||
       others.some((one) => isSameBudget(entry, one)) ||
-      isTotalLine(entry.quote, plan.period)
+      isTotalLine(entry, plan.period)
     if (hasNoCost && !entry.kept) continue
     earlier.set(block, [...others, entry])
     const cost = entry.kept ? (entry.kept.cost ?? 'doubt') : costOf(entry, plan)

@@ -1,6 +1,7 @@
 /** Reads the goals and monthly items of one block. */
 import type { Block, ColumnRole } from '#shared/plan/block.ts'
 import { parseFix } from '#shared/plan/fix.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Deadline, Goal, MonthlyItem, Part, SectionKind } from '#shared/plan/plan.ts'
 import { correctGoals, correctItem } from './corrections.ts'
 import { eventEntries } from './fields/eventEntries.ts'
@@ -106,13 +107,19 @@ function mapStarts(reading: BlockReading, map: (start: number) => number): Block
   return { ...reading, goals: reading.goals.map(move), monthly: reading.monthly.map(move) }
 }
 
+type Entries = { readings: BlockReading; entries: Placed[] }
+
+/** The writer asks again for the entries that the reader has found. */
+const readerOf = memoizeWeak((block: Block) =>
+  memoizeWeak(
+    (context: BlockContext): Entries =>
+      eventEntries(block, context) ??
+      withScopedFields(block, context, (own) => applyMarks(own, context, readText(own, context))),
+  ),
+)
+
 /** A block's reading without corrections, and where each entry has its values. */
-export const readEntries = (
-  block: Block,
-  context: BlockContext,
-): { readings: BlockReading; entries: Placed[] } =>
-  eventEntries(block, context) ??
-  withScopedFields(block, context, (own) => applyMarks(own, context, readText(own, context)))
+export const readEntries = (block: Block, context: BlockContext): Entries => readerOf(block)(context)
 
 /** Offsets in the result refer to the text as written, including struck-out characters. */
 export function readBlock(block: LiveBlock, context: BlockContext): BlockReading {

@@ -124,14 +124,10 @@ export function withText(entry: Entry, text: string): Entry {
 export const withEdits = (entry: Entry, edits: readonly TextEdit[]): Entry =>
   edits.reduce((one, edit) => withText(one, applyEdit(one.text, edit)), withText(entry, entry.text))
 
-const readerOf = memoizeWeak((block: Block) =>
-  memoizeWeak((context: BlockContext) => readEntries(block, context).entries),
-)
-
 /** All goals and items of the entry's text, without corrections. */
 export const entriesOf = memoizeWeak((entry: Entry): Placed[] => {
   const { block, context } = withText(entry, entry.text)
-  return readerOf(block)(context)
+  return readEntries(block, context).entries
 })
 
 export const placedOf = (entry: Entry): Placed | undefined =>

@@ -96,7 +96,7 @@ export function claimsOf(plan: Plan, lines: readonly Line[], blocks: readonly Bl
   }
   for (const entry of [...plan.monthly, ...plan.goals]) {
     const near = entry.amount || entry.words?.budget ? nearest(byBlock.get(entry.block) ?? [], entry) : []
-    if (near.length === 0 || isTotalLine(entry.quote, plan.period)) continue
+    if (near.length === 0 || isTotalLine(entry, plan.period)) continue
     const candidates = candidatesFor(entry, near)
     // Entries whose words overlap share one sum, as in the total.
     const isFree = (one: LineSum): boolean =>

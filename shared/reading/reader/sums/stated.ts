@@ -2,7 +2,7 @@
  * The total budget that a plan states for itself. A clause gives one only if all its other words are about the whole
  * plan and its money, so 运动会总预算 and 去年总预算 give none.
  */
-import { memoize } from '#shared/plan/memoize.ts'
+import { memoize, memoizeWeak } from '#shared/plan/memoize.ts'
 import { type Amount, ceilingOf, type Period } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { figureDoubt } from '../phrases/amounts.ts'
@@ -41,8 +41,8 @@ const mayState = memoize((line) => {
   return has(MONEY, text) && [TOTAL, WHOLE_PERIOD, YEARS].some((sign) => has(sign, text))
 })
 
-/** `rank` is lower for a clause that says more plainly that it is the plan's total. */
-type Candidate = { amount: Amount; rank: number; namesPeriod: boolean; isFirst: boolean }
+/** `rank` is lower for a clause that says more plainly that it is the plan's total. `dated` are the words that may date it. */
+type Candidate = { amount: Amount; dated: string; rank: number; namesPeriod: boolean; isFirst: boolean }
 
 export function isOtherTime(text: string, { from, to }: Period): boolean {
   const years = text.match(YEARS)?.map((one) => one.slice(0, 4)) ?? []
@@ -50,12 +50,7 @@ export function isOtherTime(text: string, { from, to }: Period): boolean {
 }
 
 /** `before` is the line up to the clause. */
-function candidateIn(
-  clause: string,
-  before: string,
-  isInBudgetSection: boolean,
-  period: Period,
-): Candidate | null {
+function candidateIn(clause: string, before: string, isInBudgetSection: boolean): Candidate | null {
   const [found, other] = moneyIn(clause)
   if (!found || other || found.amount.per || figureDoubt(clause, found)) return null
   if (isQualified(clause, found) || !isSpent(clause, found)) return null
@@ -65,14 +60,11 @@ function candidateIn(
     (left, known) => left.replace(known, ' '),
     rest.replace(/^\s*[\d一二三四五六七八九十]{1,2}[、.．]/u, ''),
   )
-  if (
-    unknown.trim() !== '' ||
-    isOtherTime(THIS_YEAR.test(rest) || has(YEARS, rest) ? rest : sentence + rest, period)
-  )
-    return null
+  if (unknown.trim() !== '') return null
+  const dated = THIS_YEAR.test(rest) || has(YEARS, rest) ? rest : sentence + rest
   const [isTotal, isBudget] = [has(TOTAL, rest), /预算|budget/iu.test(rest)]
   const namesPeriod = hasPeriod(rest)
-  const candidate = { amount: found.amount, namesPeriod, isFirst: before === '' }
+  const candidate = { amount: found.amount, dated, namesPeriod, isFirst: before === '' }
   // After 举办运动会， a total may be that work's, unless it says that it is the year's total budget.
   const context = namesPeriod || isInBudgetSection ? sentence : toSimplified(before)
   if (!LEAD_IN.test(context) && !(namesPeriod && isTotal && isBudget)) return null
@@ -81,21 +73,32 @@ function candidateIn(
   return isTotal && isInBudgetSection ? { ...candidate, rank: 2 } : null
 }
 
-function candidatesIn({ text, isInBudgetSection }: BudgetLine, period: Period): Candidate[] {
+function candidatesIn({ text, isInBudgetSection }: Omit<BudgetLine, 'isItem'>): Candidate[] {
   if (!isInBudgetSection && !mayState(text)) return []
   return [...text.matchAll(/(?:[^，。；;（(,.]|[,.](?=\d))+/gu)].flatMap(
-    ({ 0: clause, index }) => candidateIn(clause, text.slice(0, index), isInBudgetSection, period) ?? [],
+    ({ 0: clause, index }) => candidateIn(clause, text.slice(0, index), isInBudgetSection) ?? [],
   )
 }
 
+const inPeriod = (candidates: readonly Candidate[], period: Period): Candidate[] =>
+  candidates.filter(({ dated }) => !isOtherTime(dated, period))
+
+type Quoted = { quote: string }
+
+const candidatesOfEntry = memoizeWeak(({ quote }: Quoted) =>
+  candidatesIn({ text: quote, isInBudgetSection: false }),
+)
+
 /** A total that follows a schedule without a heading is read as its last item, but is no work's budget. */
-export const isTotalLine = (text: string, period: Period): boolean =>
-  candidatesIn({ text, isItem: true, isInBudgetSection: false }, period).some(
-    ({ isFirst, namesPeriod }) => isFirst && (namesPeriod || !/[，,；;]\D/u.test(text)),
+export const isTotalLine = (entry: Quoted, period: Period): boolean =>
+  inPeriod(candidatesOfEntry(entry), period).some(
+    ({ isFirst, namesPeriod }) => isFirst && (namesPeriod || !/[，,；;]\D/u.test(entry.quote)),
   )
 
 const totalsIn = (line: BudgetLine, period: Period): Candidate[] =>
-  candidatesIn(line, period).filter(({ isFirst, namesPeriod }) => !line.isItem || (isFirst && namesPeriod))
+  inPeriod(candidatesIn(line), period).filter(
+    ({ isFirst, namesPeriod }) => !line.isItem || (isFirst && namesPeriod),
+  )
 
 /** Null unless the text states exactly one. */
 export function statedTotal(lines: readonly BudgetLine[], period: Period): Amount | null {

@@ -1,4 +1,6 @@
 /** Finds the sums of money in prose, and says whether each is a total, a plain sum, a rate or a difference. */
+import { allMatches } from '#shared/plan/matches.ts'
+import { memoizeRecent } from '#shared/plan/memoize.ts'
 import type { Amount } from '#shared/plan/plan.ts'
 import type { Span } from '../text/clauses.ts'
 import { pattern, withFlags } from '../text/patterns.ts'
@@ -49,10 +51,10 @@ const PRICED =
 export type Sum = Span & { amount: Amount; role: 'total' | 'sum' | 'rate' | 'difference' }
 
 /** Every sum in prose. Its bound and rate may stand earlier in its clause: 每人最多补助200元. */
-export function sumsIn(written: string): Sum[] {
+export const sumsIn = memoizeRecent((written): readonly Sum[] => {
   const text = plainForm(written)
   if (!HAS_CURRENCY.test(text) && !NAMES_BUDGET.test(text)) return []
-  return [...text.matchAll(IN_PROSE)].flatMap(({ 0: found, index: start }): Sum[] => {
+  return allMatches(text, IN_PROSE).flatMap(({ 0: found, index: start }): Sum[] => {
     const amount = productOf(found, '')
     if (amount === null) return []
     const end = start + found.length
@@ -71,7 +73,7 @@ export function sumsIn(written: string): Sum[] {
     const near = written.slice(start - before.length, end + CONTEXT)
     return [{ start, end, role, amount: inWordsOf(near, per ? { ...amount, per } : amount) }]
   })
-}
+})
 
 /** The sums in prose that can be its budget: its stated totals, or else its plain sums, or else its rates. */
 export function moneyIn(text: string): Sum[] {
