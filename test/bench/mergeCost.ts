@@ -10,6 +10,7 @@ import type { Changes } from '#shared/writing/fields/rewrite.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { rowsOf } from '#shared/writing/rowValues.ts'
 import { readText, write } from '#shared/writing/write.ts'
+import { lastReading } from '../../client/sync/merge/lastReading.ts'
 import { testId } from '../harness/ids.ts'
 import { fork } from '../harness/merge/replicas.ts'
 import { textOf } from '../harness/operations.ts'
@@ -20,7 +21,7 @@ import { breaksLimit, sized } from './quick.ts'
 
 const MAX_RATIO = 2
 const MAX_GROWTH = 12
-const [WARM_UP, RUNS] = [sized(8, 0), sized(5, 1)]
+const [WARM_UP, RUNS] = [sized(8, 0), sized(9, 1)]
 
 /** The rows that make about 100 blocks, and about 1,000. */
 const PLANS: [Layout, small: number, large: number][] = [
@@ -72,7 +73,15 @@ function mergeWords(base: Y.Doc, ours: Y.Doc, update: Uint8Array): void {
   union.transact(() => writeTree(union, merged.tree))
 }
 
-type Cost = { blocks: number; words: number; full: number }
+/** `full` is on an open page, which has read its own text and nothing else. Before a `cold` merge, nothing was read. */
+type Cost = { blocks: number; words: number; full: number; cold: number }
+
+/** Linux updates a thread's time only every few milliseconds, or when the process's is asked for. */
+function threadTime(): number {
+  process.cpuUsage()
+  const { user, system } = process.threadCpuUsage()
+  return (user + system) / 1000
+}
 
 /** Each run has new block ids, so that no reading of an earlier run can serve it. */
 function runOnce(layout: Layout, rows: number, isClash: boolean): Cost {
@@ -81,14 +90,20 @@ function runOnce(layout: Layout, rows: number, isClash: boolean): Cost {
   const [mine, others] = editsOf(layout, isClash)
   const [ours, theirs] = [edited(2, base, mine), edited(3, base, others)]
   const update = Y.encodeStateAsUpdate(theirs, Y.encodeStateVector(base))
-  const time = (merge: typeof mergeWords): number => {
+  const time = (merge: typeof mergeWords, { isOpen = false } = {}): number => {
     const [start, own] = [fork(8, base), fork(2, ours)]
-    const before = process.threadCpuUsage()
+    const read = isOpen ? readText(blocksOfDoc(own)) : undefined
+    lastReading.set(own, () => read)
+    const before = threadTime()
     merge(start, own, update)
-    const { user, system } = process.threadCpuUsage(before)
-    return (user + system) / 1000
+    return threadTime() - before
   }
-  return { blocks: blocks.length, words: time(mergeWords), full: time(mergeUpdate) }
+  return {
+    blocks: blocks.length,
+    words: time(mergeWords),
+    full: time(mergeUpdate, { isOpen: true }),
+    cold: time(mergeUpdate),
+  }
 }
 
 function measure(layout: Layout, rows: number, isClash: boolean, warmUp: number): Cost {
@@ -98,13 +113,15 @@ function measure(layout: Layout, rows: number, isClash: boolean, warmUp: number)
       runs.map((run) => run[name]),
       0.5,
     )
-  return { blocks: median('blocks'), words: median('words'), full: median('full') }
+  return { blocks: median('blocks'), words: median('words'), full: median('full'), cold: median('cold') }
 }
 
 const ratio = (first: number, second: number): number => first / Math.max(second, 0.001)
 
 export function mergeCost(): string[] {
-  console.log(`Three table edits on each side; the main thread's processor time, medians of ${RUNS}:`)
+  console.log(
+    `Three table edits on each side, on a page that has read its own text; the main thread's processor time, medians of ${RUNS}:`,
+  )
   return PLANS.flatMap(([layout, few, many]) =>
     [false, true].flatMap((isClash) => {
       const name = `${layout}${isClash ? ', with a clash' : ''}`
@@ -115,8 +132,8 @@ export function mergeCost(): string[] {
       const [cost, growth] = [ratio(small.full, small.words), ratio(large.full, small.full)]
       console.log(
         `  ${name}: ${small.blocks} blocks ${small.full.toFixed(1)} ms, ${cost.toFixed(1)}× the words alone ` +
-          `(${small.words.toFixed(1)} ms); ${large.blocks} blocks ${large.full.toFixed(0)} ms, ${growth.toFixed(1)}× that ` +
-          `(the words alone ${large.words.toFixed(0)} ms)`,
+          `(${small.words.toFixed(1)} ms; unread ${small.cold.toFixed(1)} ms); ${large.blocks} blocks ${large.full.toFixed(0)} ms, ${growth.toFixed(1)}× that ` +
+          `(the words alone ${large.words.toFixed(0)} ms; unread ${large.cold.toFixed(0)} ms)`,
       )
       return [
         ...(breaksLimit(cost > MAX_RATIO) ? [`${name}: over ${MAX_RATIO} times the words alone`] : []),

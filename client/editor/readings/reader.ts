@@ -8,6 +8,8 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'
+import { lastReading } from '../../sync/merge/lastReading.ts'
+import { bindingOf } from '../yjs/binding.ts'
 import { undoRepairKey } from '../yjs/safeUndo.ts'
 import { repairTails } from '../yjs/undoTails.ts'
 import { nestedNotes, type Notes, notesOf, sameItems } from './annexNotes.ts'
@@ -46,8 +48,9 @@ export const Reader = Extension.create({
   name: 'reader',
   addProseMirrorPlugins() {
     const read = makeReader()
+    let last: TypedPlanState | undefined
     const reader: PlanReader = {
-      read: memoizeWeak((text) => ({ ...text, ...read(text.front, text.blocks) })),
+      read: memoizeWeak((text) => (last = { ...text, ...read(text.front, text.blocks) })),
       monthLine: monthLineOf,
       decorator: (text) => {
         const { plan } = reader.read(text)
@@ -61,7 +64,16 @@ export const Reader = Extension.create({
       },
     }
     return [
-      new Plugin({ key: readerKey, reader, props: { handleDOMEvents: readingEvents } }),
+      new Plugin({
+        key: readerKey,
+        reader,
+        view: ({ state }) => {
+          const doc = bindingOf(state)?.doc
+          if (doc) lastReading.set(doc, () => last)
+          return {}
+        },
+        props: { handleDOMEvents: readingEvents },
+      }),
       new Plugin({ key: undoRepairKey, repair: repairTails }),
     ]
   },

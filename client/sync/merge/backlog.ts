@@ -6,6 +6,7 @@ import { writeTree } from '#shared/text/merge/write.ts'
 import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { itemsSince, type Written } from '../yjs/structStore.ts'
 import { docOf } from '../yjs/updates.ts'
+import { lastReading } from './lastReading.ts'
 
 export type MergedBacklog = {
   /** The edits that turn the Yjs result into the merge result; null when they are the same. */
@@ -26,7 +27,12 @@ export function mergeBacklog(
   const baseClocks = Y.decodeStateVector(Y.encodeStateVector(base))
   const [theirs, union] = [base, docOf(Y.encodeStateAsUpdate(ours))]
   for (const update of updates) for (const doc of [theirs, union]) Y.applyUpdate(doc, update)
-  const { tree, conflicts, merged } = mergePlans(baseTree, readTree(ours), readTree(theirs))
+  const { tree, conflicts, merged } = mergePlans(
+    baseTree,
+    readTree(ours),
+    readTree(theirs),
+    lastReading.get(ours)?.(),
+  )
 
   const repairs: Uint8Array[] = []
   union.clientID = client

@@ -182,6 +182,7 @@ const isSameContext = (a: BlockContext, b: BlockContext): boolean =>
 /** Moving a row makes new blocks of the cells around it. Their places reach a reading only through the context. */
 function readsAlike(a: Block, b: Block): boolean {
   if (a === b) return true
+  if (a.text !== b.text) return false
   const names = Object.keys({ ...a, ...b }) as (keyof Block)[]
   return names.every((name) => name === 'cell' || isSameValue(a[name], b[name]))
 }
@@ -204,19 +205,25 @@ function isSameRange(a: PlanText, b: PlanText, [from, to]: readonly [number, num
 /** How a block was read. */
 export type BlockSource = { block: Block; context: BlockContext; reading: BlockReading }
 
+/** A merge goes back and forth between a block's versions: the base, both sides, and its own. */
+const KEPT_READINGS = 4
+
+const byBlock = (sources: readonly BlockSource[]): Map<BlockId, BlockSource[]> =>
+  Map.groupBy(sources, ({ block }) => block.id)
+
 type CachedRun = { startState: ReaderState; run: BlockRun; sources: BlockSource[] }
 
 function readSources(
   text: PlanText,
   range: readonly [number, number],
   startState: ReaderState,
-  read: typeof readBlock,
+  read: (block: Block, context: BlockContext) => BlockSource,
 ): Omit<CachedRun, 'startState'> {
   const sources: BlockSource[] = []
   const run = readRun(text, range, startState, (block, context) => {
-    const reading = read(block, context)
-    sources.push({ block, context, reading })
-    return reading
+    const source = read(block, context)
+    sources.push(source)
+    return source.reading
   })
   return { run, sources }
 }
@@ -237,17 +244,19 @@ export type PlanReading = {
 
 /**
  * An incremental `readPlan`: it reads a block again only if its content or its context changed.
- * `labels` stays the same array until a number or month heading changes.
+ * `labels` stays the same array until a number or month heading changes. It starts with another reader's `known` blocks.
  */
-export function makeReader(): (front: Front, blocks: readonly Block[]) => PlanReading {
-  let readings = new Map<BlockId, BlockSource>()
-  const readCached: typeof readBlock = (block, context) => {
-    const cached = readings.get(block.id)
-    if (cached && readsAlike(cached.block, block) && isSameContext(cached.context, context))
-      return cached.reading
-    const reading = readBlock(block, context)
-    readings.set(block.id, { block, context, reading })
-    return reading
+export function makeReader(
+  known: readonly BlockSource[] = [],
+): (front: Front, blocks: readonly Block[]) => PlanReading {
+  let readings = byBlock(known)
+  const readCached = (block: Block, context: BlockContext): BlockSource => {
+    const earlier = readings.get(block.id) ?? []
+    const cached = earlier.find((one) => readsAlike(one.block, block) && isSameContext(one.context, context))
+    if (cached) return cached.block === block ? cached : { block, context, reading: cached.reading }
+    const source = { block, context, reading: readBlock(block, context) }
+    readings.set(block.id, [source, ...earlier.slice(0, KEPT_READINGS - 1)])
+    return source
   }
   const labelsOf = memoizedBlockLabels()
   let last: { text: PlanText; runs: Map<number, CachedRun> } | null = null
@@ -286,7 +295,7 @@ export function makeReader(): (front: Front, blocks: readonly Block[]) => PlanRe
     last = { text, runs }
     const sources = (): BlockSource[] => concat(Array.from(runs.values(), (run) => run.sources))
     // The readings of deleted blocks would otherwise stay for as long as the plan is open.
-    if (readings.size > 2 * blocks.length) readings = new Map(sources().map((one) => [one.block.id, one]))
+    if (readings.size > 2 * blocks.length) readings = byBlock(sources())
     const sourceOf = (id: BlockId): BlockSource | null =>
       sources().find(({ block }) => block.id === id) ?? null
     const readAround: PlanReading['readAround'] = (edited) => {
@@ -294,7 +303,12 @@ export function makeReader(): (front: Front, blocks: readonly Block[]) => PlanRe
       const from = index - (index % RUN_LENGTH)
       const range = [from, Math.min(blocks.length, index + FOLLOWING_BLOCKS)] as const
       const startState = runs.get(from)?.startState ?? INITIAL_STATE
-      return readRun({ ...text, blocks: blocks.with(index, edited) }, range, startState, readCached)
+      return readRun(
+        { ...text, blocks: blocks.with(index, edited) },
+        range,
+        startState,
+        (block, context) => readCached(block, context).reading,
+      )
     }
     return { plan, labels, text, sources, sourceOf, readAround, reread }
   }

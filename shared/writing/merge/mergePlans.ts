@@ -5,15 +5,14 @@ import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { changedKeys, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
+import type { ReadText } from '../workingCopy.ts'
 import { type Merged, RowMerge } from './rowMerge.ts'
 import { type Version, Versioner } from './version.ts'
 
-export const versionerFor = (...trees: Tree[]): Versioner =>
-  new Versioner(
-    trees
-      .map(({ body }) => hashOf(body.map((node) => String(node.attrs['id']) + textOf(node)).join()))
-      .join(),
-  )
+const seedOf = (trees: readonly Tree[]): string =>
+  trees.map(({ body }) => hashOf(body.map((node) => String(node.attrs['id']) + textOf(node)).join())).join()
+
+export const versionerFor = (...trees: Tree[]): Versioner => new Versioner(seedOf(trees))
 
 const isSameTree = (a: Tree, b: Tree): boolean =>
   changedKeys(a.front, b.front).length === 0 && sameList(a.body, b.body, sameNode)
@@ -25,12 +24,12 @@ const withReplacedWords = (body: Body, replaced: Body): Body =>
     return old === node || bareWords(textOf(old)) === bareWords(textOf(node)) ? old : node
   })
 
-/** `theirs` reached the server first, and holds wherever there is a conflict. */
-export function mergePlans(base: Tree, ours: Tree, theirs: Tree): Merged {
+/** `theirs` reached the server first, and holds wherever there is a conflict. `known` is any reading of the plan, and only saves time. */
+export function mergePlans(base: Tree, ours: Tree, theirs: Tree, known?: ReadText): Merged {
   const { bodies, ...words } = mergeTrees(base, ours, theirs)
   if (isSameTree(base, ours) || isSameTree(base, theirs))
     return { ...words, subjects: new Map(), isReplayed: false }
-  const versioner = versionerFor(ours, theirs)
+  const versioner = new Versioner(seedOf([ours, theirs]), known)
   const read = (name: keyof typeof bodies, { front, body }: Tree): Version =>
     versioner.read({ front, body: withReplacedWords(body, bodies[name]) })
   const versions = { base: read('base', base), ours: read('ours', ours), theirs: read('theirs', theirs) }

@@ -5,7 +5,7 @@ import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { blockOfKey, isRejection, isSumKey, type Verdicts } from '#shared/plan/verdicts.ts'
 import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
-import { makeReader } from '#shared/reading/reader/read.ts'
+import { makeReader, type PlanReading } from '#shared/reading/reader/read.ts'
 import { blocksOfNodes, frontOfValues, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
 import { nestLists } from '#shared/text/merge/lists.ts'
 import { decodeMarks } from '#shared/text/merge/marks.ts'
@@ -51,15 +51,17 @@ export const blockIn = memoizeWeak(
 
 /** Reads and writes the versions of one merge. They share a reader, so a block that they have in common is read once. */
 export class Versioner {
-  private readonly reader = makeReader()
-  private readonly known = new Map<BlockId, Block[]>()
+  private readonly reader: PlanReading['reread']
+  private readonly known: Map<BlockId, Block[]>
   private readonly seed: string
   private count = 0
   private scratch: Y.Doc | undefined
 
-  /** New block ids follow from `seed`, so it must differ between merges of one plan. */
-  constructor(seed: string) {
+  /** New block ids follow from `seed`, so it must differ between merges of one plan. What the page has `read` is not read again. */
+  constructor(seed: string, read?: ReadText) {
     this.seed = seed
+    this.reader = makeReader(read?.sources())
+    this.known = Map.groupBy(read?.blocks ?? [], ({ id }) => id)
   }
 
   readonly newId = (): BlockId => BlockId.parse(deriveId(`${this.seed} ${this.count++}`))
