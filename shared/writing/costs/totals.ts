@@ -12,6 +12,10 @@ import { isTotalOfLines, type PlacedSum, sumsAt, sumsIn } from './sums.ts'
 const headsGroup = ({ role, shape, whole }: PlacedSum): boolean =>
   role === 'subtotal' && shape === 'plain' && !whole
 
+/** The reader leaves out a 合计 of 0 whose table has no other sum. */
+const isTotal = (one: PlacedSum): boolean =>
+  isTotalOfLines(one.sum.amount.value === 0 ? { ...one, role: 'subtotal' } : one) || headsGroup(one)
+
 /** 4500元（肆仟伍佰元整）: a total in capital numerals is left to the author, whom the check then points to it. */
 const isSpelledOut = ({ line }: PlacedSum): boolean =>
   line.blocks.some(({ text }) => /[壹贰貳叁參肆伍陆陸柒捌玖][拾佰仟万萬]/u.test(text))
@@ -44,8 +48,11 @@ const WIDE: Range[] = [
 const GROUP: Range[] = [(scope, at) => below(scope, at, ({ style }) => style === scope[at]?.style)]
 
 /** The likeliest first. */
-const rangesFor = (total: PlacedSum): Range[] =>
-  total.shape === 'plain' ? GROUP : total.shape === 'total' ? [...WIDE, ...NARROW] : [...NARROW, ...WIDE]
+function rangesFor({ shape, sum }: PlacedSum): Range[] {
+  // Any total of 0 would agree with its own line, which has no other sum.
+  const narrow = NARROW.slice(sum.amount.value === 0 ? 1 : 0)
+  return shape === 'plain' ? GROUP : shape === 'total' ? [...WIDE, ...narrow] : [...narrow, ...WIDE]
+}
 
 function sumOver(range: Range, total: PlacedSum, sums: Sums, isPart: (one: PlacedSum) => boolean): number {
   const scope = sums.all.filter(({ line }) => line.scope === total.line.scope)
@@ -70,7 +77,7 @@ export type RightTotal = { total: PlacedSum; range: Range; isPart: (one: PlacedS
 /** A text's totals, and those of them that agree with their parts. */
 export function rightTotals(text: ReadText): { totals: Sums['totals']; right: RightTotal[] } {
   const all = text.plan.budget === undefined ? [] : sumsIn(text)
-  const sums: Sums = { all, totals: new Set(all.filter((one) => isTotalOfLines(one) || headsGroup(one))) }
+  const sums: Sums = { all, totals: new Set(all.filter(isTotal)) }
   const right = [...sums.totals].flatMap((total) => {
     const ways = [isCounted, isListed].flatMap((isPart) =>
       rangesFor(total).map((range) => ({ total, range, isPart })),
@@ -97,7 +104,10 @@ export function totalEdits(
     .toSorted((a, b) => sums.all.indexOf(b.total) - sums.all.indexOf(a.total))
     .flatMap(({ total, range, isPart }) => {
       const value = sumOver(range, total, sums, (one) => costs.has(one) || isPart(one))
-      const words = withValue(total.sum, value) ?? showAmount({ ...total.sum.amount, value }, text.plan.lang)
+      // A bare 0 is read as no sum, and could not follow its parts again.
+      const like =
+        value > 0 || /\D/u.test(total.sum.quote.replace(/[,.]/gu, '')) ? withValue(total.sum, value) : null
+      const words = like ?? showAmount({ ...total.sum.amount, value }, text.plan.lang)
       return value === total.sum.amount.value || isSpelledOut(total) ? [] : replacing(total.words, words)
     })
 }

@@ -72,6 +72,11 @@ export class BlockWords {
   splice(from: number, to: number, words: readonly Character[]): void {
     const [start, end] = [this.locate(from), this.locate(to)]
     const [first, last] = [at(this.lines, start.line), at(this.lines, end.line)]
+    // Deleting whole lines leaves the next one as it is, with its id and the comments on it.
+    if (words.length === 0 && start.offset + end.offset === 0 && first !== last) {
+      for (const gone of this.lines.splice(start.line, end.line - start.line)) detach(gone)
+      return
+    }
     const parts = [first.characters.slice(0, start.offset)]
     for (const character of words)
       if (this.isCell && character.marks === HARD_BREAK) parts.push([])

@@ -3,14 +3,16 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import {
   decidedRole,
   droppedKey,
+  isRejectable,
   type SumRole,
   sumVerdicts,
   type Verdict,
   verdictKey,
   type Verdicts,
 } from '#shared/plan/verdicts.ts'
+import { overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
-import { matchRows } from '#shared/reading/table/matchRows.ts'
+import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import { frontConflict } from '#shared/text/merge/merging/merge.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { mapVersions, type Versions } from '#shared/text/merge/node.ts'
@@ -34,12 +36,25 @@ const verdictOf = (row: PlanRow | undefined, keyOf: KeyOf): Verdict | undefined 
 const drops = (one: PlanRow | undefined): boolean =>
   [droppedKey, verdictKey].some((keyOf) => verdictOf(one, keyOf) === 'wrong')
 
+/** A row's own sum, or its entry's budget and the sums among its words. */
+function sumsOf({ version, block, entry, sum: own }: PlanRow): PlacedSum[] {
+  if (entry === undefined) return own ? [own] : []
+  return lineOf(version, block)
+    .flatMap(({ id }) => sumsOfBlock(version.text, id))
+    .filter(
+      ({ sum, words }) =>
+        sum.amount.value === entry.amount?.value ||
+        (words.block === block && overlap(words, quoteSpan(entry))),
+    )
+}
+
 /** A row that was dropped while the other side gave it a budget must not leave that sum behind as a cost. */
 function sumsLeftOut({ base, ours, theirs }: Wanted, row: PlanRow): Verdicts {
   const dropped = [ours, theirs, base].find(drops)
   if (dropped === undefined || wordsIn(dropped, 'budget') !== '') return {}
-  const sums = lineOf(row.version, row.block).flatMap(({ id }) => sumsOfBlock(row.version.text, id))
-  const own = sums.find(({ role, sum }) => role === 'entry' && sum.amount.value === row.entry?.amount?.value)
+  const own = sumsOf(row).find(
+    ({ role, sum }) => role === 'entry' && sum.amount.value === row.entry?.amount?.value,
+  )
   return own ? sumVerdicts(own.sum, 'leftOut') : {}
 }
 
@@ -57,6 +72,12 @@ function entryVerdicts(all: readonly Wanted[], merged: Version): Verdicts {
       const verdict = isDropped ? ours : changed({ base, ours, theirs })
       if (verdict) verdicts[keyOf(row.entry)] = verdict
     }
+    // Only what the rules alone found can be rejected. Other words are dropped.
+    const wasRejectable = [wanted.ours, wanted.theirs].some(
+      (one) => one?.entry && drops(one) && isRejectable(one.entry),
+    )
+    if (wasRejectable && verdicts[verdictKey(row.entry)] === 'wrong' && !isRejectable(row.entry))
+      verdicts[droppedKey(row.entry)] = 'wrong'
     Object.assign(verdicts, sumsLeftOut(wanted, row))
   }
   return verdicts
@@ -67,12 +88,18 @@ const sumRows = memoizeWeak(({ text }: Version) =>
 )
 
 /** The role that a version has decided for the sums of `merged`; null where it has withdrawn a decision. */
-function rolesIn(version: Version, merged: Version): Map<PlacedSum, SumRole | null> {
+function rolesIn(version: Version, all: readonly Wanted[], merged: Version): Map<PlacedSum, SumRole | null> {
   const { verdicts } = version
-  const pairs = [...matchRows(sumRows(version), sumRows(merged))].filter(([, old]) =>
-    Object.keys(sumVerdicts(old.sum.sum, null)).some((key) => key in verdicts),
+  const rows = all.flatMap(({ model, base, ours, theirs }) => (model ? [] : [base, ours, theirs]))
+  // The decision about a deleted row's sum must not pass to a new sum in its block.
+  const gone = new Set(rows.flatMap((row) => (row?.version === version ? sumsOf(row) : [])))
+  const matches = [...matchRowsWithEvidence(sumRows(version), sumRows(merged))]
+  const pairs = matches.filter(
+    ([, { old, by }]) =>
+      (by === 'title' || !gone.has(old.sum)) &&
+      Object.keys(sumVerdicts(old.sum.sum, null)).some((key) => key in verdicts),
   )
-  return new Map(pairs.map(([now, old]) => [now.sum, decidedRole(old.sum.sum, verdicts) ?? null]))
+  return new Map(pairs.map(([now, { old }]) => [now.sum, decidedRole(old.sum.sum, verdicts) ?? null]))
 }
 
 /** One conflict for a sum. It is that of the verdict which gives our role, and choosing it withdraws the others. */
@@ -95,7 +122,7 @@ export function mergeDecisions(
   const conflicts: Conflict[] = []
   if (!Object.values(versions).some(hasVerdicts)) return { verdicts: {}, conflicts }
   const verdicts = entryVerdicts(all, merged)
-  const roles = mapVersions(versions, (version) => rolesIn(version, merged))
+  const roles = mapVersions(versions, (version) => rolesIn(version, all, merged))
   for (const { sum } of sumRows(merged)) {
     const base = roles.base.get(sum) ?? null
     const own = mapVersions(roles, (decided) => (decided.has(sum) ? (decided.get(sum) ?? null) : base))

@@ -1,11 +1,12 @@
 /** Compares a merged text with the rows that it is to have. */
-import { bareWords } from '#shared/plan/similarity.ts'
+import { bareWords, similarity } from '#shared/plan/similarity.ts'
+import { missingMoves } from './order.ts'
 import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
 import { blockIn, type Version } from './version.ts'
 import { type Contested, locate, rewordersOf, type Wanted } from './wanted.ts'
 
-/** `row` is the text's; undefined if it lacks the wanted one. */
-export type Deviation = { wanted: Wanted; row: PlanRow | undefined; what: Contested }
+/** `row` is the text's; undefined if it lacks the wanted one. `wording` is a sentence that is only worded differently. */
+export type Deviation = { wanted: Wanted; row: PlanRow | undefined; what: Contested | 'wording' | 'order' }
 
 const versionsOf = ({ base, ours, theirs }: Wanted): PlanRow[] => [base, ours, theirs].filter((row) => !!row)
 
@@ -13,15 +14,19 @@ const versionsOf = ({ base, ours, theirs }: Wanted): PlanRow[] => [base, ours, t
 const hasWordsOf = (version: Version, row: PlanRow): boolean =>
   blockIn(version).get(row.block)?.text === blockIn(row.version).get(row.block)?.text
 
-/** A line that no side has as it stands may have given the row a neighbour's words. */
-function hasOtherWords(wanted: Wanted, row: PlanRow): boolean {
-  const own = versionsOf(wanted)
-  const rewordings = rewordersOf(wanted)
-  if (rewordings.length > 1) return false
-  const expected = rewordings.length > 0 ? rewordings.flatMap((side) => wanted[side] ?? []) : own
-  return expected.every(
-    (one) => wordsOfLine(one) !== wordsOfLine(row) && sentenceIn(one).gist !== sentenceIn(row).gist,
-  )
+/** A sentence that is less like the wanted one is another row's. */
+const MIN_WORDING = 0.5
+
+/** A line that no side has as it stands may have given the row a neighbour's words, or lost a side's new ones. */
+function otherWords(wanted: Wanted, row: PlanRow): ('what' | 'wording')[] {
+  const reworded = rewordersOf(wanted).flatMap((side) => wanted[side] ?? [])
+  const chosen = reworded.filter((one) => reworded.length === 1 || sentenceIn(one).words === wanted.what)
+  const expected = reworded.length > 0 ? chosen : versionsOf(wanted)
+  if (expected.length === 0 || expected.some((one) => wordsOfLine(one) === wordsOfLine(row))) return []
+  const [{ gist }, gists] = [sentenceIn(row), expected.map((one) => sentenceIn(one).gist)]
+  if (gists.includes(gist)) return []
+  const isOld = wanted.base !== undefined && sentenceIn(wanted.base).gist === gist
+  return [isOld || gists.every((one) => similarity(one, gist) < MIN_WORDING) ? 'what' : 'wording']
 }
 
 /** Whether both sides typed in the row's sentence, which has the wanted value among their words. It may now say more. */
@@ -36,18 +41,26 @@ function isAmongWords({ base, ours, theirs, contested }: Wanted, row: PlanRow, w
   )
 }
 
-function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version): Contested[] {
+/** Whether a deleted row's block has only punctuation left, since the other side deleted the rest. */
+function isLeftBare({ base, ours, theirs }: Wanted, version: Version): boolean {
+  const block = base && blockIn(version).get(base.block)
+  const kept = block && (ours ?? theirs) && block.text !== '' && block.cell === undefined
+  return !!kept && !/\p{L}/u.test(block.text) && /\p{L}/u.test(base.cells.title)
+}
+
+function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version): Deviation['what'][] {
   const { model, values, isDeleted } = wanted
-  if (row === undefined) return model && !hasWordsOf(version, model) ? ['row'] : []
+  if (row === undefined)
+    return (model ? !hasWordsOf(version, model) : isLeftBare(wanted, version)) ? ['row'] : []
   if (model === undefined) return isDeleted ? ['row'] : []
   const fields = fieldsOf(row).filter((field) => {
     const source = values[field] ?? row
     return !hasSameValue(source, row, field) && !isAmongWords(wanted, row, wordsIn(source, field))
   })
-  return hasOtherWords(wanted, row) ? ['what', ...fields] : fields
+  return [...otherWords(wanted, row), ...fields]
 }
 
-/** The rows that are missing, left over or doubled, and the fields that have another value. */
+/** The rows that are missing, left over, doubled or out of order, and the fields that have another value. */
 export function findDeviations(all: readonly Wanted[], version: Version): Deviation[] {
   const found = locate(all, version)
   const own = all.flatMap((wanted) => {
@@ -63,5 +76,8 @@ export function findDeviations(all: readonly Wanted[], version: Version): Deviat
     const isDouble = wanted && (wanted.base ?? wanted.model?.sum?.role === 'stated') && title !== ''
     return isDouble ? [{ wanted, row, what: 'row' as const }] : []
   })
-  return [...own, ...doubles]
+  const misplaced = missingMoves(all, found)
+    .filter(({ isCertain }) => isCertain)
+    .map(({ wanted, other }) => ({ wanted, row: found.get(other), what: 'order' as const }))
+  return [...own, ...doubles, ...misplaced]
 }

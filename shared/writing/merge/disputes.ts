@@ -88,7 +88,7 @@ function hasSameNeighbours(versions: Versions<Version>, id: string): boolean {
 /** Whether a deviation only means that our edit is withheld, so that the text has the row as they left it. */
 function isTheirs({ wanted: { theirs }, row, what }: Deviation): boolean {
   if (row === undefined || theirs === undefined) return row === theirs
-  return what === 'what' || fieldsOf(row).every((field) => field !== what || hasSameValue(theirs, row, field))
+  return fieldsOf(row).every((field) => field !== what || hasSameValue(theirs, row, field))
 }
 
 /** Whether a row joined, left or changed its place in a cell that both sides edited, so that its numbers may be off. */
@@ -183,7 +183,9 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
       const isReworded = own.some((wanted) => rewordersOf(wanted).length > 0)
       const isUnasked = questions.length === 0 && own.some((wanted) => hasTwoValues(wanted, isReworded))
       const last = isUnasked && blocks.every((id) => hasSameNeighbours(versions, id)) ? 'conflict' : 'words'
-      return isReworded ? dispute(last) : dispute('ours', last)
+      return isReworded && own.some(({ model }) => model?.kind !== 'cost')
+        ? dispute(last)
+        : dispute('ours', last)
     }
     const isSafe = isExact || (questions.length > 0 && faults.every(isTheirs))
     return dispute('ours', 'theirs', isSafe ? 'words' : 'conflict')

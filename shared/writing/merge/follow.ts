@@ -1,78 +1,165 @@
-/** Follows the rows of a merge's base into one side. */
-import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
+/**
+ * Follows the rows of a merge's base into one side. A row that shares its block or its table with others may have been
+ * renamed, moved and replaced in ways that give the same text, so a guess is kept apart from what is certain.
+ */
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
+import { quoteSpan } from '#shared/reading/reader/fields/spans.ts'
+import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { monthCellsOf } from '../monthRows.ts'
 import { WorkingCopy } from '../workingCopy.ts'
 import { type PlanRow, rowsIn } from './rows.ts'
 import { blockIn, type Version } from './version.ts'
 
-/** For each character of a block's text, its Yjs id. A line's first has the line's id instead, which a rename keeps. */
+type Pairs = Map<PlanRow, PlanRow>
+
+export type Trail = {
+  /** What each row of the base certainly is in the side. */
+  certain: Pairs
+  /** What each other row may have become, the likeliest first. A row that has neither was deleted. */
+  candidates: Map<PlanRow, PlanRow[]>
+}
+
+/** The Yjs id of each character of a block's text. */
 const charactersIn = memoizeWeak(({ tree }: Version) => {
   const leaves = Map.groupBy(leavesOf(tree.body), ({ id }) => id)
-  return (block: string): unknown[] =>
+  return (block: string): (number | undefined)[] =>
     (leaves.get(block) ?? []).flatMap(({ node, text }) =>
-      Array.from({ length: text.length && text.length + 1 }, (_, at) =>
-        at === 0 ? node.attrs['id'] : node.source?.text[at],
-      ),
+      Array.from({ length: text.length && text.length + 1 }, (_, at) => node.source?.text[at]),
     )
 })
 
-/** The ids of the characters of an entry's task in a cell, with its number and its fields. */
-function charactersOf({ version, block, entry }: PlanRow): unknown[] {
-  const text = blockIn(version).get(block)?.text ?? ''
-  const at = entry?.start ?? 0
-  const start = text.slice(0, at).search(/[^\n；;]*$/u)
-  const from = start + markerLength(text.slice(start)) >= at ? start : at
-  const length = /^(?:[（(][^（()）]*[)）]|[^\n；;])*/u.exec(text.slice(from))?.[0].length ?? 0
-  return charactersIn(version)(block)
-    .slice(from, from + length)
-    .filter((id) => id !== undefined && !Number.isNaN(id))
-}
+const idsAt = ({ version, block }: PlanRow, from: number, to: number): number[] =>
+  charactersIn(version)(block)
+    .slice(from, to)
+    .filter((id): id is number => id !== undefined && !Number.isNaN(id))
 
-/** Whether a row is in a cell that lists a month's tasks. There a new task looks like a deleted one that was renamed. */
-function isInMonthCell({ version, block, kind }: PlanRow): boolean {
-  const table = blockIn(version).get(block)?.cell?.table
-  if (table === undefined || kind === 'cost') return false
-  return monthCellsOf(new WorkingCopy(version.text, () => block), table) !== null
-}
+const wordsOf = memoizeWeak((row: PlanRow): number[] => {
+  const { start, end } = row.entry ? quoteSpan(row.entry) : { start: 0, end: 0 }
+  return idsAt(row, start, end)
+})
 
-/** A new task joins its cell at the end. */
-const isLast = ({ version, block, kind, index }: PlanRow): boolean =>
-  !rowsIn(version).some((row) => row.block === block && row.kind === kind && row.index > index)
+/** The brackets behind an entry's words. They may hold the fields of the tasks before it too. */
+const tailOf = memoizeWeak((row: PlanRow): number[] => {
+  const { end } = row.entry ? quoteSpan(row.entry) : { end: 0 }
+  const rest = blockIn(row.version).get(row.block)?.text.slice(end) ?? ''
+  return idsAt(row, end, end + (/^[（(][^（()）]*/u.exec(rest)?.[0].length ?? 0))
+})
 
-/** What each row of `base` is in `side`. A guess that could hand a value to another task needs the same characters. */
-export function follow(base: Version, side: Version): Map<PlanRow, PlanRow> {
-  const matches = [...matchRowsWithEvidence(rowsIn(base), rowsIn(side))]
-  const sure = matches.filter(([row, { by }]) => by !== 'elimination' || !isInMonthCell(row) || !isLast(row))
-  const followed = new Map(sure.map(([row, { old }]) => [old, row]))
-  const taken = new Set(followed.values())
-  const left = Map.groupBy(
-    rowsIn(side).filter((row) => !taken.has(row) && isInMonthCell(row)),
-    ({ block }) => block,
-  )
-  for (const old of rowsIn(base).filter((row) => !followed.has(row) && left.has(row.block))) {
-    const own = charactersOf(old)
-    const others = left.get(old.block)?.filter((row) => !taken.has(row)) ?? []
-    // A cell keeps its only line when its task is deleted.
-    const isOnlyLine = (id: unknown): boolean =>
-      typeof id === 'string' && !blockIn(side).get(old.block)?.text.includes('\n')
-    const row = others.find((one) => charactersOf(one).some((id) => own.includes(id) && !isOnlyLine(id)))
-    if (row === undefined) continue
-    followed.set(old, row)
-    taken.add(row)
+/** The id of the character before an entry: the end of its number, or the stop behind the one before it. */
+const jointOf = (row: PlanRow): number | undefined =>
+  row.entry && idsAt(row, Math.max(0, row.entry.start - 1), row.entry.start)[0]
+
+const tableOf = ({ version, block }: PlanRow): number | undefined => blockIn(version).get(block)?.cell?.table
+
+/** How each table holds its tasks, if not in rows that keep their cells: a month's in one cell, or among merged cells. */
+const layoutsIn = memoizeWeak((version: Version) => {
+  const layouts = new Map<number | undefined, 'monthCells' | 'merged'>()
+  const tables = Map.groupBy(version.text.blocks, ({ cell }) => cell?.table)
+  for (const [table, [first, ...others]] of tables) {
+    if (table === undefined || first === undefined) continue
+    if (monthCellsOf(new WorkingCopy(version.text, () => first.id), table)) layouts.set(table, 'monthCells')
+    else if (others.some(({ cell }) => cell?.rows)) layouts.set(table, 'merged')
   }
-  // A task may have got another month's cell and a longer name. Outside tables, a block keeps its id when it moves.
-  const [lost = [], unknown = []] = [
-    rowsIn(base).filter((row) => !followed.has(row)),
-    rowsIn(side).filter((row) => !taken.has(row)),
-  ].map((rows) =>
-    rows.flatMap((row) =>
-      blockIn(row.version).get(row.block)?.cell ? { cells: row.cells, kind: row.kind, row } : [],
-    ),
+  return layouts
+})
+
+const layoutOf = (row: PlanRow): 'monthCells' | 'merged' | undefined =>
+  row.kind === 'cost' || tableOf(row) === undefined ? undefined : layoutsIn(row.version).get(tableOf(row))
+
+/** The rows with which a row can change places while their blocks stay, itself included. */
+const matesOf = (row: PlanRow): PlanRow[] =>
+  rowsIn(row.version).filter(
+    (one) =>
+      one.kind === row.kind &&
+      (one.block === row.block ||
+        (layoutOf(row) === 'merged' && tableOf(one) === tableOf(row) && one.cells.time === row.cells.time)),
   )
-  for (const [now, { old }] of matchRowsWithEvidence(lost, unknown, 'likeness'))
-    if (now.cells.title.includes(old.cells.title)) followed.set(old.row, now.row)
-  return followed
+
+/** Whether `row` has the place of `old` among rows that have all stayed where they were. */
+function hasPlaceOf(old: PlanRow, row: PlanRow, certain: Pairs): boolean {
+  const [before, after] = [matesOf(old), matesOf(row)]
+  const isStill = (one: PlanRow, at: number): boolean =>
+    (one === old ? row : certain.get(one)) === after[at] && one.block === after[at]?.block
+  if (!before.every(isStill)) return false
+  // A new task joins a month's cell at its end, which is also where a deleted one may have been.
+  if (layoutOf(old) !== 'monthCells' || old !== before.at(-1)) return true
+  return jointOf(old) !== undefined && jointOf(old) === jointOf(row)
+}
+
+/** Whether two rows of different versions are in one table. */
+function shareTable(old: PlanRow, row: PlanRow): boolean {
+  const [table, blocks] = [tableOf(old), blockIn(row.version)]
+  const kept = old.version.text.blocks.find(({ id, cell }) => cell && cell.table === table && blocks.has(id))
+  return kept !== undefined && blocks.get(kept.id)?.cell?.table === tableOf(row)
+}
+
+/** Outside the tables that move words between cells, a row keeps its block. */
+const mayBecome = (old: PlanRow, row: PlanRow): boolean =>
+  old.kind === row.kind &&
+  (old.block === row.block || ((layoutOf(old) ?? layoutOf(row)) !== undefined && shareTable(old, row)))
+
+const sharing =
+  (partOf: (row: PlanRow) => number[]) =>
+  (old: PlanRow, row: PlanRow): boolean =>
+    old.block === row.block && partOf(old).some((id) => partOf(row).includes(id))
+
+/** The only one of `rows` that passes a test. */
+function only(rows: readonly PlanRow[], test: (row: PlanRow) => boolean): PlanRow | undefined {
+  const [row, other] = rows.filter(test)
+  return other === undefined ? row : undefined
+}
+
+/** What shows that a row with another title is `old`, from the surest. An owner does not, as she has many tasks. */
+const EVIDENCE: ((old: PlanRow, row: PlanRow, certain: Pairs) => boolean)[] = [
+  sharing(wordsOf),
+  (old, row) => old.cells.title !== '' && row.cells.title.includes(old.cells.title),
+  (old, row) => old.cells.budget !== '' && old.cells.budget === row.cells.budget,
+  (old, row) => layoutOf(old) === undefined && old.cells.time !== '' && old.cells.time === row.cells.time,
+  sharing(tailOf),
+  hasPlaceOf,
+]
+
+export function trailOf(base: Version, side: Version): Trail {
+  const certain: Pairs = new Map()
+  const guesses: Pairs = new Map()
+  for (const [row, { old, by }] of matchRowsWithEvidence(rowsIn(base), rowsIn(side))) {
+    const isGuess = by === 'cells' || by === 'elimination'
+    // A sum is known by its block, and so is a row that has its block to itself.
+    const isShared = (one: PlanRow): boolean => layoutOf(one) !== undefined || matesOf(one).length > 1
+    const isDoubtful = isGuess && old.entry && old.kind === row.kind && [old, row].some(isShared)
+    ;(isDoubtful ? guesses : certain).set(old, row)
+  }
+  const taken = new Set(certain.values())
+  const lost = new Set(rowsIn(base).filter((row) => row.entry && !certain.has(row)))
+  const fresh = new Set(rowsIn(side).filter((row) => row.entry && !taken.has(row)))
+  const candidatesOf = (old: PlanRow): PlanRow[] => [...fresh].filter((row) => mayBecome(old, row))
+  for (const shows of EVIDENCE)
+    for (const old of lost) {
+      const row = only(candidatesOf(old), (one) => shows(old, one, certain))
+      if (!row || only([...lost], (one) => mayBecome(one, row) && shows(one, row, certain)) !== old) continue
+      certain.set(old, row)
+      lost.delete(old)
+      fresh.delete(row)
+    }
+  const rank = (old: PlanRow, row: PlanRow): number =>
+    2 * Number(guesses.get(old) === row) + Number(old.block === row.block)
+  const candidates = new Map(
+    [...lost].map((old) => [old, candidatesOf(old).sort((a, b) => rank(old, b) - rank(old, a))]),
+  )
+  return { certain, candidates }
+}
+
+/** Adds to `pairs` the first of a row's candidates that no other row has. */
+export function guess(pairs: Pairs, { candidates }: Trail, old: PlanRow, { inItsBlock = false } = {}): void {
+  const taken = new Set(pairs.values())
+  const row = candidates.get(old)?.find((one) => !taken.has(one) && (!inItsBlock || one.block === old.block))
+  if (row) pairs.set(old, row)
+}
+
+/** What each row of `base` most likely is in `side`. */
+export function follow(base: Version, side: Version): Pairs {
+  const trail = trailOf(base, side)
+  for (const old of trail.candidates.keys()) guess(trail.certain, trail, old)
+  return trail.certain
 }

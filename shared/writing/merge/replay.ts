@@ -2,6 +2,7 @@
 import type { Changes } from '../fields/rewrite.ts'
 import type { Operation, RowRef } from '../operations.ts'
 import { write } from '../write.ts'
+import { missingMoves } from './order.ts'
 import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 import { locate, type Wanted } from './wanted.ts'
@@ -78,27 +79,20 @@ const adding =
     ]
   }
 
-const place = (row: PlanRow | undefined): number => (row ? rowsIn(row.version).indexOf(row) : NaN)
-
-const time = ({ entry }: PlanRow): string => (entry && 'months' in entry ? entry.months.join() : '')
-
-/** The moves that give the scope's rows the order that a side gave them. The writer refuses those that mean nothing. */
-function reorderings(all: readonly Wanted[], scope: ReadonlySet<Wanted>, version: Version): Operation[] {
-  const found = locate(all, version)
-  return (['theirs', 'ours'] as const).flatMap((side) => {
-    const own = all.filter((one) => one[side] && one.model && found.has(one))
-    own.sort((a, b) => place(a[side]) - place(b[side]))
-    return own.flatMap((below, index): Operation[] => {
-      const above = own[index - 1]
-      if (above === undefined || !(scope.has(above) || scope.has(below))) return []
-      const [first, second] = [found.get(above), found.get(below)]
-      const wasSo = place(above.base) < place(below.base)
-      if (!first || !second || wasSo || place(first) < place(second)) return []
-      if (first.kind !== second.kind || time(first) !== time(second)) return []
-      return scope.has(below)
-        ? [{ type: 'reorder', entry: refOf(second), place: 'after', other: refOf(first) }]
-        : [{ type: 'reorder', entry: refOf(first), place: 'before', other: refOf(second) }]
-    })
+/** The moves that give the scope's rows the order that a side gave them. Where the writer refuses one, its neighbour may move instead. */
+function reorderings(all: readonly Wanted[], scope: ReadonlySet<Wanted>, found: Found): Operation[] {
+  return missingMoves(all, found).flatMap(({ wanted, place, other }): Operation[] => {
+    const [own, beside] = [found.get(wanted), found.get(other)]
+    if (!own || !beside || !(scope.has(wanted) || scope.has(other))) return []
+    return [
+      { type: 'reorder', entry: refOf(own), place, other: refOf(beside) },
+      {
+        type: 'reorder',
+        entry: refOf(beside),
+        place: place === 'after' ? 'before' : 'after',
+        other: refOf(own),
+      },
+    ]
   })
 }
 
@@ -129,7 +123,11 @@ export function replay(
   for (const round of [deleting, rewording, adding(versioner.newId), setting(true), setting(false)])
     if (run([...scope].flatMap((wanted) => round(wanted, found, version)))) found = locate(all, version)
   if (keepsOrder) return version
-  for (let moves = 0; moves < MAX_MOVES; moves++)
-    if (!reorderings(all, scope, version).some((move) => run([move]))) break
+  for (
+    let moves = 0;
+    moves < MAX_MOVES && reorderings(all, scope, found).some((move) => run([move]));
+    moves++
+  )
+    found = locate(all, version)
   return version
 }

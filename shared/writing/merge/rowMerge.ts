@@ -8,14 +8,16 @@ import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { mapVersions, opposite, type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { mergeDecisions } from './decisions.ts'
-import { isDerived, withDerived } from './derived.ts'
+import { isDerived, withBaseTotals, withDerived } from './derived.ts'
 import { findDeviations } from './deviations.ts'
 import { type Dispute, findDisputes, idsOfRow } from './disputes.ts'
+import { keepsProse } from './keepsProse.ts'
 import { replay } from './replay.ts'
 import { revert, revertedIds } from './revert.ts'
 import { patchBetween, rowConflict } from './rowConflicts.ts'
 import { isAboutSum } from './sumChoice.ts'
 import { areTableEdits } from './tableEdits.ts'
+import { joinTwinSections } from './twinSections.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 import { type Contested, lineagesOf, locate, resolve, type Wanted, withOurs } from './wanted.ts'
 
@@ -36,6 +38,8 @@ export class RowMerge {
   private readonly versions: Versions<Version>
   private readonly models: readonly Version[]
   private readonly all: readonly Wanted[]
+  /** What the sides bring to a merge of words. */
+  private readonly trees: Record<Side, Tree>
 
   /** A total or a column of row numbers is worked out again if it is right in each of the `models`. */
   constructor(versioner: Versioner, versions: Versions<Version>, models = [versions.theirs, versions.ours]) {
@@ -43,6 +47,7 @@ export class RowMerge {
     this.versions = versions
     this.models = models
     this.all = lineagesOf(versions).map((lineage) => resolve(lineage, isDerived(lineage, models)))
+    this.trees = { ours: withBaseTotals(versions, this.all), theirs: versions.theirs.tree }
   }
 
   /** What taking a side's edits of a dispute back covers. That may be a whole table. */
@@ -88,7 +93,11 @@ export class RowMerge {
   }
 
   private readMerged(tree: Tree): Version {
-    return this.withDecisions(this.versioner.read(tree)).version
+    const body = joinTwinSections(
+      tree.body,
+      mapVersions(this.versions, (one) => one.tree),
+    )
+    return this.withDecisions(this.versioner.read({ ...tree, body })).version
   }
 
   /** Merges the words again, without the edits that the disputes take back, and writes their rows. */
@@ -105,7 +114,7 @@ export class RowMerge {
       if (way !== 'conflict') for (const wanted of rows) scope.add(wanted)
     }
     const without = (side: Side): Tree => {
-      const { tree } = this.versions[side]
+      const tree = this.trees[side]
       return taken[side].size === 0 ? tree : { ...tree, body: revert(tree.body, base.tree.body, taken[side]) }
     }
     const { tree, ...report } = mergeTrees(base.tree, without('ours'), without('theirs'))
@@ -134,7 +143,10 @@ export class RowMerge {
 
   /** The writer may word a sentence differently, so only the rows and their values count. */
   private isRight(version: Version, all: readonly Wanted[], scope: ReadonlySet<Wanted>): boolean {
-    return !findDeviations(all, version).some(({ wanted, what }) => scope.has(wanted) && what !== 'what')
+    return (
+      !findDeviations(all, version).some(({ wanted, what }) => scope.has(wanted) && what !== 'wording') &&
+      keepsProse(this.versions, version, new Set([...scope].flatMap(idsOfRow)))
+    )
   }
 
   /** The conflicts of these rows; undefined if one of them cannot be offered. */
@@ -187,9 +199,11 @@ export class RowMerge {
     return { subjects, failed }
   }
 
-  /** `words` is the merge of the three versions' words. */
-  run(words: Report & { tree: Tree }): Merged {
-    const { versioner, versions, all } = this
+  /** `first` is the merge of the three versions' words. */
+  run(first: Report & { tree: Tree }): Merged {
+    const { versioner, versions, all, trees } = this
+    const mayBeTotals = first.conflicts.length > 0 && trees.ours !== versions.ours.tree
+    const words = mayBeTotals ? mergeTrees(versions.base.tree, trees.ours, trees.theirs) : first
     const merged = this.readMerged(words.tree)
     const disputes = findDisputes({ versioner, versions, all, merged }, words.conflicts)
     for (let untried = disputes; ;) {
@@ -215,8 +229,14 @@ export class RowMerge {
       const written = disputes.filter(
         (one) => isReplayed(one) && one.rows.every((row) => row.contested.length === 0),
       )
-      const count = Math.max(words.merged, result.merged + written.length)
-      return { tree: version.tree, conflicts, subjects, isReplayed: disputes.some(isReplayed), merged: count }
+      const count = Math.max(first.merged, result.merged + written.length)
+      return {
+        tree: version.tree,
+        conflicts,
+        subjects,
+        isReplayed: mayBeTotals || disputes.some(isReplayed),
+        merged: count,
+      }
     }
   }
 }

@@ -101,7 +101,7 @@ export function areTableEdits(
   )
   if (written === start && [...ids].some((id) => typed?.(id) !== reverted?.(id) && !isDerived(id)))
     return false
-  if (findDeviations(own, written).some(({ wanted, what }) => scope.includes(wanted) && what !== 'what'))
+  if (findDeviations(own, written).some(({ wanted, what }) => scope.includes(wanted) && what !== 'wording'))
     return false
   const found = locate(own, written)
   if (!scope.every((one) => one.ours === undefined || isInPlace(one.ours, found.get(one)))) return false

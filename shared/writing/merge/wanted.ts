@@ -1,11 +1,14 @@
 /** The three-way merge of rows: which rows the merged text is to have, and whose value each field takes. */
-import type { FieldName } from '#shared/plan/fields.ts'
+import { type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords, similarity } from '#shared/plan/similarity.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
 import { matchRows, matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
-import { follow } from './follow.ts'
+import { editsBetween } from '#shared/text/suggestion.ts'
+import { ENTRY_KEYS } from '../verdicts.ts'
+import { guess, trailOf } from './follow.ts'
 import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
 import type { Version } from './version.ts'
 
@@ -13,6 +16,8 @@ import type { Version } from './version.ts'
 export type Lineage = Record<keyof Versions<never>, PlanRow | undefined> & {
   /** A side removed its words. Without this, a side that lacks the row only reads the same words differently. */
   isDeleted?: boolean
+  /** The side that lacks the row has a new one that may be it. */
+  isInDoubt?: boolean
 }
 
 /** What both sides changed differently. `row` is a deletion against an edit. */
@@ -47,8 +52,40 @@ const addedIn = (base: Version, side: Version, known: Map<PlanRow, PlanRow>): Se
 const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): boolean =>
   !followed.has(row) && wordsOfLine({ ...row, version: side }) !== wordsOfLine(row)
 
-export function lineagesOf({ base, ours, theirs }: Versions<Version>): Lineage[] {
-  const [own, other] = [follow(base, ours), follow(base, theirs)]
+const rejects = ({ entry, version }: PlanRow): boolean =>
+  entry !== undefined && ENTRY_KEYS.some((keyOf) => version.verdicts[keyOf(entry)] === 'wrong')
+
+/** Whether a side stopped counting a row, or began again. */
+const isDecided = (base: PlanRow, row: PlanRow): boolean => rejects(base) !== rejects(row)
+
+/**
+ * Follows the rows into both sides. Where it matters what a row became and nothing shows it, this takes the reading that
+ * asks: the row is deleted if the other side changed it, and renamed if the other side lacks it too.
+ */
+function followBoth({ base, ours, theirs }: Versions<Version>): {
+  pairs: Record<Side, Map<PlanRow, PlanRow>>
+  doubts: Set<PlanRow>
+} {
+  const trails = { ours: trailOf(base, ours), theirs: trailOf(base, theirs) }
+  const pairs = { ours: new Map(trails.ours.certain), theirs: new Map(trails.theirs.certain) }
+  const doubts = new Set<PlanRow>()
+  for (const side of SIDES) {
+    const [trail, others] = [trails[side], trails[opposite(side)].certain]
+    for (const old of trail.candidates.keys()) if (!others.has(old)) guess(pairs[side], trail, old)
+    for (const [old, candidates] of trail.candidates) {
+      const other = others.get(old)
+      if (other === undefined || candidates.length === 0) continue
+      if (isEdited(old, other, false) || isDecided(old, other)) doubts.add(old)
+      else guess(pairs[side], trail, old, { inItsBlock: true })
+    }
+  }
+  return { pairs, doubts }
+}
+
+export function lineagesOf(versions: Versions<Version>): Lineage[] {
+  const { base, ours, theirs } = versions
+  const { pairs, doubts } = followBoth(versions)
+  const { ours: own, theirs: other } = pairs
   const [added, theirAdded] = [addedIn(base, ours, own), addedIn(base, theirs, other)]
   const twins = matchRows([...theirAdded], [...added])
   const both = [...added].map((row): Lineage => {
@@ -63,6 +100,7 @@ export function lineagesOf({ base, ours, theirs }: Versions<Version>): Lineage[]
       ours: own.get(row),
       theirs: other.get(row),
       isDeleted: deletes(ours, own, row) || deletes(theirs, other, row),
+      isInDoubt: doubts.has(row),
     })),
     ...Array.from(theirAdded, (row) => ({ base: undefined, ours: undefined, theirs: row })),
     ...both,
@@ -72,10 +110,19 @@ export function lineagesOf({ base, ours, theirs }: Versions<Version>): Lineage[]
 export const isTouched = (base: PlanRow | undefined, row: PlanRow | undefined): boolean =>
   base === undefined || row === undefined ? base !== row : wordsOfLine(base) !== wordsOfLine(row)
 
+const unlabelledLine = memoizeWeak((row: PlanRow): string => bareWords(withoutLabelled(wordsOfLine(row))))
+
+/** A label for a goal inside an item may end that item sooner, which changes none of its words. */
+const onlyReachesElsewhere = (base: PlanRow, row: PlanRow): boolean =>
+  base.block === row.block &&
+  unlabelledLine(row).includes(bareWords(withoutLabelled(sentenceIn(base).words))) &&
+  unlabelledLine(base).includes(bareWords(withoutLabelled(sentenceIn(row).words)))
+
 const isReworded = (base: PlanRow, row: PlanRow): boolean =>
   isTouched(base, row) &&
   sentenceIn(base).words !== sentenceIn(row).words &&
-  sentenceIn(base).gist !== sentenceIn(row).gist
+  sentenceIn(base).gist !== sentenceIn(row).gist &&
+  !onlyReachesElsewhere(base, row)
 
 const hasOtherValue = (base: PlanRow | undefined, row: PlanRow, field: FieldName): boolean =>
   base === undefined || !hasSameValue(base, row, field)
@@ -93,20 +140,31 @@ const allFrom = (row: PlanRow | undefined): Pick<Wanted, 'model' | 'values'> => 
 /** A sentence that is less like its earlier self is another name for the row. */
 const MIN_REWORDED = 0.5
 
+/** Words that were added to one name do not belong to another, nor to words that replaced their neighbours. */
+function areTwoNames(old: string, ours: string, theirs: string): boolean {
+  if (ours === old || theirs === old || ours === theirs) return false
+  if ([ours, theirs].some((name) => similarity(name, old) < MIN_REWORDED)) return true
+  const others = editsBetween(old, theirs)
+  return editsBetween(old, ours).some((a) =>
+    others.some(
+      (b) =>
+        a.from <= b.to &&
+        b.from <= a.to &&
+        a.insert !== b.insert &&
+        a.insert !== '' &&
+        b.insert !== '' &&
+        (a.from < a.to || b.from < b.to),
+    ),
+  )
+}
+
 /** The sentence with both sides' words; null if they changed the same ones, and undefined if neither reworded it. */
 function mergedSentence(rows: Versions<PlanRow>): string | null | undefined {
   const [side, second] = SIDES.filter((one) => isReworded(rows.base, rows[one]))
   if (side === undefined) return undefined
   const [old, own, other] = [sentenceIn(rows.base), sentenceIn(rows[side]), sentenceIn(rows[opposite(side)])]
   if (other.words === old.words || other.gist === own.gist) return own.words
-  // Words that were added to one name do not belong to another.
-  const names = [own.name, other.name]
-  if (
-    !names.includes(old.name) &&
-    own.name !== other.name &&
-    names.some((name) => similarity(name, old.name) < MIN_REWORDED)
-  )
-    return null
+  if (areTwoNames(old.name, own.name, other.name)) return null
   const { text, hasConflict } = mergeSentence(old.words, other.words, own.words)
   if (!hasConflict) return text
   // The other side only changed values in the sentence. If the new one has none of those, they go into labels.
@@ -119,7 +177,8 @@ export function resolve(lineage: Lineage, isDerived: boolean): Wanted {
   const { base, ours, theirs } = lineage
   if (ours === undefined || theirs === undefined) {
     const left = ours ?? theirs
-    const isContested = !!base && !!left && !!lineage.isDeleted && isEdited(base, left, isDerived)
+    const isContested =
+      !!base && !!left && !!lineage.isDeleted && (!!lineage.isInDoubt || isEdited(base, left, isDerived))
     const own = allFrom(base === undefined ? left : isContested ? theirs : undefined)
     return { ...lineage, ...own, ...(isDerived && { values: {} }), contested: isContested ? ['row'] : [] }
   }
@@ -159,10 +218,10 @@ export const isTotal = ({ model, values }: Wanted): boolean =>
 export const rewordersOf = ({ base, ...sides }: Lineage): Side[] =>
   SIDES.filter((side) => base && sides[side] && isReworded(base, sides[side]))
 
-/** The cells by which a wanted row is recognised. Those of a row that is to be gone are its last. */
+/** The cells by which a wanted row is recognised. */
 function cellsOf(wanted: Wanted, row: PlanRow): Cells {
   const { base, ours, theirs, values, what } = wanted
-  if (wanted.model === undefined || base === undefined) return row.cells
+  if (base === undefined) return row.cells
   const titled = [ours, theirs].find((one) => one && what !== undefined && sentenceIn(one).words === what)
   const { title } = (titled ?? [theirs, ours].find((one) => one?.cells.title !== base.cells.title) ?? row)
     .cells
@@ -174,30 +233,33 @@ function cellsOf(wanted: Wanted, row: PlanRow): Cells {
   return { title, target, time, frequency, owners, budget }
 }
 
-/** Finds wanted rows in a text. A row that is to be gone is found only by its title, among those that are left over. */
+/**
+ * Finds wanted rows in a text, which may still have a row as one version had it. All titles are tried before any guess.
+ * A row that is to be gone is found only by its title, and a new one by that or a like one.
+ */
 export function locate(all: readonly Wanted[], version: Version): Map<Wanted, PlanRow> {
-  const probe = (wanted: Wanted, row: PlanRow | undefined) =>
-    row ? [{ wanted, block: row.block, kind: row.kind, cells: cellsOf(wanted, row) }] : []
   const found = new Map<Wanted, PlanRow>()
   const left = new Set(rowsIn(version))
-  const gone = all.flatMap((one) => (one.model ? [] : probe(one, one.ours ?? one.theirs ?? one.base)))
-  const probes = [...all.flatMap((one) => probe(one, one.model)), ...gone]
-  for (const [row, { old, by }] of matchRowsWithEvidence(probes, [...left]))
-    if (old.wanted.model || by === 'title' || by === 'order') {
-      found.set(old.wanted, row)
-      left.delete(row)
-    }
-  // The text may still have a row's earlier title, or have it in its earlier block.
-  for (const name of ['theirs', 'ours', 'base'] as const) {
-    const others = all.flatMap((wanted) => {
-      const row = wanted[name]
-      return row && !found.has(wanted) ? [{ ...row, wanted }] : []
-    })
-    for (const [row, { old, by }] of others.length > 0 ? matchRowsWithEvidence(others, [...left]) : [])
-      if (old.wanted.model || by === 'title' || by === 'order') {
+  for (const weakest of ['title', 'elimination'] as const)
+    for (const name of ['model', 'theirs', 'ours', 'base'] as const) {
+      if (left.size === 0) return found
+      const probes = all.flatMap((wanted) => {
+        const row = found.has(wanted) || (!wanted.model && weakest !== 'title') ? undefined : wanted[name]
+        if (row === undefined) return []
+        return {
+          wanted,
+          block: row.block,
+          kind: row.kind,
+          cells: name === 'model' ? cellsOf(wanted, row) : row.cells,
+        }
+      })
+      for (const [row, { old, by }] of probes.length > 0
+        ? matchRowsWithEvidence(probes, [...left], weakest)
+        : []) {
+        if (old.wanted.base === undefined && by === 'elimination') continue
         found.set(old.wanted, row)
         left.delete(row)
       }
-  }
+    }
   return found
 }

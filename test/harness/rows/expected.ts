@@ -82,6 +82,10 @@ function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs
   else
     for (const field of differ)
       if (field !== 'counted' || !differ.includes('budget')) expected.clashes.push({ id, field })
+  // A member may have typed the value that a field had, in other words.
+  const isTypedByBoth = (field: Field): boolean => [ours, theirs].every((side) => moves(side, id, [field]))
+  if (FIELDS.some((field) => isTypedByBoth(field) && field in mine !== field in other))
+    expected.doubts.add(id)
   addUnseen(expected, id, ours, theirs, other)
   addUnseen(expected, id, theirs, ours, mine)
   if (reorders(ours, id) && (reorders(theirs, id) || 'time' in other)) expected.doubts.add(id)
@@ -145,7 +149,9 @@ export function differences(
     else
       for (const field of FIELDS) {
         const [want, is] = [wanted[field], actual[field]]
-        if (want !== undefined && is !== undefined && want !== is)
+        // A date or a figure in the title may stand there or in a label, and is compared as its own field.
+        const shown = (words: string): string => (field === 'title' ? words.replace(/\d+/gu, '') : words)
+        if (want !== undefined && is !== undefined && shown(want) !== shown(is))
           found.set(`${id}: ${field}`, `${id}: ${field} is “${is}”, not “${want}”`)
       }
   }

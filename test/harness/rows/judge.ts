@@ -9,10 +9,10 @@ import { acceptLate, chooseMine, mergeOnReturn } from './product.ts'
 import { viewOf } from './view.ts'
 
 /**
- * - `wrong`: a row is wrong, and no card offers the right value.
+ * - `wrong`: a row is silently wrong: no card offers the right value, or asks whether the row is to stay.
  * - `stale`: a 小计 or 合计 is not the sum of its lines. `numbers`: rows are misnumbered.
  * - `needless`: more conflicts, or refused suggestions, than the edits call for.
- * - `lossy`: a choice loses another value. `joined`: one conflict stands for the clashes of several rows.
+ * - `lossy`: a choice loses another value, or neither gives its row the right ones. `joined`: one conflict stands for the clashes of several rows.
  * - `stuck`: Use mine does not apply without force.
  */
 export const FAULTS = ['wrong', 'stale', 'numbers', 'needless', 'lossy', 'joined', 'stuck'] as const
@@ -97,9 +97,16 @@ export function judgeMerge(base: Base, ours: Version, theirs: Version): Judged {
       if (expected.ours.get(id) === null && !clashKeys(expected).includes(id)) found.delete(id)
       found.delete(`${id}: order`)
     }
-  for (const [key, detail] of kept) faults.push({ kind: after.has(key) ? 'wrong' : 'lossy', detail })
+  // These cards show a whole row, which one side lacks.
+  const cards = conflicts
+    .flatMap((one) => (one.ours === '' || one.theirs === '' ? [one.base, one.ours, one.theirs] : []))
+    .join('\n')
+  const isNamed = (key: string): boolean =>
+    result.names.some(({ id, word }) => key.split(/: | #/u)[0] === id && cards.includes(word))
+  for (const [key, detail] of kept)
+    faults.push({ kind: after.has(key) && !isNamed(key) ? 'wrong' : 'lossy', detail })
   for (const [key, detail] of after) {
-    const kind = clashKeys(expected).includes(key) ? 'wrong' : 'lossy'
+    const kind = clashKeys(expected).includes(key) && !isNamed(key) ? 'wrong' : 'lossy'
     if (!kept.has(key)) faults.push({ kind, detail: `after Use mine, ${detail}` })
   }
   faults.push(...arithmeticFaults(mine, [ours, theirs, result], 'after Use mine, '))
