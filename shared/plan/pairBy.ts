@@ -5,6 +5,7 @@ export function pairBy<T>(before: readonly T[], after: readonly T[], passes: rea
   const pairs = after.map(() => -1)
   const taken = new Set<number>()
   for (const keysOf of passes) {
+    if (taken.size === Math.min(before.length, after.length)) break
     const free = before.flatMap((value, index) =>
       taken.has(index) ? [] : keysOf(value).map((key) => ({ key, index })),
     )

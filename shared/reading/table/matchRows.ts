@@ -96,9 +96,8 @@ function byScore(scoreOf: (old: Row, row: Row) => number): Pairing {
 
 /** From the surest evidence to the weakest. */
 function passesFor(sides: (readonly Row[])[]): Pass[] {
-  const [hasBlocks, hasKinds] = (['block', 'kind'] as const).map((name) =>
-    sides.flat().every((row) => row[name]),
-  )
+  const hasBlocks = sides.every((rows) => rows.every(({ block }) => block))
+  const hasKinds = sides.every((rows) => rows.every(({ kind }) => kind))
   const columns = COLUMNS.filter((name) => sides.every((rows) => rows.some(({ cells }) => name in cells)))
   const blockOf = ({ block }: Row): string => `in ${hasBlocks && block}`
   const kindOf = ({ kind }: Row): string => `a ${hasKinds && kind}`
@@ -138,6 +137,7 @@ export function matchRowsWithEvidence<Old extends Row, New extends Row>(
   const passes = passesFor([before, after])
   for (const [by, keyOf, pair] of passes.slice(0, passes.findLastIndex(([one]) => one === weakest) + 1)) {
     if (oldLeft.size === 0 || newLeft.size === 0) break
+    if (by === 'words' && !before.some(({ words }) => words)) continue
     const groups = Map.groupBy(oldLeft, keyOf)
     for (const [key, rows] of Map.groupBy(newLeft, keyOf)) {
       const olds = (key !== '' && groups.get(key)) || []

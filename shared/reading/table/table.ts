@@ -94,15 +94,41 @@ export const undecidedSums = (plan: Plan): Sum[] => [
 export const countUndecided = (plan: Plan, combination: Combination): number =>
   undecidedSums(plan).length + Number(combination === 'undecided')
 
+type EntryRow = Pick<TaskRow, 'block' | 'kind' | 'index' | 'entry' | 'cells'>
+
+function rowsByBlock({ lang, goals, monthly }: Plan): (block: TableBlock) => EntryRow[] {
+  const [goalsIn, itemsIn] = [goals, monthly].map((all) =>
+    Map.groupBy<BlockId, Entry>(all, ({ block }) => block),
+  )
+  return ({ id, kind: own, text }) => {
+    const rows = (kind: EntryKind, entries: readonly Entry[] = []): EntryRow[] =>
+      entries.map((entry, index) => {
+        const isWhole = kind === 'goal' && own === kind && entries.length === 1
+        return { block: id, kind, index, entry, cells: cachedCells(entry, lang, isWhole ? text : undefined) }
+      })
+    return rows('monthlyItem', itemsIn?.get(id))
+      .concat(rows('goal', goalsIn?.get(id)))
+      .sort((a, b) => a.entry.start - b.entry.start)
+  }
+}
+
+/** A test that each block passes once, since a merge can leave it twice. Those of a review never do. */
+function listedOnce({ review }: Plan): (block: TableBlock) => boolean {
+  const seen = new Set(review)
+  return ({ id }) => !seen.has(id) && Boolean(seen.add(id))
+}
+
+/** The table's rows without their months, sums and sections. */
+export const entryRowsOf = (plan: Plan, blocks: readonly TableBlock[]): EntryRow[] =>
+  blocks.filter(listedOnce(plan)).flatMap(rowsByBlock(plan))
+
 export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): TaskTable {
   const { lang, period } = plan
   const term = termOf(period, plan.monthly)
   const { sums, costs, leftOut, combination } = totalBudget(plan)
   const sections = new Map(plan.sections.map((one) => [one.block, one]))
-  const goals = Map.groupBy(plan.goals, ({ block }) => block)
-  const items = Map.groupBy(plan.monthly, ({ block }) => block)
-  // A merge can leave a block twice.
-  const skipped = new Set(plan.review)
+  const rowsOf = rowsByBlock(plan)
+  const isFirst = listedOnce(plan)
   const rows: TaskRow[] = []
   const lines: BudgetLine[] = []
   let [nearest, section]: (Section | null)[] = [null, null]
@@ -110,8 +136,7 @@ export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): Ta
     const { id, text } = block
     nearest = sections.get(id) ?? nearest
     if (nearest && nearest.level <= Math.max(2, section?.level ?? Infinity)) section = nearest
-    if (skipped.has(id)) continue
-    skipped.add(id)
+    if (!isFirst(block)) continue
     const line = isSameRow(blocks[at - 1], block) ? lines.at(-1) : undefined
     if (line) line.text += ` ${text}`
     else
@@ -120,28 +145,15 @@ export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): Ta
         isItem: block.kind === 'monthlyItem',
         isInBudgetSection: nearest?.kind === 'budget',
       })
-    const own = (kind: EntryKind, entries: readonly Entry[] = []): TaskRow[] =>
-      entries.map((entry, index) => ({
-        key: `${id} ${kind} ${index}`,
-        block: id,
-        kind,
-        index,
-        entry,
-        cells: cachedCells(
-          entry,
-          lang,
-          kind === 'goal' && block.kind === kind && entries.length === 1 ? text : undefined,
-        ),
-        months: monthsOf(entry, term),
-        cost: costs.get(entry) ?? null,
-        leftOut: leftOut.get(entry) ?? null,
+    for (const row of rowsOf(block))
+      rows.push({
+        key: `${id} ${row.kind} ${row.index}`,
+        ...row,
+        months: monthsOf(row.entry, term),
+        cost: costs.get(row.entry) ?? null,
+        leftOut: leftOut.get(row.entry) ?? null,
         section: section ?? null,
-      }))
-    rows.push(
-      ...[...own('monthlyItem', items.get(id)), ...own('goal', goals.get(id))].sort(
-        (a, b) => a.entry.start - b.entry.start,
-      ),
-    )
+      })
   }
   return {
     lang,

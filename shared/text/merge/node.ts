@@ -90,6 +90,13 @@ export const sameValue = (a: unknown, b: unknown): boolean =>
 export const changedKeys = (a: Attrs, b: Attrs): string[] =>
   Object.keys({ ...a, ...b }).filter((key) => !sameValue(a[key], b[key]))
 
+/** Faster than `changedKeys`, which matters because every step of a merge compares whole texts. */
+function sameAttrs(a: Attrs, b: Attrs): boolean {
+  for (const key in a) if (!sameValue(a[key], b[key])) return false
+  for (const key in b) if (!(key in a) && b[key] !== undefined) return false
+  return true
+}
+
 export const sameList = <T>(
   a: readonly T[],
   b: readonly T[],
@@ -103,7 +110,7 @@ export const sameNode = (a: Node, b: Node): boolean =>
   a === b ||
   (a.type === b.type &&
     sameRuns(a.runs, b.runs) &&
-    changedKeys(a.attrs, b.attrs).length === 0 &&
+    sameAttrs(a.attrs, b.attrs) &&
     sameList(a.children, b.children, sameNode))
 
 export function appendRun(runs: Run[], text: string, marks: string): void {

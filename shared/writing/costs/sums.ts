@@ -27,8 +27,7 @@ export const sumsIn = memoizeWeak(({ plan, text }: PlanReading): PlacedSum[] => 
     ['leftOut', budget?.leftOut ?? []],
   ]
   const roles = new Map(listed.flatMap(([role, sums]) => sums.map((sum) => [placeOf(sum), role] as const)))
-  const blocks = text.blocks.filter((_, at) => !text.duplicates.has(at))
-  return linesWithSums(plan, blocks, text.conventions.currency).flatMap((line) =>
+  return linesWithSums(plan, text).flatMap((line) =>
     line.sums.map((found) => ({
       ...found,
       line,

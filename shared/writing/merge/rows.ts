@@ -5,12 +5,12 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
 import { bareWords } from '#shared/plan/similarity.ts'
-import { fieldLinesBelow, MAX_FIELD_LINES } from '#shared/reading/reader/fields/readFields.ts'
+import { fieldLinesBelow } from '#shared/reading/reader/fields/readFields.ts'
 import { hasField, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import { FIELDS_OF, valuesIn } from '#shared/reading/reader/fields/values.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
-import { taskTableOf } from '#shared/reading/table/table.ts'
+import { entryRowsOf } from '#shared/reading/table/table.ts'
 import { type PlacedSum, sumsIn } from '../costs/sums.ts'
 import { entryIn, placedOf } from '../fields/entry.ts'
 import { titleWordsOf } from '../fields/event.ts'
@@ -27,7 +27,7 @@ export const fieldsOf = ({ kind }: PlanRow): readonly FieldName[] =>
 
 export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
   const { plan, text } = version.text
-  const entries = taskTableOf(plan, text.blocks).rows.map(({ block, kind, index, cells, entry }) => ({
+  const entries = entryRowsOf(plan, text.blocks).map(({ block, kind, index, cells, entry }) => ({
     block,
     kind,
     index,
@@ -36,10 +36,12 @@ export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
     entry,
   }))
   // A sum that is left out beside an entry is among that entry's words, like a budget that a label has replaced.
-  const taken = new Set(entries.flatMap(({ block }) => lineOf(version, block).map(({ id }) => id)))
+  let taken: ReadonlySet<string> | undefined
+  const isTaken = (block: string): boolean =>
+    (taken ??= new Set(entries.flatMap((row) => lineOf(version, row.block).map(({ id }) => id)))).has(block)
   const counts = new Map<BlockId, number>()
   const sums = sumsIn(version.text)
-    .filter(({ role, sum }) => role !== 'entry' && !(role === 'leftOut' && taken.has(sum.block)))
+    .filter(({ role, sum }) => role !== 'entry' && !(role === 'leftOut' && isTaken(sum.block)))
     .map((sum): PlanRow => {
       const { block } = sum.words
       const index = sum.role === 'cost' ? (counts.get(block) ?? 0) : -1
@@ -65,7 +67,7 @@ export function valueIn(row: PlanRow, field: FieldName): string {
 }
 
 export const hasSameValue = (a: PlanRow, b: PlanRow, field: FieldName): boolean =>
-  (a.entry !== undefined && a.entry === b.entry) || valueIn(a, field) === valueIn(b, field)
+  (a.entry ?? a.sum?.sum ?? a) === (b.entry ?? b.sum?.sum ?? b) || valueIn(a, field) === valueIn(b, field)
 
 /** What is to be done, as the form shows it. Its `gist` lacks the values, so a new date in the sentence is no rename. Its `name` is the gist's first clause. */
 export const sentenceIn = memoizeWeak(
@@ -98,20 +100,17 @@ function withoutValue(text: string, value: string): string {
 const withoutNumber = (text: string): string => text.slice(paragraphNumber(text)?.text.length ?? 0)
 
 const linesIn = memoizeWeak(({ text: { text } }: Version) => {
-  const lines = new Map<string, Block[]>()
-  const rows = Map.groupBy(text.blocks, ({ cell }) => cell && `${cell.table} ${cell.row}`)
+  const { blocks } = text
+  const lines = new Map<string, readonly Block[]>()
+  for (const [at, block] of blocks.entries())
+    if (!block.cell) lines.set(block.id, [block, ...fieldLinesBelow(blocks, at)])
+  const rows = Map.groupBy(blocks, ({ cell }) => cell && `${cell.table} ${cell.row}`)
   for (const [key, cells] of rows) if (key) for (const { id } of cells) lines.set(id, cells)
-  return { lines, indexes: new Map<string, number>(text.blocks.map(({ id }, index) => [id, index])) }
+  return lines
 })
 
 /** The blocks that hold the words of a block's rows: the cells of its table row, or itself and its field lines. */
-export function lineOf(version: Version, id: string): readonly Block[] {
-  const { lines, indexes } = linesIn(version)
-  const at = indexes.get(id)
-  if (at === undefined) return []
-  const blocks = version.text.text.blocks.slice(at, at + 1 + MAX_FIELD_LINES)
-  return lines.get(id) ?? [...blocks.slice(0, 1), ...fieldLinesBelow(blocks, 0)]
-}
+export const lineOf = (version: Version, id: string): readonly Block[] => linesIn(version).get(id) ?? []
 
 /** The ids of the cells that number a table's rows (序号). */
 export const serialsIn = memoizeWeak(({ text }: Version): ReadonlySet<string> => {
@@ -127,13 +126,19 @@ export const serialsIn = memoizeWeak(({ text }: Version): ReadonlySet<string> =>
   )
 })
 
-/** What a row's line says, without the numbers that only follow from its position. */
-export const wordsOfLine = memoizeWeak(({ version, block }: PlanRow): string =>
-  lineOf(version, block)
-    .filter(({ id }) => !serialsIn(version).has(id))
-    .map(({ kind, text, months = [], fix }) => `${kind} ${months.join()} ${fix ?? ''} ${withoutNumber(text)}`)
-    .join('\n'),
+const wordsOfBlock = memoizeWeak(
+  ({ kind, text, months = [], fix }: Block): string =>
+    `${kind} ${months.join()} ${fix ?? ''} ${withoutNumber(text)}`,
 )
+
+/** What a row's line says, without the numbers that only follow from its position. */
+export function wordsOfLine({ version, block }: PlanRow): string {
+  const serials = serialsIn(version)
+  let words = ''
+  for (const one of lineOf(version, block))
+    if (!serials.has(one.id)) words = words === '' ? wordsOfBlock(one) : `${words}\n${wordsOfBlock(one)}`
+  return words
+}
 
 /** A row for a conflict's card: its block if it has that to itself, or else its title and its values. */
 export function describeRow(row: PlanRow | undefined): string {

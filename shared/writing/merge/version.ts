@@ -1,35 +1,26 @@
 /** One version of a plan in a merge: its tree, and what the reader makes of it. */
 import * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { blockOfKey, isRejection, isSumKey, type Verdicts } from '#shared/plan/verdicts.ts'
 import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
 import { makeReader, type PlanReading } from '#shared/reading/reader/read.ts'
-import { blocksOfNodes, frontOfValues, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
-import { nestLists } from '#shared/text/merge/lists.ts'
-import { decodeMarks } from '#shared/text/merge/marks.ts'
-import { deriveId, HARD_BREAK, idsOf, type Node, sameNode, withoutSource } from '#shared/text/merge/node.ts'
+import { frontOfValues } from '#shared/text/fromDoc.ts'
+import { deriveId, idsOf, type Node, sameList, sameNode, withoutSource } from '#shared/text/merge/node.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
 import type { Change } from '../change.ts'
 import { applyToDoc } from '../doc/applyToDoc.ts'
 import type { ReadText } from '../workingCopy.ts'
+import { SharedBlocks } from './sharedBlocks.ts'
 
 export type Version = {
   tree: Tree
   /** Read without the verdicts that reject an entry or its sum, so that a row which no longer counts is still followed. */
   text: ReadText
   verdicts: Verdicts
-}
-
-function textNodeOf({ type, attrs, runs, children }: Node): TextNode {
-  const words = runs.map(({ text, marks }) => {
-    const { strike, readAs } = marks === HARD_BREAK ? {} : decodeMarks(marks)
-    return { text, isStruck: strike != null, readAs }
-  })
-  return { type, attrs, ...joinRuns(words), children: children.map(textNodeOf) }
 }
 
 /** The blocks in which a goal or an item may have its sum. */
@@ -49,10 +40,14 @@ export const blockIn = memoizeWeak(
   ({ text }: Version) => new Map<string, Block>(text.blocks.map((block) => [block.id, block])),
 )
 
+/** Taking edits back often gives a text that was read a few steps ago. */
+const KEPT_TEXTS = 8
+
 /** Reads and writes the versions of one merge. They share a reader, so a block that they have in common is read once. */
 export class Versioner {
   private readonly reader: PlanReading['reread']
-  private readonly known: Map<BlockId, Block[]>
+  private readonly blocks: SharedBlocks
+  private texts: ReadText[]
   private readonly seed: string
   private count = 0
   private scratch: Y.Doc | undefined
@@ -61,26 +56,26 @@ export class Versioner {
   constructor(seed: string, read?: ReadText) {
     this.seed = seed
     this.reader = makeReader(read?.sources())
-    this.known = Map.groupBy(read?.blocks ?? [], ({ id }) => id)
+    this.blocks = new SharedBlocks(read?.blocks ?? [])
+    this.texts = read ? [{ ...read, isWordsOnly: false, reread: this.reader }] : []
   }
 
   readonly newId = (): BlockId => BlockId.parse(deriveId(`${this.seed} ${this.count++}`))
 
-  /** The reader's caches go by a block's identity. */
-  private readonly shared = (block: Block): Block => {
-    const others = this.known.get(block.id) ?? []
-    const same = others.find((other) => other.text === block.text && isSameValue(other, block))
-    if (same === undefined) this.known.set(block.id, [...others, block])
-    return same ?? block
+  private readText(front: Front, blocks: readonly Block[]): ReadText {
+    const same = this.texts.find((one) => sameList(one.blocks, blocks) && isSameValue(one.front, front))
+    const text = same ?? { front, blocks, ...this.reader(front, blocks) }
+    if (same === undefined) this.texts = [text, ...this.texts.slice(0, KEPT_TEXTS - 1)]
+    return text
   }
 
   readonly read = (tree: Tree): Version => {
     const { verdicts = {}, ...rest } = frontOfValues(tree.front)
-    const blocks = blocksOfNodes(nestLists(tree.body).map(textNodeOf)).map(this.shared)
+    const blocks = this.blocks.of(tree.body)
     const readWith = (keys: readonly string[]): ReadText => {
       const kept = Object.entries(verdicts).filter(([key]) => keys.includes(key))
       const front = kept.length > 0 ? { ...rest, verdicts: Object.fromEntries(kept) } : rest
-      return { front, blocks, ...this.reader(front, blocks) }
+      return this.readText(front, blocks)
     }
     const keys = Object.keys(verdicts).filter((key) => !isRejection(key, verdicts[key]))
     const text = readWith(keys)

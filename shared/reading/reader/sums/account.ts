@@ -2,17 +2,15 @@
  * Gives every sum of the text one role: it is counted, the stated budget, a subtotal, or left out. The rules only
  * propose one, and a member's decision replaces it (RULES R14).
  */
-import type { Block } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Budget, Goal, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
 import { COSTS_INCLUDE_ENTRIES, type Verdicts } from '#shared/plan/verdicts.ts'
 import type { Reading } from '../fields/spans.ts'
-import type { Conventions } from '../phrases/conventions.ts'
 import { claimsOf } from './claims.ts'
 import { costOf, isDoubtful } from './entryCost.ts'
 import type { Found } from './found.ts'
-import { linesWithSums } from './lines.ts'
+import { linesWithSums, type SumText, withoutDuplicates } from './lines.ts'
 import { type Account, isAuthored, isBudgetLine, openAccounts } from './proposals.ts'
 import {
   checkTotals,
@@ -23,8 +21,6 @@ import {
   findStated,
   promoteGrandTotal,
 } from './totals.ts'
-
-type SumText = { blocks: readonly Block[]; duplicates: ReadonlySet<number>; conventions: Conventions }
 
 /** 5000元，其中奖品2000元: the parts of a counted sum are not counted again, but those of a total are its costs. */
 function settleParts(accounts: readonly Account[]): void {
@@ -103,14 +99,10 @@ function budgetOf(accounts: readonly Account[], verdicts: Verdicts): Budget {
 }
 
 /** Every sum of the text in order, with its role. */
-export function accountsOf(
-  plan: Plan,
-  { blocks: all, duplicates, conventions }: SumText,
-  verdicts: Verdicts = {},
-): Account[] {
-  const blocks = duplicates.size === 0 ? all : all.filter((_, at) => !duplicates.has(at))
-  const lines = linesWithSums(plan, blocks, conventions.currency)
-  const accounts = openAccounts(plan, lines, claimsOf(plan, lines, blocks), conventions.currency, verdicts)
+export function accountsOf(plan: Plan, text: SumText, verdicts: Verdicts = {}): Account[] {
+  const lines = linesWithSums(plan, text)
+  const claims = claimsOf(plan, lines, withoutDuplicates(text))
+  const accounts = openAccounts(plan, lines, claims, text.conventions.currency, verdicts)
   findStated(accounts, plan.period)
   settleParts(accounts)
   doubtLimits(accounts)

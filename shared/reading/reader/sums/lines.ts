@@ -4,6 +4,7 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Plan, Section, SectionKind } from '#shared/plan/plan.ts'
 import { statedUnit } from '../items/cells.ts'
 import { markerLength } from '../items/proseTask.ts'
+import type { Conventions } from '../phrases/conventions.ts'
 import { trimTrailing } from '../text/clauses.ts'
 import { withFlags } from '../text/patterns.ts'
 import { toSimplified } from '../text/toSimplified.ts'
@@ -170,7 +171,7 @@ class Place {
 }
 
 /** `blocks` are without struck words, and without those that a merge left twice. */
-export function linesWithSums(plan: Plan, blocks: readonly Block[], currency: string): Line[] {
+function findLines(plan: Plan, blocks: readonly Block[], currency: string): Line[] {
   const sections = new Map(plan.sections.map((one) => [one.block, one]))
   const reviewed = new Set(plan.review)
   const lines: Line[] = []
@@ -208,5 +209,19 @@ export function linesWithSums(plan: Plan, blocks: readonly Block[], currency: st
     at += Math.max(0, rows.flat().length - 1)
     if (isRow && !outer) place.endLabel()
   }
+  return lines
+}
+
+export type SumText = { blocks: readonly Block[]; duplicates: ReadonlySet<number>; conventions: Conventions }
+
+export const withoutDuplicates = ({ blocks, duplicates }: SumText): readonly Block[] =>
+  duplicates.size === 0 ? blocks : blocks.filter((_, at) => !duplicates.has(at))
+
+const linesOfText = new WeakMap<SumText, Line[]>()
+
+/** `plan` is the reading of `text`. The writer asks again for the lines that the reader has found. */
+export function linesWithSums(plan: Plan, text: SumText): Line[] {
+  const lines = linesOfText.get(text) ?? findLines(plan, withoutDuplicates(text), text.conventions.currency)
+  linesOfText.set(text, lines)
   return lines
 }

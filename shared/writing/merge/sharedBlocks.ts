@@ -1,0 +1,80 @@
+/** The blocks of a merge's versions. Equal ones are the same object, because the reader's caches go by identity. */
+import type { Block } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
+import { blocksOfNodes, isNamed, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
+import { pushAll } from '#shared/text/merge/arrays.ts'
+import { nestLists } from '#shared/text/merge/lists.ts'
+import { decodeMarks } from '#shared/text/merge/marks.ts'
+import { addTo, HARD_BREAK, idsOf, type Node, sameList, sameNode } from '#shared/text/merge/node.ts'
+import type { Body } from '#shared/text/merge/outline.ts'
+import { NODES } from '#shared/text/schema.ts'
+
+function textNodeOf({ type, attrs, runs, children }: Node): TextNode {
+  const words = runs.map(({ text, marks }) => {
+    const { strike, readAs } = marks === HARD_BREAK ? {} : decodeMarks(marks)
+    return { text, isStruck: strike != null, readAs }
+  })
+  return { type, attrs, ...joinRuns(words), children: children.map(textNodeOf) }
+}
+
+/** Each node alone, but those of neighbouring lists together. */
+function partsOf(body: Body): [Node, ...Node[]][] {
+  const parts: [Node, ...Node[]][] = []
+  for (const node of body) {
+    const last = parts.at(-1)
+    if (last && 'list' in node.attrs && 'list' in last[0].attrs) last.push(node)
+    else parts.push([node])
+  }
+  return parts
+}
+
+/** A cell knows the number of its table, so the blocks hold only after as many tables. */
+type Part = { nodes: Body; blocks: readonly Block[]; tablesBefore: number; tables: number }
+
+export class SharedBlocks {
+  private readonly blocks: Map<BlockId, Block[]>
+  private readonly parts = new Map<string | undefined, Part[]>()
+
+  constructor(known: readonly Block[]) {
+    this.blocks = Map.groupBy(known, ({ id }) => id)
+  }
+
+  private readonly shared = (block: Block): Block => {
+    const same = this.blocks
+      .get(block.id)
+      ?.find((other) => other.text === block.text && isSameValue(other, block))
+    if (same === undefined) addTo(this.blocks, block.id, block)
+    return same ?? block
+  }
+
+  private partOf(nodes: [Node, ...Node[]], blocksBefore: number, tablesBefore: number): Part {
+    const [id] = idsOf(nodes[0])
+    const known = this.parts
+      .get(id)
+      ?.find((one) => one.tablesBefore === tablesBefore && sameList(one.nodes, nodes, sameNode))
+    if (known) return known
+    const nested = nestLists(nodes)
+    const blocks = blocksOfNodes(nested.map(textNodeOf), blocksBefore, tablesBefore).map(this.shared)
+    const part = {
+      nodes,
+      blocks,
+      tablesBefore,
+      tables: nested.filter(({ type }) => type === NODES.table).length,
+    }
+    // A block without an id is named by its place.
+    if (blocks.every(isNamed)) addTo(this.parts, id, part)
+    return part
+  }
+
+  of(body: Body): Block[] {
+    const blocks: Block[] = []
+    let tables = 0
+    for (const nodes of partsOf(body)) {
+      const part = this.partOf(nodes, blocks.length, tables)
+      pushAll(blocks, part.blocks)
+      tables += part.tables
+    }
+    return blocks
+  }
+}
