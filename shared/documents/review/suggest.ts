@@ -35,7 +35,7 @@ export const suggestionKey = (thread: Pick<Thread, 'anchor' | 'suggestion' | 'pa
   JSON.stringify([thread.anchor?.block, thread.anchor?.before, suggestedText(thread)])
 
 /** A suggested wording on the changed clauses; null if they are blank, too long or on several lines. */
-function wordingOf(current: CurrentText, passage: number, text: string): Content | null {
+function wordingOf(current: CurrentText, passage: number, text: string, { tasks }: Change): Content | null {
   const leaf = at(current.leaves, passage)
   const own = leaf.text
   const clauses = splitClauses(own)
@@ -48,7 +48,9 @@ function wordingOf(current: CurrentText, passage: number, text: string): Content
   while (from < end && own[from] === text[from] && /\s/u.test(own.charAt(from))) from++
   const [anchor, suggestion] = [current.anchorAt(passage, from, to), text.slice(from, end)]
   if (anchor?.quote !== own.slice(from, to) || suggestion.length > MAX_COMMENT_LENGTH) return null
-  return /[\r\n]/u.test(anchor.quote + suggestion) ? null : { ...withBase(anchor, leaf, from), suggestion }
+  if (/[\r\n]/u.test(anchor.quote + suggestion)) return null
+  const based = withBase(anchor, leaf, from)
+  return { ...based, base: { ...based.base, ...(tasks && { tasks }) }, suggestion }
 }
 
 /** The first text block that a change alters, or the one above the place of new and moved blocks. */
@@ -76,7 +78,7 @@ function contentOf(current: CurrentText, change: Change, passage: number): Conte
   const [now] = to
   const isReworded =
     move.length === 0 && from.length === 1 && to.length === 1 && from[0]?.runs[0] && now?.runs[0]
-  const wording = isReworded && passage >= 0 ? wordingOf(current, passage, ownText(now)) : null
+  const wording = isReworded && passage >= 0 ? wordingOf(current, passage, ownText(now), change) : null
   return wording ?? { anchor: current.anchorNear(passage), patch }
 }
 

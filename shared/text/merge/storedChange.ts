@@ -24,6 +24,14 @@ const Place = z.object({
 })
 export type Place = z.infer<typeof Place>
 
+/** What only the whole table or its Yjs ids showed about the tasks in a change's cells (tasksInCells.ts). */
+const Tasks = z.object({
+  /** Their titles that another cell had too. A task with any other title can be followed into another cell. */
+  repeated: z.array(z.string()),
+  /** The change deletes none of them, so a new title in the place of an old one is a rename. */
+  areKept: z.boolean(),
+})
+
 /**
  * Blocks as they were and as they are wanted. A three-way merge applies it to a later text (change.ts).
  * Releases up to 0.4 wrote none of `before`, `preceding`, `sections` and `places`. A new field needs a new SCHEMA_VERSION.
@@ -49,5 +57,6 @@ export const Change = z.object({
   keepsNumbers: z.boolean().optional(),
   /** It may undo a later edit or repeat words, so it applies only if the person insists. */
   isContested: z.boolean().optional(),
+  tasks: Tasks.optional(),
 })
 export type Change = z.infer<typeof Change>

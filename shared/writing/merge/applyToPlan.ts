@@ -2,15 +2,25 @@
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { findBlocks } from '#shared/text/merge/applying/findBlocks.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
-import { describe } from '#shared/text/merge/merging/conflict.ts'
+import { describe, type Report } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { changedKeys, idsOf, type Node, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
+import {
+  changedKeys,
+  idsOf,
+  type Node,
+  sameList,
+  sameNode,
+  textOf,
+  type Versions,
+} from '#shared/text/merge/node.ts'
 import { type Body, hasId, isHeading, levelOf, until } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { versionerFor } from './mergePlans.ts'
 import { blockIdsOf, isTable, withRowsOf } from './revert.ts'
-import { type Merged, RowMerge } from './rowMerge.ts'
+import { RowMerge } from './rowMerge.ts'
+import { withoutMovedTasks } from './tasksInCells.ts'
+import type { Version, Versioner } from './version.ts'
 
 export type PlanChange =
   | { outcome: 'applied' | 'unchanged'; tree: Tree }
@@ -56,46 +66,55 @@ function isWhole(change: Change, body: Body): boolean {
   return change.cell !== null || findBlocks(body, change).blocks.every((node) => hasId(node, ids))
 }
 
-/** The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`. */
-export function applyToPlan(changes: readonly Change[], current: Tree): PlanChange {
-  const withBody = (body: Body): Tree => ({ ...current, body })
-  const words = applyChanges(changes, current.body)
-  if (words.outcome === 'unchanged') return { outcome: 'unchanged', tree: current }
-  const written = 'body' in words ? words.body : words.forced
-  const known = changes.reduce(
-    (body, change) => asKnownTo(change, withoutTwinSection(change, body)),
-    current.body,
-  )
+/** The three versions of a merge; undefined if today's text is the change's own base, or that cannot be rebuilt. */
+function versionsOf(
+  changes: readonly Change[],
+  today: Version,
+  versioner: Versioner,
+): Versions<Version> | undefined {
+  const { body } = today.tree
+  const known = changes.reduce((text, change) => asKnownTo(change, withoutTwinSection(change, text)), body)
+  if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
+  const base = withoutMovedTasks(changes, versioner.withBody(today, known), today, versioner)
   const wanted = applyChanges(
     changes.map((change) => ({ ...change, isContested: false })),
-    known,
+    base.tree.body,
   )
-  const isKnown =
-    'body' in wanted &&
-    changes.every((change) => isWhole(change, current.body)) &&
-    !sameList(known, current.body, sameNode)
-  if (written === null) return { outcome: 'missing', current: '', forced: null }
+  return 'body' in wanted ? { base, ours: versioner.withBody(today, wanted.body), theirs: today } : undefined
+}
 
-  const versioner = versionerFor(current, withBody(written))
+const isSameTree = (a: Tree, b: Tree): boolean =>
+  sameList(a.body, b.body, sameNode) && changedKeys(a.front, b.front).length === 0
+
+/** The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`. */
+export function applyToPlan(changes: readonly Change[], current: Tree): PlanChange {
+  const words = applyChanges(changes, current.body)
+  const body = 'body' in words ? words.body : words.forced
+  if (body === null) return { outcome: 'missing', current: '', forced: null }
+
+  const written = { ...current, body }
+  const versioner = versionerFor(current, written)
   const today = versioner.read(current)
-  const versions = isKnown
-    ? { base: versioner.withBody(today, known), ours: versioner.withBody(today, wanted.body), theirs: today }
-    : { base: today, ours: versioner.withBody(today, written), theirs: today }
+  const known = versionsOf(changes, today, versioner)
+  if (words.outcome === 'unchanged' && !known) return { outcome: 'unchanged', tree: current }
+  const versions = known ?? { base: today, ours: versioner.read(written), theirs: today }
   const { base, ours } = versions
-  const report = { conflicts: [], merged: 0, tree: withBody(written) }
+  const report = { conflicts: [], merged: 0, tree: written }
   const force = (): Tree =>
     new RowMerge(versioner, { base, ours: today, theirs: ours }, [today]).run(report).tree
-  const merge = (): Merged =>
-    new RowMerge(versioner, versions, [today]).run(
-      'body' in words && known.length === current.body.length
-        ? report
-        : mergeTrees(base.tree, ours.tree, current),
-    )
+  const mergeWords = (): Report & { tree: Tree } => {
+    if ('body' in words && base.tree.body.length === current.body.length) return report
+    const merged = mergeTrees(base.tree, ours.tree, current)
+    // Words that a guard has stopped stay out, so only the table's operations can bring their rows in.
+    return 'body' in words ? merged : { ...merged, tree: current }
+  }
 
   const isContested = changes.some((change) => change.isContested)
-  if (!('body' in words) && (!isKnown || isContested || words.outcome === 'missing'))
+  if (!('body' in words) && (!known || isContested || words.outcome === 'missing'))
     return { ...words, forced: force() }
-  const { tree, conflicts, subjects, isReplayed } = merge()
+  const { tree, conflicts, subjects, isReplayed } = new RowMerge(versioner, versions, [today]).run(
+    mergeWords(),
+  )
   // A second total budget would leave the plan with none.
   const stated = today.text.plan.budget?.stated
   if (
@@ -104,11 +123,8 @@ export function applyToPlan(changes: readonly Change[], current: Tree): PlanChan
     !versioner.read(tree).text.plan.budget?.stated
   )
     return { outcome: 'changed', current: stated.quote, forced: tree }
-  if (conflicts.length === 0 && ('body' in words || isReplayed)) {
-    const isSame =
-      sameList(tree.body, current.body, sameNode) && changedKeys(tree.front, current.front).length === 0
-    return { outcome: isSame ? 'unchanged' : 'applied', tree }
-  }
+  if (conflicts.length === 0 && ('body' in words || isReplayed))
+    return { outcome: isSameTree(tree, current) ? 'unchanged' : 'applied', tree }
   const isGone = conflicts.some((conflict) => subjects.get(conflict) === 'row' && conflict.theirs === '')
   if (isGone) return { outcome: 'missing', current: '', forced: null }
   const inTheWay = 'body' in words ? describe(conflicts.flatMap(({ patch }) => patch.from)) : words.current

@@ -2,13 +2,20 @@
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
-import { type Body, firstIds } from '#shared/text/merge/outline.ts'
+import { idsOf, withoutSource } from '#shared/text/merge/node.ts'
+import { type Body, firstIds, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
+import { rightTotals } from '../costs/totals.ts'
+import { withDerived } from './derived.ts'
 import { follow } from './follow.ts'
 import { differingCells, isTable } from './revert.ts'
 import { patchBetween } from './rowConflicts.ts'
-import { fieldsOf, hasSameValue, lineOf, type PlanRow, rowsIn } from './rows.ts'
-import { blockIn, Versioner } from './version.ts'
+import { fieldsOf, hasSameValue, lineOf, type PlanRow, rowsIn, serialsIn } from './rows.ts'
+import { withTasks } from './tasksInCells.ts'
+import { blockIn, type Version, Versioner } from './version.ts'
+
+/** A draft's base, its text, and what each row of the one is in the other. */
+type Draft = { versioner: Versioner; old: Version; now: Version; followed: ReadonlyMap<PlanRow, PlanRow> }
 
 /** The cells whose words a change alters, adds or removes. */
 function cellsOf({ cell, from, to }: Change): string[] {
@@ -25,38 +32,109 @@ const blockOf = ({ cell, from, to, move }: Change): string | undefined =>
     ? firstIds(from)[0]
     : undefined)
 
+const rowsOf = (version: Version, id: string | undefined): PlanRow[] =>
+  rowsIn(version).filter(({ block }) => block === id)
+
+function applied({ versioner, old }: Draft, changes: readonly Change[]): Version | undefined {
+  const result = applyChanges(changes, old.tree.body)
+  return 'body' in result ? versioner.withBody(old, result.body) : undefined
+}
+
+/** Leaves out each total and row number that accepting the other changes works out. */
+function withoutDerived(draft: Draft, changes: Change[]): Change[] {
+  const { versioner, old, now } = draft
+  const derived = new Set([
+    ...serialsIn(old),
+    ...rightTotals(old.text).right.map(({ total }) => total.sum.block),
+  ])
+  const others = changes.filter((change) => !derived.has(blockOf(change) ?? ''))
+  const rest = others.length < changes.length ? applied(draft, others) : undefined
+  if (rest === undefined) return changes
+  const [worked, wanted] = [blockIn(withDerived(versioner, rest, [old])), blockIn(now)]
+  return changes.filter((change) => {
+    const id = blockOf(change) ?? ''
+    return !derived.has(id) || worked.get(id)?.text !== wanted.get(id)?.text
+  })
+}
+
+/** Whether one of a block's edits, taken alone, would lose a row or give it a value that nobody wrote. */
+function misleads(draft: Draft, change: Change): boolean {
+  const { old, followed } = draft
+  const rows = rowsOf(old, blockOf(change))
+  const result = rows.length > 1 ? applied(draft, [change]) : undefined
+  if (result === undefined) return false
+  const alone = follow(old, result)
+  return rows.some((row) => {
+    const [own, final] = [alone.get(row), followed.get(row)]
+    if (own === undefined) return final !== undefined
+    return fieldsOf(row).some((field) => [row, final ?? row].every((one) => !hasSameValue(one, own, field)))
+  })
+}
+
+/** Whether tasks join, leave or change places in a cell. Their numbers are then right only after all of its edits. */
+function isRelisted({ old, now, followed }: Draft, id: string): boolean {
+  const [before, after] = [rowsOf(old, id), rowsOf(now, id)]
+  const isCell = blockIn(old).get(id)?.cell !== undefined
+  return (
+    isCell && (before.length !== after.length || before.some((row, at) => followed.get(row) !== after[at]))
+  )
+}
+
+/** Whether an edit gives an item another time. If the item also moves, the move alone would give it only the month. */
+function redates(draft: Draft, change: Change): boolean {
+  const result = applied(draft, [change])
+  const alone = result && follow(draft.old, result)
+  return rowsOf(draft.old, blockOf(change)).some((row) => !hasSameValue(row, alone?.get(row) ?? row, 'due'))
+}
+
+function groupsOf(draft: Draft, changes: readonly Change[]): Change[][] {
+  const moves = [...draft.followed].flatMap(([from, to]) =>
+    from.block === to.block ? [] : [[...cellsOfRow(from), ...cellsOfRow(to)]],
+  )
+  const sets = new DisjointSets<Change | string>()
+  const moving = new Set(moves.flat())
+  for (const ids of moves) for (const id of ids) sets.union(id, ids[0] ?? id)
+  for (const change of changes) for (const id of cellsOf(change)) if (moving.has(id)) sets.union(change, id)
+  for (const [id, own] of Map.groupBy(changes, blockOf)) {
+    if (id === undefined) continue
+    const isOne = own.length > 1 && (isRelisted(draft, id) || own.some((one) => misleads(draft, one)))
+    const move = changes.find((change) => change.move.includes(id))
+    for (const change of own) {
+      if (isOne) sets.union(change, id)
+      if (move && redates(draft, change)) sets.union(change, move)
+    }
+  }
+  return [...Map.groupBy(changes, (change) => sets.find(change)).values()]
+}
+
+/** One change that does what all of these do; null if they do not add up. A move keeps its place, and takes the new words. */
+function joined(base: Body, group: readonly Change[]): Change | null {
+  const move = group.find((change) => change.move.length > 0)
+  const result = applyChanges(
+    group.filter((change) => change !== move),
+    base,
+  )
+  if (!('body' in result)) return null
+  if (move === undefined) return patchBetween(base, result.body)
+  const to = move.to.map((node) => {
+    const { runs } = result.body.find((one) => hasId(one, idsOf(node))) ?? node
+    return withoutSource({ ...node, runs })
+  })
+  return { ...move, to }
+}
+
 /**
- * `changesBetween`, except that some changes are one: a task's leaving a cell and joining another, and edits of a block
- * of which one alone would give a row a value that nobody wrote.
+ * `changesBetween`, except that some changes are one: a task's leaving a cell and joining another, an item's move and its
+ * new date, and edits of a block of which one alone would give a row a value that nobody wrote.
  */
 export function divideByRows(base: Body, wanted: Body): Change[] {
   const changes = changesBetween(base, wanted)
-  const byBlock = [...Map.groupBy(changes, blockOf)].filter(([id, own]) => id !== undefined && own.length > 1)
-  if (byBlock.length === 0 && changes.filter((change) => cellsOf(change).length > 0).length < 2)
-    return changes
+  if (changes.length < 2 && changes.every((change) => cellsOf(change).length === 0)) return changes
   const versioner = new Versioner('')
   const old = versioner.read({ front: {}, body: base })
-  const followed = follow(old, versioner.withBody(old, wanted))
-  const misleads = (change: Change): boolean => {
-    const rows = rowsIn(old).filter(({ block }) => block === blockOf(change))
-    const result = rows.length > 1 ? applyChanges([change], base) : null
-    if (result === null || !('body' in result)) return false
-    const alone = follow(old, versioner.withBody(old, result.body))
-    return rows.some((row) => {
-      const [own, final = row] = [alone.get(row), followed.get(row)]
-      return own && fieldsOf(row).some((field) => [row, final].every((one) => !hasSameValue(one, own, field)))
-    })
-  }
-  const moves = [...followed].flatMap(([from, to]) =>
-    from.block === to.block ? [] : [[...cellsOfRow(from), ...cellsOfRow(to)]],
-  )
-  const sets = new DisjointSets<Change | string | undefined>()
-  const moving = new Set(moves.flat())
-  for (const ids of moves) for (const id of ids) sets.union(id, ids[0])
-  for (const change of changes) for (const id of cellsOf(change)) if (moving.has(id)) sets.union(change, id)
-  for (const [id, own] of byBlock) if (own.some(misleads)) for (const change of own) sets.union(change, id)
-  return [...Map.groupBy(changes, (change) => sets.find(change)).values()].flatMap((group) => {
-    const result = group.length > 1 ? applyChanges(group, base) : null
-    return (result && 'body' in result && patchBetween(base, result.body)) || group
-  })
+  const now = versioner.withBody(old, wanted)
+  const draft = { versioner, old, now, followed: follow(old, now) }
+  return groupsOf(draft, withoutDerived(draft, changes))
+    .flatMap((group) => (group.length > 1 && joined(base, group)) || group)
+    .map((change) => withTasks(change, old, draft.followed))
 }

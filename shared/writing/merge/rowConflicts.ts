@@ -7,6 +7,7 @@ import { idsOf, mapVersions, type Node, sameNode, withoutSource } from '#shared/
 import type { Body } from '#shared/text/merge/outline.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
+import { withTasks } from './tasksInCells.ts'
 import { hasSpans } from './revert.ts'
 import { describeRow, type PlanRow, sentenceIn, wordsIn } from './rows.ts'
 import type { Contested, Wanted } from './wanted.ts'
@@ -26,13 +27,15 @@ function tableChange(body: Body, table: Node, wanted: Node): Change {
   )
   const [[from], [to]] = [cells.before, cells.after]
   const isOneCell = cells.before.length === 1 && cells.after.length === 1 && from && to
-  if (isOneCell && sameNode({ ...from, children: [] }, { ...to, children: [] }))
+  // Among merged cells, a row that moves gets new cells, and is then known only by its title.
+  const isMerged = [table, wanted].some(hasSpans)
+  if (isOneCell && !isMerged && sameNode({ ...from, children: [] }, { ...to, children: [] }))
     return {
       ...createChange(from.children, { from: from.children, to: to.children }),
       cell: idsOf(from)[0] ?? '',
     }
   const around = (node: Node, rows: Body): Node =>
-    [table, wanted].some(hasSpans)
+    isMerged
       ? node
       : {
           ...node,
@@ -68,5 +71,6 @@ export function rowConflict(
     return contested === 'what' ? sentenceIn(one).words : wordsIn(one, contested)
   }
   const block = (row ?? ours)?.block ?? null
-  return createConflict({ kind: 'text', block, patch, ...mapVersions({ base, ours, theirs }, describe) })
+  const texts = mapVersions({ base, ours, theirs }, describe)
+  return createConflict({ kind: 'text', block, patch: row ? withTasks(patch, row.version) : patch, ...texts })
 }

@@ -108,7 +108,13 @@ export function isPlainPatch(patch: Change): boolean {
 }
 
 /** The block that a suggested wording changes, where its quote starts in it, and its neighbours. */
-export const WordingBase = Change.pick({ cell: true, after: true, before: true, preceding: true }).extend({
+export const WordingBase = Change.pick({
+  cell: true,
+  after: true,
+  before: true,
+  preceding: true,
+  tasks: true,
+}).extend({
   block: StoredNode,
   offset: z.int().nonnegative(),
 })
