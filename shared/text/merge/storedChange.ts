@@ -28,8 +28,8 @@ export type Place = z.infer<typeof Place>
 const Tasks = z.object({
   /** Their titles that another cell had too. A task with any other title can be followed into another cell. */
   repeated: z.array(z.string()),
-  /** The change deletes none of them, so a new title in the place of an old one is a rename. */
-  areKept: z.boolean(),
+  /** The titles that the change replaces. By its words alone, such a task may have been deleted and another added. */
+  renamed: z.array(z.object({ from: z.string(), to: z.string() })),
 })
 
 /**

@@ -1,4 +1,5 @@
 /** Applies earlier changes to today's plan: a suggestion, a restored passage, a set-aside edit or a conflict's choice. */
+import type { Sum } from '#shared/plan/plan.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { findBlocks } from '#shared/text/merge/applying/findBlocks.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
@@ -19,7 +20,7 @@ import type { Tree } from '#shared/text/merge/tree.ts'
 import { versionerFor } from './mergePlans.ts'
 import { blockIdsOf, isTable, withRowsOf } from './revert.ts'
 import { RowMerge } from './rowMerge.ts'
-import { withoutMovedTasks } from './tasksInCells.ts'
+import { withoutMovedTasks, withRenames } from './tasksInCells.ts'
 import type { Version, Versioner } from './version.ts'
 
 export type PlanChange =
@@ -75,12 +76,23 @@ function versionsOf(
   const { body } = today.tree
   const known = changes.reduce((text, change) => asKnownTo(change, withoutTwinSection(change, text)), body)
   if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
-  const base = withoutMovedTasks(changes, versioner.withBody(today, known), today, versioner)
+  const old = withoutMovedTasks(changes, versioner.withBody(today, known), today, versioner)
   const wanted = applyChanges(
     changes.map((change) => ({ ...change, isContested: false })),
-    base.tree.body,
+    old.tree.body,
   )
-  return 'body' in wanted ? { base, ours: versioner.withBody(today, wanted.body), theirs: today } : undefined
+  if (!('body' in wanted)) return undefined
+  const [base, ours] = withRenames(changes, old, versioner.withBody(today, wanted.body))
+  return { base, ours, theirs: today }
+}
+
+/** Of two total budgets the reader counts neither. */
+function displaces({ text }: Version, stated: Sum): boolean {
+  const { budget } = text.plan
+  return (
+    !budget?.stated ||
+    budget.leftOut.some(({ block, start }) => block === stated.block && start === stated.start)
+  )
 }
 
 const isSameTree = (a: Tree, b: Tree): boolean =>
@@ -115,13 +127,8 @@ export function applyToPlan(changes: readonly Change[], current: Tree): PlanChan
   const { tree, conflicts, subjects, isReplayed } = new RowMerge(versioner, versions, [today]).run(
     mergeWords(),
   )
-  // A second total budget would leave the plan with none.
   const stated = today.text.plan.budget?.stated
-  if (
-    stated &&
-    changes.every(({ from }) => from.length === 0) &&
-    !versioner.read(tree).text.plan.budget?.stated
-  )
+  if (stated && changes.every(({ from }) => from.length === 0) && displaces(versioner.read(tree), stated))
     return { outcome: 'changed', current: stated.quote, forced: tree }
   if (conflicts.length === 0 && ('body' in words || isReplayed))
     return { outcome: isSameTree(tree, current) ? 'unchanged' : 'applied', tree }

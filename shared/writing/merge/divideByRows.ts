@@ -7,7 +7,7 @@ import { type Body, firstIds, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { rightTotals } from '../costs/totals.ts'
 import { withDerived } from './derived.ts'
-import { follow } from './follow.ts'
+import { follow, trailOf } from './follow.ts'
 import { differingCells, isTable } from './revert.ts'
 import { patchBetween } from './rowConflicts.ts'
 import { fieldsOf, hasSameValue, lineOf, type PlanRow, rowsIn, serialsIn } from './rows.ts'
@@ -134,7 +134,8 @@ export function divideByRows(base: Body, wanted: Body): Change[] {
   const old = versioner.read({ front: {}, body: base })
   const now = versioner.withBody(old, wanted)
   const draft = { versioner, old, now, followed: follow(old, now) }
+  const { certain } = trailOf(old, now)
   return groupsOf(draft, withoutDerived(draft, changes))
     .flatMap((group) => (group.length > 1 && joined(base, group)) || group)
-    .map((change) => withTasks(change, old, draft.followed))
+    .map((change) => withTasks(change, old, certain))
 }

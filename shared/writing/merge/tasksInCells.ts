@@ -2,7 +2,10 @@
  * A change stores only its own cells, but a task can leave them for another month's. A like title elsewhere may as well be
  * a task that recurs, so a change also stores which of its titles were repeated.
  */
+import { quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { matchRows, matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
+import { at, type Node, ownText } from '#shared/text/merge/node.ts'
+import type { Body } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Operation } from '../operations.ts'
 import { write } from '../write.ts'
@@ -25,12 +28,15 @@ function tasksOf(change: Change, version: Version): { own: PlanRow[]; others: Pl
   return { own, others }
 }
 
-/** `base` is the text that the change was made for, and `kept` are the rows that it is known to keep. */
-export function withTasks(change: Change, base: Version, kept?: ReadonlyMap<PlanRow, PlanRow>): Change {
+/** `base` is the text that the change was made for, and `followed` says what its rows certainly become. */
+export function withTasks(change: Change, base: Version, followed?: ReadonlyMap<PlanRow, PlanRow>): Change {
   const { own, others } = tasksOf(change, base)
   if (own.length === 0) return change
   const repeated = [...matchRows(others, own, 'title').keys()].map(({ cells }) => cells.title)
-  return { ...change, tasks: { repeated, areKept: own.every((row) => kept?.has(row)) } }
+  const renamed = own
+    .map((row) => ({ from: row.cells.title, to: (followed?.get(row) ?? row).cells.title }))
+    .filter(({ from, to }) => from !== to)
+  return { ...change, tasks: { repeated, renamed } }
 }
 
 /** `known` is today's text with the changes' cells as they were, so it has a task twice if that has left them since. */
@@ -57,4 +63,42 @@ export function withoutMovedTasks(
   }))
   const { steps } = write(known.text, deletions, versioner.newId).change
   return versioner.apply(known, { steps, verdicts: {} })
+}
+
+/** The nodes with `id` as the Yjs id of a task's first character. */
+function withFirstCharacter(nodes: Body, { block, entry }: PlanRow, id: number): Body {
+  let offset = entry ? quoteSpan(entry).start : 0
+  const marked = (line: Node): Node => {
+    const { length } = ownText(line)
+    const text = Array.from({ length }, (_, at) => (at === offset ? id : (line.source?.text[at] ?? NaN)))
+    offset -= length && length + 1
+    return { ...line, source: { element: NaN, text } }
+  }
+  const visit = (node: Node): Node =>
+    blockIdsOf(node).includes(block)
+      ? { ...node, children: node.children.map(node.attrs['id'] === block ? marked : visit) }
+      : node
+  return nodes.map(visit)
+}
+
+/** A stored change has no Yjs ids, by which a merge knows a renamed task. This gives it one that both versions share. */
+export function withRenames(changes: readonly Change[], base: Version, ours: Version): [Version, Version] {
+  const pairs = changes.flatMap((change) =>
+    (change.tasks?.renamed ?? []).flatMap(({ from, to }) => {
+      const [before, after] = [
+        tasksOf(change, base).own.filter(({ cells }) => cells.title === from),
+        tasksOf(change, ours).own.filter(({ cells }) => cells.title === to),
+      ]
+      return before.length === 1 && after.length === 1 ? [[...before, ...after]] : []
+    }),
+  )
+  const marked = (version: Version, side: number): Version => {
+    const rows = pairs.map((pair) => at(pair, side))
+    const body = rows.reduce(
+      (nodes, row, index) => withFirstCharacter(nodes, row, -1 - index),
+      version.tree.body,
+    )
+    return { ...version, tree: { ...version.tree, body } }
+  }
+  return pairs.length > 0 ? [marked(base, 0), marked(ours, 1)] : [base, ours]
 }
