@@ -59,7 +59,8 @@ export const withoutSource = ({ type, attrs, runs, children }: Node): Node => ({
   children: children.map(withoutSource),
 })
 
-export const ownText = (node: Node): string => node.runs.map(({ text }) => text).join('')
+export const ownText = ({ runs }: Node): string =>
+  runs.length === 1 ? at(runs, 0).text : runs.map(({ text }) => text).join('')
 
 export const isImage = (node: Node): boolean => node.type === NODES.image
 

@@ -1,19 +1,23 @@
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { type Keys, pairBy } from '#shared/plan/pairBy.ts'
 import { idsOf, type Node, textOf } from './node.ts'
 
 /** Element and id together: the binding reuses elements for other blocks, and an id can occur twice. */
-export const byIdentity: Keys<Node> = (node) =>
-  node.source === undefined ? [] : [`${node.source.element} ${node.type} ${idsOf(node)[0]}`]
+export const byIdentity: Keys<Node> = memoizeWeak((node: Node) =>
+  node.source === undefined ? [] : [`${node.source.element} ${node.type} ${idsOf(node)[0]}`],
+)
+
+const identityIfNamed = memoizeWeak((node: Node) => (idsOf(node).length > 0 ? byIdentity(node) : []))
 
 /** Pairs blocks by id. An imported paragraph in a cell has none until it is first edited. */
 export function pairBlocks(base: readonly Node[], side: readonly Node[]): number[] {
-  const named = new Set(base.filter((node) => idsOf(node).length > 0))
+  let named: ReadonlySet<Node> | undefined
   const ifUnnamed =
     (keys: Keys<Node>): Keys<Node> =>
     (node) =>
-      named.has(node) ? [] : keys(node)
+      (named ??= new Set(base.filter((one) => idsOf(one).length > 0))).has(node) ? [] : keys(node)
   return pairBy(base, side, [
-    (node) => (idsOf(node).length > 0 ? byIdentity(node) : []),
+    identityIfNamed,
     ({ attrs }) => (attrs['id'] === undefined ? [] : [attrs['id']]),
     // A block that was dragged into a table is not that table.
     (node) => idsOf(node).map((id) => `${node.children.length > 0} ${id}`),

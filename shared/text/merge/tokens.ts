@@ -1,4 +1,5 @@
 import { NUMERALS, splitTokens } from '#shared/plan/splitTokens.ts'
+import { pushAll } from './arrays.ts'
 import { type Node, ownText, type Run } from './node.ts'
 
 export { splitTokens }
@@ -80,3 +81,10 @@ export function tokenize(line: Line): void {
 
 /** The base line that a side's line is, if any. */
 export const baseLineOf = (line: Line): Line | undefined => line.tokens[0]?.base?.line
+
+/** Several times faster than `flatMap`. */
+export function tokensOf(lines: readonly Line[]): Token[] {
+  const all: Token[] = []
+  for (const { tokens } of lines) pushAll(all, tokens)
+  return all
+}

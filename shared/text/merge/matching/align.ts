@@ -4,8 +4,8 @@
  */
 import { diffArrays } from 'diff'
 import { addTo, at, sameList } from '../node.ts'
-import { baseLineOf, isBreak, isHan, type Line, sameText, type Token, weightOf } from '../tokens.ts'
-import { checkTransfers, matchRemnants, pairByText, setOrigins } from './transfers.ts'
+import { baseLineOf, isBreak, isHan, type Line, sameText, type Token, tokensOf, weightOf } from '../tokens.ts'
+import { checkTransfers, hasUnmatched, matchRemnants, pairByText, setOrigins } from './transfers.ts'
 
 /** Runs of less weight are matched only between neighbours that match. */
 const MIN_RUN = 3
@@ -28,8 +28,8 @@ class Aligner {
   private readonly taken: Set<Token | null>
 
   constructor(base: readonly Line[], side: readonly Line[]) {
-    this.base = base.flatMap(({ tokens }) => tokens)
-    this.side = side.flatMap(({ tokens }) => tokens)
+    this.base = tokensOf(base)
+    this.side = tokensOf(side)
     for (const [index, token] of this.base.entries()) this.indexOf.set(token, index)
     this.taken = new Set(this.side.map((token) => token.base))
   }
@@ -173,6 +173,7 @@ class Aligner {
 export function alignTokens(base: readonly Line[], side: readonly Line[]): void {
   const aligner = new Aligner(base, side)
   for (const line of side) aligner.matchItems(line)
+  if (!side.some(hasUnmatched)) return setOrigins(side)
   aligner.matchRuns()
   for (const acrossBreaks of [false, true]) {
     aligner.matchGaps(1, acrossBreaks)

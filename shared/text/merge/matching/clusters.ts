@@ -2,6 +2,7 @@ import { alignTokens } from './align.ts'
 import { at, mapVersions, type Node, opposite, sameNode, type Side, SIDES, type Versions } from '../node.ts'
 import { pairBlocks } from '../pair.ts'
 import { baseLineOf, createLine, type Line, tokenize } from '../tokens.ts'
+import { hasUnmatched } from './transfers.ts'
 import { matchEdgeWords, matchMovedWords, matchRetyped, matchRewrites } from './weakMatches.ts'
 
 /** Blocks that exchanged text, in base order; usually just one block. A new block is a cluster without base. */
@@ -39,7 +40,7 @@ export function alignVersions(nodes: Versions<readonly Node[]>): Versions<Line[]
     alignTokens(lines.base, lines[side])
     for (const line of lines[side]) line.key = baseLineOf(line)?.key ?? line.key
   }
-  for (const side of SIDES)
+  for (const side of SIDES.filter((one) => lines[one].some(hasUnmatched)))
     for (const match of [matchRewrites, matchEdgeWords, matchMovedWords, matchRetyped])
       match(lines.base, lines[side], lines[opposite(side)])
   return lines

@@ -43,8 +43,17 @@ function classify({
   return length >= 8 || 2 * length >= more || length >= 2 * fewer ? 'doubtful' : 'coincidence'
 }
 
-export const survivorsOf = (side: readonly Line[]): Set<Token | null> =>
-  new Set(side.flatMap(({ tokens }) => tokens.map(({ base }) => base)))
+export function survivorsOf(side: readonly Line[]): Set<Token | null> {
+  const survivors = new Set<Token | null>()
+  for (const { tokens } of side) for (const { base } of tokens) survivors.add(base)
+  return survivors
+}
+
+/** Whether a line has a token that matches none of the base. Most have not, and then nothing more can match. */
+export const hasUnmatched = ({ tokens }: Line): boolean => tokens.some(({ base }) => base === null)
+
+const hasTransfer = (line: Line): boolean =>
+  line.tokens.some(({ base }) => base !== null && base.line !== baseLineOf(line))
 
 const firstMatch = (line: Line): Token | undefined => line.tokens.slice(1).find(({ base }) => base !== null)
 
@@ -103,6 +112,7 @@ const isResplit = (above: Line, line: Line, source: Line): boolean =>
 
 /** A block is the one whose text it starts with, even if Enter or a paste gave it another id. */
 export function pairByText(side: readonly Line[]): void {
+  if (side.every(baseLineOf)) return
   const owners = new Map(side.map((line) => [baseLineOf(line), line]))
   const heads = new Map<Line, number>()
   for (const { base } of side.flatMap(({ tokens }) => tokens.slice(1)))
@@ -133,7 +143,7 @@ export function setOrigins(side: readonly Line[]): void {
   const survivors = survivorsOf(side)
   let lostEnding: Token | undefined
   for (const line of side) {
-    const matched = line.tokens.flatMap(({ base }) => base ?? [])
+    const matched = line.tokens.map(({ base }) => base).filter((base) => base !== null)
     line.origin = matched[0] ?? (line.tokens.length > 1 ? lostEnding : undefined)
     const last = matched.length > 1 ? matched.at(-1) : undefined
     const rest = last?.line.tokens.slice(last.line.tokens.indexOf(last) + 1) ?? []
@@ -146,7 +156,7 @@ export function replacedBy(side: readonly Line[]): Set<Token | null> {
   const replaced = new Set<Token | null>()
   for (const line of side) {
     const source = baseLineOf(line)
-    if (source === undefined) continue
+    if (source === undefined || line.tokens.length === 1) continue
     let [from, isTyped] = [0, false]
     for (const token of [...line.tokens, undefined]) {
       if (token !== undefined && token.base?.line !== source) isTyped ||= !isBoundary(token)
@@ -180,6 +190,7 @@ function repeatsContext(tokens: readonly Token[], survivors: ReadonlySet<Token |
 
 /** Marks doubtful matches, and returns the tokens whose match is a coincidence. */
 export function checkTransfers(base: readonly Line[], side: readonly Line[]): Token[] {
+  if (!side.some(hasTransfer)) return []
   const coincidences: Token[] = []
   const survivors = survivorsOf(side)
   const previousSurvivor = ({ index }: Line): Line | undefined =>

@@ -1,14 +1,20 @@
 /** Matches too weak to merge by. They are made only where the other side edited the text, to raise a conflict. */
 import { isReshaped } from '../attributes.ts'
 import { at } from '../node.ts'
-import { baseLineOf, isBoundary, isBreak, type Line, type Token, weightOf } from '../tokens.ts'
-import { replacedBy, SHORT_BLOCK, survivorsOf } from './transfers.ts'
+import { baseLineOf, isBoundary, isBreak, type Line, type Token, tokensOf, weightOf } from '../tokens.ts'
+import { hasUnmatched, replacedBy, SHORT_BLOCK, survivorsOf } from './transfers.ts'
 import { isValue } from './values.ts'
 
 const isPunctuation = (token: Token): boolean => isBoundary(token) && !isBreak(token)
 
 const isEdited = (line: Line): boolean =>
-  line.tokens.some((token) => token.base === null) || isReshaped((baseLineOf(line) ?? line).node, line.node)
+  hasUnmatched(line) || isReshaped((baseLineOf(line) ?? line).node, line.node)
+
+/** Whether a side edited a line of the base. Few lines are asked about. */
+function editsOf(side: readonly Line[]): (line: Line) => boolean {
+  let lines: Map<Line | undefined, Line[]> | undefined
+  return (line) => (lines ??= Map.groupBy(side, baseLineOf)).get(line)?.some(isEdited) ?? false
+}
 
 /**
  * A new block exactly in place of a deleted one may be its rewrite. If the other side edited the deleted one, the
@@ -16,13 +22,13 @@ const isEdited = (line: Line): boolean =>
  */
 export function matchRewrites(base: readonly Line[], side: readonly Line[], other: readonly Line[]): void {
   const survivors = survivorsOf(side)
-  const edited = new Set(other.filter(isEdited).map(baseLineOf))
+  const isEditedByOther = editsOf(other)
   const places = [-1, ...side.map((line) => baseLineOf(line)?.index ?? NaN), base.length]
   for (const line of side) {
     if (line.origin !== undefined || line.tokens.length === 1) continue
     const deleted = base[at(places, line.index) + 1]
     if (deleted?.node.type !== line.node.type || places[line.index + 2] !== deleted.index + 1) continue
-    if (!edited.has(deleted) || deleted.tokens.some((token) => survivors.has(token))) continue
+    if (!isEditedByOther(deleted) || deleted.tokens.some((token) => survivors.has(token))) continue
     const start = at(line.tokens, 0)
     start.base = line.origin = at(deleted.tokens, 0)
     start.doubtful = true
@@ -33,7 +39,7 @@ export function matchRewrites(base: readonly Line[], side: readonly Line[], othe
 /** The maximal runs of tokens that pass the test, without punctuation. */
 function phrasesOf(lines: readonly Line[], test: (token: Token) => boolean): Token[][] {
   const phrases: Token[][] = [[]]
-  for (const token of lines.flatMap(({ tokens }) => tokens)) {
+  for (const token of tokensOf(lines)) {
     if (test(token) && !isBoundary(token)) phrases.at(-1)?.push(token)
     else if (phrases.at(-1)?.length !== 0) phrases.push([])
   }
@@ -66,7 +72,7 @@ export function matchMovedWords(base: readonly Line[], side: readonly Line[], ot
     phrasesOf(base, (token) => !survivors.has(token)).map((word) => [keyOf(word), word]),
   )
   const replaced = replacedBy(side)
-  for (const line of side) {
+  for (const line of side.filter(hasUnmatched)) {
     for (const copy of edgeWordsOf(line)) {
       const word = removed.get(keyOf(copy))
       if (word === undefined || word[0]?.line === baseLineOf(line) || copy.some((token) => token.base))
@@ -86,9 +92,9 @@ export function matchMovedWords(base: readonly Line[], side: readonly Line[], ot
 export function matchEdgeWords(base: readonly Line[], side: readonly Line[], other: readonly Line[]): void {
   const survivors = survivorsOf(side)
   const typed = new Map(phrasesOf(side, (token) => token.base === null).map((word) => [keyOf(word), word]))
-  const edited = new Set(other.filter(isEdited).map(baseLineOf))
+  const isEditedByOther = editsOf(other)
   for (const line of base) {
-    if (!edited.has(line) || line.tokens.some((token) => survivors.has(token))) continue
+    if (line.tokens.some((token) => survivors.has(token)) || !isEditedByOther(line)) continue
     for (const word of edgeWordsOf(line)) {
       const copy = typed.get(keyOf(word))
       if (copy === undefined || isValue(copy)) continue
@@ -105,13 +111,13 @@ export function matchEdgeWords(base: readonly Line[], side: readonly Line[], oth
  */
 export function matchRetyped(base: readonly Line[], side: readonly Line[], other: readonly Line[]): void {
   const survivors = survivorsOf(side)
-  const edited = new Set(other.filter(isEdited).map(baseLineOf))
-  for (const line of side) {
+  const isEditedByOther = editsOf(other)
+  for (const line of side.filter(hasUnmatched)) {
     const last = line.tokens.findLast((token) => token.base !== null && !isPunctuation(token))?.base
     const ending = line.tokens.findLast((token) => !isPunctuation(token))
     if (!last || ending?.base !== null || isValue([ending])) continue
     const below = base[last.line.index + 1]
-    if (below === undefined || !edited.has(below) || below.node.children.length > 0) continue
+    if (below === undefined || !isEditedByOther(below) || below.node.children.length > 0) continue
     if (below.tokens.some((token) => survivors.has(token) && !isPunctuation(token))) continue
     const lostEnding = last !== last.line.tokens.findLast((token) => !isPunctuation(token))
     if (lostEnding || below.tokens.length <= SHORT_BLOCK) line.mergedWith ??= below
