@@ -100,6 +100,7 @@ test('a sorted table changes nothing, in any grouping and wherever its header is
   }
   expect(await editor.lines()).toEqual(before)
 
+  await copyAll(plan)
   await table.paste(fromWorkbook(edited(sorted, { '30人': '40人', 800: '900', 700: '750' })))
   await expectLines(plan, before, { '30人': '40人', '800元': '900元', '1300元': '1400元', '700元': '750元' })
 })
@@ -225,6 +226,28 @@ test('what a colleague does before the paste or during its preview misdirects no
     )
   expect(await editor.content()).not.toMatch(/650|春游/u)
   expect(await table.status.textContent()).toContain('已改2格。 有2格在复制后改过')
+})
+
+test('a sheet that would replace a colleague’s newer value shows that first, also after she has left the table', async () => {
+  const plan = await mountTable(PLAN)
+  const { table, editor } = plan
+  const preview = table.pastePreview
+  const colleague = (await plan.openAs('member')).table
+  await colleague.openTab()
+  const rows = await copyAll(plan)
+  await colleague.row('培训费').set('budget', '1000')
+  await expect.poll(() => table.row('培训费').cell('budget').textContent()).toBe('1,000元')
+  await table.paste(fromWorkbook(edited(rows, { 800: '900' })))
+  await expect.poll(() => preview.updates()).toEqual(['培训费 经费 1000元 → 900'])
+  await preview.escape()
+
+  await table.showText()
+  await table.openTab()
+  await table.row('发展新会员').select('title')
+  await table.paste(fromWorkbook(rows))
+  await expect.poll(() => preview.updates()).toEqual(['培训费 经费 1000元 → 800'])
+  await preview.escape()
+  expect(await editor.lines()).toContain('合计1500元')
 })
 
 test('in suggesting mode the paste is a suggestion for its own row', async () => {

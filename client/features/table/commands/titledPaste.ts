@@ -77,10 +77,23 @@ export function effectOf(paste: TitledPaste): PasteEffect {
   }
 }
 
-/** Whether it would rename, add or leave out anything that she has not asked for by pasting at a ＋. */
+/** A value that she did not copy from here may be a colleague's, and newer than her sheet. */
+function replacesUnseen({ row, column }: CellValue, { copied }: TitledPaste): boolean {
+  return wordsIn(row, column) !== (copied?.get(row.id)?.get(column)?.words ?? '')
+}
+
+/**
+ * Whether it would rename, add or leave out anything that she has not asked for by pasting at a ＋, or replace a value
+ * that she may not have seen.
+ */
 export function needsPreview(paste: TitledPaste): boolean {
   const isAsked = ({ doubt }: MatchedRow): boolean => doubt !== null && !(paste.group && doubt === 'title')
-  return paste.rows.some(isAsked) || paste.ignored.length + effectOf(paste).leftOut.length > 0
+  const { changed, leftOut } = effectOf(paste)
+  return (
+    paste.rows.some(isAsked) ||
+    paste.ignored.length + leftOut.length > 0 ||
+    changed.some((cell) => replacesUnseen(cell, paste))
+  )
 }
 
 /**
