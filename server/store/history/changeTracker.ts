@@ -120,6 +120,8 @@ export class ChangeTracker {
         if (old === undefined) authors.restart('', author !== null && change.before === null)
         // What happened up to the earlier text is no part of the change.
         if (block.text === change.before?.text) authors.restart(block.text, true)
+        // Removals count from the block's first text, or those by its own author would cancel out against writing it.
+        else if (old === undefined && authors === this.removals) authors.restart(block.text, false)
         else authors.update(block.text, edit, author)
       }
     }
