@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { expectAccessible } from '../harness/axe.ts'
+import { behindLink, chunkPath } from '../harness/behindLink.ts'
 import { type Device, PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { appendPayloads, watchForXss } from '../harness/xss.ts'
@@ -91,4 +92,40 @@ test('[L9] when the merge cannot load, the page offers a reload, which syncs the
   await laptop.page.unrouteAll()
   await Promise.all([laptop.page.waitForEvent('load'), laptop.button('刷新').click()])
   await expect.poll(() => textFor(chair, plan)).toMatch(/离线补充.*两场/su)
+})
+
+test('[L7][L9] a device that cannot download the reader keeps its edits, and merges their rows once it can', async () => {
+  const { link, origin, chair: owner } = await behindLink()
+  const plan = await owner.createPlan('2027年工作计划\n一、主要措施\n4月组织春季健步走，7月开展高温慰问。')
+  const reader = await chunkPath(link, 'reader')
+  const attempts = (): number => link.requests.filter((url) => url === reader).length
+  const colleague = await newDevice(owner)
+  await colleague.goto(`${origin}/plan/${plan}`)
+  await colleague.ready()
+
+  link.failFor = reader
+  const phone = await newDevice(owner, PHONE)
+  await phone.goto(`${origin}/plan/${plan}`)
+  await phone.status('saved').waitFor()
+  await phone.goOffline()
+  link.dropSockets()
+  await phone.sync.says('离线')
+  await phone.replace('高温慰问', '', '（经费：900元）')
+  await colleague.editableText.focus()
+  await colleague.editor.selectAfter('健步走', '，7月开展高温慰问')
+  await colleague.press('Backspace')
+  await expect.poll(() => textFor(owner, plan)).not.toContain('高温慰问')
+
+  await phone.goOnline()
+  const before = attempts()
+  await expect.poll(attempts).toBeGreaterThan(before + 2)
+  await phone.sync.says(/待同步 1 处$/u)
+  expect(await phone.editor.lines()).toContain('4月组织春季健步走，7月开展高温慰问（经费：900元）。')
+  expect(await textFor(owner, plan)).not.toContain('900')
+
+  link.failFor = null
+  await phone.reconnect()
+  await phone.conflicts.summary('需要确认').waitFor()
+  await phone.status('saved').waitFor()
+  expect(await phone.convergedWith(colleague)).toContain('4月组织春季健步走。')
 })
