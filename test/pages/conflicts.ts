@@ -4,12 +4,15 @@ import { Screen } from './screen.ts'
 
 /** The versions of one place in the text. */
 export class VersionsCard extends Screen {
+  /** What the card is about. */
+  readonly headings = this.root.locator('> p.strong')
   readonly labels = this.root.locator('dt')
   readonly inserted = this.root.locator('ins')
 }
 
 /** 同时修改, and its markers in the text. */
 export class ConflictDialog extends Dialog {
+  readonly cards = this.root.locator('.review-card')
   readonly markers = this.page.locator('.conflict-marker')
 
   /** The line after a merge, which opens the dialog. */

@@ -10,6 +10,7 @@ import { readTree } from '#shared/text/merge/tree.ts'
 import { isAboutSum, sumChoiceOf } from '#shared/writing/merge/sumChoice.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { readingWords } from '../../i18n/readings.ts'
 import { reviewWords } from './messages/review.ts'
 import { type ChoiceOptions, isSettled } from '../../sync/merge/conflicts.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
@@ -20,6 +21,7 @@ import { useTask } from '../../ui/useTask.ts'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { onScreen } from '../fieldChanges/fieldChanges.ts'
 import { fieldChangeWords } from '../fieldChanges/messages.ts'
+import { contestedRow } from './contestedRow.ts'
 import { describeConflict } from './describeConflict.ts'
 import './review.css'
 
@@ -61,6 +63,7 @@ export function VersionsCard({
 }: VersionsCardProps) {
   const words = useMessages(reviewWords)
   const changes = useMessages(fieldChangeWords)
+  const { list } = useMessages(readingWords)
   const lang = use(PlanLang)
   const id = useId()
   const [failed, setFailed] = useState<{ choice: Choice | 'both'; outcome: ChoiceResult } | null>(null)
@@ -71,11 +74,19 @@ export function VersionsCard({
   )
   const { subject, isField, before, after, ...versions } = describeConflict(conflict, useLanguage(), sum)
   const { entry, fields } = useMemo(() => readVersions(doc, conflict.patch, onScreen()), [doc, conflict])
+  // Without a changed field, `entry` is only what the blocks hold, which may be a deleted row's neighbour.
+  const row = useMemo(
+    () => (fields.length === 0 ? contestedRow(doc, conflict) : null),
+    [doc, conflict, fields],
+  )
   const both = useMemo(() => keepBoth?.(doc, conflict), [keepBoth, doc, conflict])
-  const field = conflict.kind === 'text' || subject === '' ? fields[0]?.field : undefined
+  const changed =
+    conflict.kind === 'text' || subject === '' ? fields.slice(0, 1).map(({ field }) => field) : []
+  const name = row?.name ?? entry
+  const fieldNames = list((row?.fields ?? changed).map((field) => changes.fields[field]))
   // A cell's place names its row and column, but the cell may hold several tasks.
-  const isNamed = place !== '' && (field === undefined || place.includes(entry))
-  const title = isNamed ? subject : changes.subject(entry, field ? changes.fields[field] : subject)
+  const isNamed = place !== '' && ((row === null && fieldNames === '') || place.includes(name))
+  const title = isNamed ? subject : changes.subject(name, fieldNames || subject)
   const base = labels.base === undefined ? versions.theirs : versions.base
   const { block } = conflict
   const decide = (choice: Choice | 'both', force: boolean): void =>

@@ -67,7 +67,9 @@ export function traceOf(conflict: Conflict): { changes: TracedChange[]; actions:
   if (kind === 'attribute' || kind === 'front') return { changes: [], actions: [] }
   const [[id, text] = []] = merged
   const phrase = before + theirs + after
-  if (kind === 'text' && merged.size === 1 && ours.size === 1 && id !== undefined && text?.includes(phrase)) {
+  // A deleted row has no words around it, so its place in the block is not known.
+  const isInOneBlock = kind === 'text' && phrase !== '' && merged.size === 1 && ours.size === 1
+  if (isInOneBlock && id !== undefined && text?.includes(phrase)) {
     const original = text.replace(phrase, () => before + base + after)
     return {
       changes: [{ before: { id, text: original }, after: { id, text } }],
