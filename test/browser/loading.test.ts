@@ -127,5 +127,6 @@ test('[L7][L9] a device that cannot download the reader keeps its edits, and mer
   await phone.reconnect()
   await phone.conflicts.summary('需要确认').waitFor()
   await phone.status('saved').waitFor()
-  expect(await phone.convergedWith(colleague)).toContain('4月组织春季健步走。')
+  for (const { editor } of [phone, colleague])
+    await expect.poll(() => editor.lines()).toContain('4月组织春季健步走。')
 })
