@@ -22,6 +22,7 @@ import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
 import { strayText } from '../yjs/structStore.ts'
 import { docOf } from '../yjs/updates.ts'
 import { commonAncestor } from './commonAncestor.ts'
+import { lastReading } from './lastReading.ts'
 import { undoesOthers } from './undoesOthers.ts'
 
 /** One edit that was set aside. `place` is its block id or `front:<key>`; `key` identifies the edit. */
@@ -125,7 +126,7 @@ export function setAsideEdits(record: SetAsideRecord, current: Y.Doc): SetAsideE
   const check = reason === 'restored' ? undoesOthers(parse(record).doc, current, ours, now) : undefined
   // After a restore, or when another tab has replaced the copy, the same words may have arrived by another route.
   const mayHaveArrived = reason === 'restored' || reason === 'conflict'
-  return listChanges(base, ours, now, check)
+  return listChanges(base, ours, now, check, lastReading.get(current)?.())
     .filter((edit) => isOurs(edit) && !(mayHaveArrived && isExtended(edit)))
     .map((edit) => {
       const { kind, field, block, before } = edit

@@ -6,6 +6,7 @@ import { type Body, firstIds, hasId, monthsOf } from '#shared/text/merge/outline
 import { changedKeys } from '#shared/text/merge/node.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
+import type { ReadText } from '../workingCopy.ts'
 import { mergePlans } from './mergePlans.ts'
 
 type Shown = Pick<Conflict, 'kind' | 'ours' | 'theirs'> & Partial<Conflict>
@@ -41,8 +42,9 @@ export function listChanges(
   ours: Tree,
   current: Tree,
   undoesOthers?: (change: Change) => boolean,
+  known?: ReadText,
 ): Conflict[] {
-  const { tree, conflicts } = mergePlans(base, ours, current)
+  const { tree, conflicts } = mergePlans(base, ours, current, known)
   const fronts = { base: current.front, ours: tree.front, theirs: current.front }
   return [
     ...changedKeys(current.front, tree.front).map((field) => frontConflict(field, fronts)),

@@ -76,15 +76,18 @@ class Aligner {
 
   private commonRuns(): Match[] {
     const grams = new Map<string, number[]>()
+    const firsts = new Set<string>()
     for (const [index, token] of this.base.entries()) {
       if (this.taken.has(token) || isBreak(token)) continue
-      addTo(grams, gramAt(this.base, index), index)
-      addTo(grams, `${token.line.index}\0${gramAt(this.base, index)}`, index)
+      const gram = gramAt(this.base, index)
+      addTo(grams, gram, index)
+      addTo(grams, `${token.line.index}\0${gram}`, index)
+      firsts.add(token.text)
     }
     const runs: Match[] = []
     const diagonalEnds = new Map<number, number>()
     for (const [index, token] of this.side.entries()) {
-      if (token.base !== null || isBreak(token)) continue
+      if (token.base !== null || !firsts.has(token.text)) continue
       const gram = gramAt(this.side, index)
       const starts = [grams.get(gram), grams.get(`${baseLineOf(token.line)?.index}\0${gram}`)].find(
         (found) => found !== undefined && found.length <= MAX_OCCURRENCES,
