@@ -167,6 +167,13 @@ test('without its month, a title that two rows have is asked about', async () =>
   await expectLines(plan, before, { '700元': '0.2万元' })
 })
 
+test('a new title is not taken for a rename only because some row has its sum', async () => {
+  const { table } = await mountTable(PLAN)
+  await table.row('组织春游').select('title')
+  await table.paste({ text: '内容\t经费\n慰问女职工\t4000\n新春团拜\t700' })
+  await expect.poll(() => table.pastePreview.answers()).toEqual(['新春团拜 → 添加为新的一项'])
+})
+
 test('rows that the table has are not doubled by a paste at ＋, unless they are for its month', async () => {
   const { table } = await mountTable(PLAN)
   await table.button('添加到9月').click()

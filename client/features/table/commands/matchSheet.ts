@@ -137,8 +137,11 @@ export function matchSheet(
     const { row } = old
     if (row === undefined) return { ...own, to: group ? 'new' : 'skip', doubt: 'gone' }
     const hasSameTime = one.cells.time === old.cells.time
+    // In a part of the table without times, an equal sum or owner may be chance.
+    const isChance = by === 'cells' && one.cells.time === undefined && pasted.length < expected.length
     // Work of another month is more likely other work, and adding it overwrites nothing.
-    if (!named.has(one)) return { ...own, to: hasSameTime ? row : 'new', doubt: 'title', guess: row }
+    if (!named.has(one))
+      return { ...own, to: hasSameTime && !isChance ? row : 'new', doubt: 'title', guess: row }
     if (group) {
       const isThere = one.cells.time ? hasSameTime : group.rows.includes(row)
       return { ...own, to: isThere ? row : 'new', doubt: 'namesake', guess: row }
