@@ -7,11 +7,14 @@ import {
   givenName,
   judgedBlocks,
   nameKey,
+  renamedKey,
   verdictKey,
   type Verdicts,
 } from '#shared/plan/verdicts.ts'
-import type { Reading } from '#shared/reading/reader/fields/spans.ts'
-import type { Answer, WorkingCopy } from './workingCopy.ts'
+import { kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
+import { entriesOf, entryIn, readingOf } from './fields/entry.ts'
+import type { Operation } from './operations.ts'
+import type { Answer, ReadText, WorkingCopy } from './workingCopy.ts'
 
 /** The key of each verdict that an entry can have. */
 export const ENTRY_KEYS: Answer['keyOf'][] = [
@@ -33,6 +36,17 @@ function carriedOver(copy: WorkingCopy): Answer[] {
     .flatMap((about) =>
       ENTRY_KEYS.map((keyOf) => ({ about, keyOf, verdict: verdicts[keyOf(about.reading)] })),
     )
+}
+
+/** What tells a merge that a row in a cell, or among others in a paragraph, was renamed or deleted. */
+export function renameVerdicts(text: ReadText, operation: Operation): Verdicts {
+  if (text.isWordsOnly || (operation.type !== 'set' && operation.type !== 'delete')) return {}
+  const now = operation.type === 'delete' ? '' : operation.changes.what
+  const entry = now === undefined || operation.entry.kind === 'cost' ? null : entryIn(text, operation.entry)
+  const old = entry && readingOf(entry)?.title
+  if (!entry || !old || now === undefined) return {}
+  const alike = entriesOf(entry).filter(({ reading }) => kindOf(reading) === entry.kind)
+  return entry.block.cell || alike.length > 1 ? { [renamedKey(old, withoutLabelled(now))]: 'right' } : {}
 }
 
 /** The former owners whom the text still names. */

@@ -15,7 +15,7 @@ import { moveToMonthRow } from './monthRows.ts'
 import type { Operation, Passage, Refusal, RowRef, SetFields } from './operations.ts'
 import { run } from './run.ts'
 import { renumberRows } from './serials.ts'
-import { verdictsAfter } from './verdicts.ts'
+import { renameVerdicts, verdictsAfter } from './verdicts.ts'
 import { type ExpectedSum, type ReadText, WorkingCopy } from './workingCopy.ts'
 
 export type Written = {
@@ -82,6 +82,7 @@ function changeOf(
       return refusal === null
     })
     for (const sum of copy.expectedSums.slice(length)) causes.set(sum, index)
+    if (isWritten) Object.assign(answers, renameVerdicts(copy.first, operation))
     if (isWritten && operation.type === 'costsInclude')
       answers[COSTS_INCLUDE_ENTRIES] = operation.entries ? 'right' : 'wrong'
     if (isWritten && operation.type === 'drop' && operation.entry.kind !== 'cost' && operation.entry.span)

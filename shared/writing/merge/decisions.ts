@@ -15,7 +15,7 @@ import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import { frontConflict } from '#shared/text/merge/merging/merge.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
-import { mapVersions, type Versions } from '#shared/text/merge/node.ts'
+import { mapVersions, opposite, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
 import { type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
@@ -87,9 +87,13 @@ const sumRows = memoizeWeak(({ text }: Version) =>
   sumsIn(text).map((sum) => ({ block: sum.words.block, cells: cellsOfSum(sum.sum), sum })),
 )
 
-/** The role that a version has decided for the sums of `merged`; null where it has withdrawn a decision. */
-function rolesIn(version: Version, all: readonly Wanted[], merged: Version): Map<PlacedSum, SumRole | null> {
-  const { verdicts } = version
+/** The roles that `verdicts` give the sums of `merged` under a version's words; null where a decision is withdrawn. */
+function rolesIn(
+  version: Version,
+  verdicts: Verdicts,
+  all: readonly Wanted[],
+  merged: Version,
+): Map<PlacedSum, SumRole | null> {
   const rows = all.flatMap(({ model, base, ours, theirs }) => (model ? [] : [base, ours, theirs]))
   // The decision about a deleted row's sum must not pass to a new sum in its block.
   const gone = new Set(rows.flatMap((row) => (row?.version === version ? sumsOf(row) : [])))
@@ -122,7 +126,22 @@ export function mergeDecisions(
   const conflicts: Conflict[] = []
   if (!Object.values(versions).some(hasVerdicts)) return { verdicts: {}, conflicts }
   const verdicts = entryVerdicts(all, merged)
-  const roles = mapVersions(versions, (version) => rolesIn(version, all, merged))
+  // A side may have decided before it changed a sum's words.
+  const roles = mapVersions(
+    versions,
+    (version) =>
+      new Map(
+        [versions.base, version].flatMap((words) => [...rolesIn(words, version.verdicts, all, merged)]),
+      ),
+  )
+  // An entry that became a cost has no decision about its sum if the rules count that anyway.
+  for (const [wanted, row] of locate(all, merged))
+    for (const side of SIDES.filter(
+      (one) => drops(wanted[one]) && !drops(wanted.base) && wanted[one]?.entry?.amount,
+    ))
+      for (const sum of sumsOf(row))
+        if (!roles[side].has(sum) && roles[opposite(side)].get(sum) === 'leftOut' && !roles.base.get(sum))
+          roles[side].set(sum, 'counted')
   for (const { sum } of sumRows(merged)) {
     const base = roles.base.get(sum) ?? null
     const own = mapVersions(roles, (decided) => (decided.has(sum) ? (decided.get(sum) ?? null) : base))

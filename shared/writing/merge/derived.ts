@@ -2,18 +2,14 @@
 import type { Block } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
-import { idsOf, type Node, type Versions } from '#shared/text/merge/node.ts'
-import type { Tree } from '#shared/text/merge/tree.ts'
-import { NODES } from '#shared/text/schema.ts'
 import type { Step } from '../change.ts'
 import { replacing } from '../costs/costWords.ts'
 import type { PlacedSum } from '../costs/sums.ts'
 import { rightTotals, totalEdits } from '../costs/totals.ts'
 import { sequencesOf, withSerial } from '../serials.ts'
-import { isTable } from './revert.ts'
 import { type PlanRow, rowsIn, serialsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
-import { isTotal, type Lineage, type Wanted } from './wanted.ts'
+import type { Lineage } from './wanted.ts'
 
 const totalsIn = memoizeWeak(({ text }: Version) => rightTotals(text))
 
@@ -24,30 +20,6 @@ const isRight = ({ version, sum }: PlanRow): boolean =>
 export function isDerived({ ours, theirs }: Lineage, models: readonly Version[]): boolean {
   const rows = [ours, theirs].flatMap((row) => (row?.sum && models.includes(row.version) ? row : []))
   return rows.length > 0 && rows.every(isRight)
-}
-
-/** A total's block without its figure. */
-function aroundSum({ version, block, sum }: PlanRow): string {
-  const text = blockIn(version).get(block)?.text ?? ''
-  return sum ? text.slice(0, sum.words.start) + text.slice(sum.words.end) : text
-}
-
-/** Our text without our figures in the totals that both sides changed. Those would be conflicts, and may take in a neighbour. */
-export function withBaseTotals({ base, ours }: Versions<Version>, all: readonly Wanted[]): Tree {
-  const ids = all.filter(isTotal).flatMap(({ base: old, ours: own, theirs }) => {
-    if (!old || !own || !theirs || own.block !== old.block || aroundSum(own) !== aroundSum(old)) return []
-    return [own, theirs].every(({ cells }) => cells.budget !== old.cells.budget) ? old.block : []
-  })
-  if (ids.length === 0) return ours.tree
-  const within = (nodes: readonly Node[]): Node[] => nodes.flatMap((node) => [node, ...within(node.children)])
-  const old = new Map(within(base.tree.body).map((node) => [`${node.type} ${idsOf(node)[0]}`, node]))
-  const restored = (node: Node): Node => {
-    const [id = ''] = isTable(node) || node.type === NODES.tableRow ? [] : idsOf(node)
-    const twin = ids.some((one) => one === id) ? old.get(`${node.type} ${id}`) : undefined
-    if (twin) return { ...twin, attrs: node.attrs }
-    return node.children.length === 0 ? node : { ...node, children: node.children.map(restored) }
-  }
-  return { ...ours.tree, body: ours.tree.body.map(restored) }
 }
 
 const sumsOf = (version: Version): PlanRow[] => rowsIn(version).filter(({ sum }) => sum)

@@ -1,4 +1,5 @@
 /** Compares a merged text with the rows that it is to have. */
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords, similarity } from '#shared/plan/similarity.ts'
 import { missingMoves } from './order.ts'
 import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
@@ -11,11 +12,16 @@ export type Deviation = { wanted: Wanted; row: PlanRow | undefined; what: Contes
 const versionsOf = ({ base, ours, theirs }: Wanted): PlanRow[] => [base, ours, theirs].filter((row) => !!row)
 
 /** Whether the text has a row's block as a side left it. If that gives no row, the reader has changed its mind. */
-const hasWordsOf = (version: Version, row: PlanRow): boolean =>
-  blockIn(version).get(row.block)?.text === blockIn(row.version).get(row.block)?.text
+function hasWordsOf(version: Version, row: PlanRow): boolean {
+  const [now, own] = [version, row.version].map((one) => blockIn(one).get(row.block))
+  return now?.text === own?.text && now?.monthHeading === own?.monthHeading
+}
 
 /** A sentence that is less like the wanted one is another row's. */
 const MIN_WORDING = 0.5
+
+const openBrackets = ({ cells: { title } }: PlanRow): number =>
+  title.split(/[（(]/u).length - title.split(/[)）]/u).length
 
 /** A line that no side has as it stands may have given the row a neighbour's words, or lost a side's new ones. */
 function otherWords(wanted: Wanted, row: PlanRow): ('what' | 'wording')[] {
@@ -23,6 +29,8 @@ function otherWords(wanted: Wanted, row: PlanRow): ('what' | 'wording')[] {
   const chosen = reworded.filter((one) => reworded.length === 1 || sentenceIn(one).words === wanted.what)
   const expected = reworded.length > 0 ? chosen : versionsOf(wanted)
   if (expected.length === 0 || expected.some((one) => wordsOfLine(one) === wordsOfLine(row))) return []
+  // One side's brackets may have landed inside the other's.
+  if (openBrackets(row) > Math.max(...expected.map(openBrackets))) return ['what']
   const [{ gist }, gists] = [sentenceIn(row), expected.map((one) => sentenceIn(one).gist)]
   if (gists.includes(gist)) return []
   const isOld = wanted.base !== undefined && sentenceIn(wanted.base).gist === gist
@@ -61,7 +69,14 @@ function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version
 }
 
 /** The rows that are missing, left over, doubled or out of order, and the fields that have another value. */
-export function findDeviations(all: readonly Wanted[], version: Version): Deviation[] {
+export const findDeviations = (all: readonly Wanted[], version: Version): Deviation[] =>
+  deviationsIn(all)(version)
+
+const deviationsIn = memoizeWeak((all: readonly Wanted[]) =>
+  memoizeWeak((version: Version) => compare(all, version)),
+)
+
+function compare(all: readonly Wanted[], version: Version): Deviation[] {
   const found = locate(all, version)
   const own = all.flatMap((wanted) => {
     const row = found.get(wanted)
@@ -78,6 +93,9 @@ export function findDeviations(all: readonly Wanted[], version: Version): Deviat
   })
   const misplaced = missingMoves(all, found)
     .filter(({ isCertain }) => isCertain)
-    .map(({ wanted, other }) => ({ wanted, row: found.get(other), what: 'order' as const }))
+    .flatMap(({ wanted, other }): Deviation[] => [
+      { wanted, row: found.get(other), what: 'order' },
+      { wanted: other, row: found.get(wanted), what: 'order' },
+    ])
   return [...own, ...doubles, ...misplaced]
 }

@@ -2,13 +2,15 @@
  * Follows the rows of a merge's base into one side. A row that shares its block or its table with others may have been
  * renamed, moved and replaced in ways that give the same text, so a guess is kept apart from what is certain.
  */
+import { withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { renamedKey } from '#shared/plan/verdicts.ts'
 import { quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { monthCellsOf } from '../monthRows.ts'
 import { WorkingCopy } from '../workingCopy.ts'
-import { type PlanRow, rowsIn } from './rows.ts'
+import { type PlanRow, rowsIn, sentenceIn } from './rows.ts'
 import { blockIn, type Version } from './version.ts'
 
 type Pairs = Map<PlanRow, PlanRow>
@@ -110,8 +112,20 @@ function only(rows: readonly PlanRow[], test: (row: PlanRow) => boolean): PlanRo
   return other === undefined ? row : undefined
 }
 
+/** Whether the table gave a row this title in `side`. The title '' means that it deleted the row. */
+function isRenamed({ entry, version }: PlanRow, side: Version, title: string): boolean {
+  const key = renamedKey(entry?.title ?? '', title)
+  return key in side.verdicts && !(key in version.verdicts)
+}
+
+const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
+  [row.entry?.title ?? '', withoutLabelled(sentenceIn(row).words)].some(
+    (title) => title !== '' && isRenamed(old, row.version, title),
+  )
+
 /** What shows that a row with another title is `old`, from the surest. An owner does not, as she has many tasks. */
 const EVIDENCE: ((old: PlanRow, row: PlanRow, certain: Pairs) => boolean)[] = [
+  isRenamedTo,
   sharing(wordsOf),
   (old, row) => old.cells.title !== '' && row.cells.title.includes(old.cells.title),
   (old, row) => old.cells.budget !== '' && old.cells.budget === row.cells.budget,
@@ -124,7 +138,7 @@ export function trailOf(base: Version, side: Version): Trail {
   const certain: Pairs = new Map()
   const guesses: Pairs = new Map()
   for (const [row, { old, by }] of matchRowsWithEvidence(rowsIn(base), rowsIn(side))) {
-    const isGuess = by === 'cells' || by === 'elimination'
+    const isGuess = by !== 'title' && by !== 'order' && (by !== 'likeness' || isRenamed(old, side, ''))
     // A sum is known by its block, and so is a row that has its block to itself.
     const isShared = (one: PlanRow): boolean => layoutOf(one) !== undefined || matesOf(one).length > 1
     const isDoubtful = isGuess && old.entry && old.kind === row.kind && [old, row].some(isShared)
@@ -133,11 +147,16 @@ export function trailOf(base: Version, side: Version): Trail {
   const taken = new Set(certain.values())
   const lost = new Set(rowsIn(base).filter((row) => row.entry && !certain.has(row)))
   const fresh = new Set(rowsIn(side).filter((row) => row.entry && !taken.has(row)))
-  const candidatesOf = (old: PlanRow): PlanRow[] => [...fresh].filter((row) => mayBecome(old, row))
+  const candidatesOf = (old: PlanRow): PlanRow[] =>
+    isRenamed(old, side, '') ? [] : [...fresh].filter((row) => mayBecome(old, row))
   for (const shows of EVIDENCE)
     for (const old of lost) {
       const row = only(candidatesOf(old), (one) => shows(old, one, certain))
-      if (!row || only([...lost], (one) => mayBecome(one, row) && shows(one, row, certain)) !== old) continue
+      if (
+        !row ||
+        only([...lost], (one) => candidatesOf(one).includes(row) && shows(one, row, certain)) !== old
+      )
+        continue
       certain.set(old, row)
       lost.delete(old)
       fresh.delete(row)

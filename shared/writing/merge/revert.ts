@@ -124,11 +124,16 @@ export function revert(target: Body, source: Body, named: Ids): Body {
     replaceNamed(ours, base, isOwn),
   )
   const restored = source.filter(isOwn)
-  return withOneHeading(keepMonthHeadings(source, withOldNumbers(body, source, ids), restored), restored)
+  return withOneHeading(
+    keepMonthHeadings(source, withOldNumbers(body, source, ids), restored),
+    source,
+    restored,
+  )
 }
 
 /** An item that took over its month's heading gives it back. */
-function withOneHeading(body: Body, restored: Body): Body {
+function withOneHeading(body: Body, source: Body, restored: Body): Body {
+  const headed = new Set(source.flatMap(({ attrs }) => ('monthHeading' in attrs ? [attrs['id']] : [])))
   const months = new Set(restored.map(({ attrs }) => attrs['months']))
   return body.map((node, index) => {
     const { months: own } = node.attrs
@@ -136,6 +141,7 @@ function withOneHeading(body: Body, restored: Body): Body {
     const first = body.slice(0, index).findLast(({ attrs }) => 'monthHeading' in attrs)
     return follows &&
       'monthHeading' in node.attrs &&
+      !headed.has(node.attrs['id']) &&
       first?.attrs['monthHeading'] === node.attrs['monthHeading']
       ? { ...node, attrs: copyValues(node.attrs, {}, ['monthHeading']) }
       : node

@@ -5,16 +5,17 @@
 import { BlockId } from '#shared/plan/ids.ts'
 import { type Conflict, createConflict, type Report } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { mapVersions, opposite, type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
+import { mapVersions, opposite, sameValue, type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { mergeDecisions } from './decisions.ts'
-import { isDerived, withBaseTotals, withDerived } from './derived.ts'
+import { isDerived, withDerived } from './derived.ts'
 import { findDeviations } from './deviations.ts'
 import { type Dispute, findDisputes, idsOfRow } from './disputes.ts'
 import { keepsProse } from './keepsProse.ts'
 import { replay } from './replay.ts'
 import { revert, revertedIds } from './revert.ts'
 import { patchBetween, rowConflict } from './rowConflicts.ts'
+import { isSettledPosition, withoutSettled } from './settled.ts'
 import { isAboutSum } from './sumChoice.ts'
 import { areTableEdits } from './tableEdits.ts'
 import { joinTwinSections } from './twinSections.ts'
@@ -38,8 +39,8 @@ export class RowMerge {
   private readonly versions: Versions<Version>
   private readonly models: readonly Version[]
   private readonly all: readonly Wanted[]
-  /** What the sides bring to a merge of words. */
-  private readonly trees: Record<Side, Tree>
+  /** What the versions bring to a merge of words. */
+  private readonly trees: Versions<Tree>
 
   /** A total or a column of row numbers is worked out again if it is right in each of the `models`. */
   constructor(versioner: Versioner, versions: Versions<Version>, models = [versions.theirs, versions.ours]) {
@@ -47,7 +48,7 @@ export class RowMerge {
     this.versions = versions
     this.models = models
     this.all = lineagesOf(versions).map((lineage) => resolve(lineage, isDerived(lineage, models)))
-    this.trees = { ours: withBaseTotals(versions, this.all), theirs: versions.theirs.tree }
+    this.trees = withoutSettled(versions, this.all)
   }
 
   /** What taking a side's edits of a dispute back covers. That may be a whole table. */
@@ -102,7 +103,7 @@ export class RowMerge {
 
   /** Merges the words again, without the edits that the disputes take back, and writes their rows. */
   private attempt(disputes: readonly Dispute[]): Report & { version: Version } {
-    const { base } = this.versions
+    const { base } = this.trees
     const taken = { ours: new Set<string>(), theirs: new Set<string>() }
     const scope = new Set<Wanted>()
     for (const dispute of disputes) {
@@ -115,9 +116,9 @@ export class RowMerge {
     }
     const without = (side: Side): Tree => {
       const tree = this.trees[side]
-      return taken[side].size === 0 ? tree : { ...tree, body: revert(tree.body, base.tree.body, taken[side]) }
+      return taken[side].size === 0 ? tree : { ...tree, body: revert(tree.body, base.body, taken[side]) }
     }
-    const { tree, ...report } = mergeTrees(base.tree, without('ours'), without('theirs'))
+    const { tree, ...report } = mergeTrees(base, without('ours'), without('theirs'))
     return { ...report, version: replay(this.versioner, this.readMerged(tree), this.all, scope) }
   }
 
@@ -181,6 +182,7 @@ export class RowMerge {
 
   /** The conflicts of the disputes whose rows were written again, and those disputes that did not come out right. */
   private check(
+    before: Version,
     version: Version,
     disputes: readonly Dispute[],
   ): { subjects: Map<Conflict, Contested>; failed: Dispute[] } {
@@ -193,17 +195,39 @@ export class RowMerge {
         ? this.contests(version, unasked)
         : undefined
       for (const row of rows) asked.add(row)
-      for (const [conflict, contested] of contests ?? []) subjects.set(conflict, contested)
+      // An item and a goal in its words may be contested by the same edits.
+      for (const [conflict, contested] of contests ?? [])
+        if (![...subjects.keys()].some(({ patch }) => sameValue(patch, conflict.patch)))
+          subjects.set(conflict, contested)
       return contests === undefined
     })
-    return { subjects, failed }
+    return {
+      subjects,
+      failed:
+        failed.length > 0 || !this.spoilsOthers(before, version, disputes)
+          ? failed
+          : disputes.filter(isReplayed),
+    }
+  }
+
+  /** Whether writing the disputes' rows gave a fault to a row that the merge of words had right. */
+  private spoilsOthers(before: Version, version: Version, disputes: readonly Dispute[]): boolean {
+    if (!disputes.some(isReplayed)) return false
+    const known = new Set([
+      ...disputes.flatMap(({ rows }) => rows),
+      ...findDeviations(this.all, before).map(({ wanted }) => wanted),
+    ])
+    return findDeviations(this.all, version).some(
+      ({ wanted, what }) => !known.has(wanted) && what !== 'wording',
+    )
   }
 
   /** `first` is the merge of the three versions' words. */
   run(first: Report & { tree: Tree }): Merged {
     const { versioner, versions, all, trees } = this
-    const mayBeTotals = first.conflicts.length > 0 && trees.ours !== versions.ours.tree
-    const words = mayBeTotals ? mergeTrees(versions.base.tree, trees.ours, trees.theirs) : first
+    const mayBeSettled =
+      first.conflicts.length > 0 && (trees.base !== versions.base.tree || trees.ours !== versions.ours.tree)
+    const words = mayBeSettled ? mergeTrees(trees.base, trees.ours, trees.theirs) : first
     const merged = this.readMerged(words.tree)
     const disputes = findDisputes({ versioner, versions, all, merged }, words.conflicts)
     for (let untried = disputes; ;) {
@@ -214,7 +238,7 @@ export class RowMerge {
       const { version, conflicts: decisions } = this.withDecisions(
         withDerived(versioner, result.version, this.models),
       )
-      const { subjects, failed } = this.check(version, disputes)
+      const { subjects, failed } = this.check(merged, version, disputes)
       for (const { ways } of failed) ways.shift()
       untried = failed
       if (failed.length > 0) continue
@@ -222,7 +246,7 @@ export class RowMerge {
         for (const conflict of this.blockConflict(version, dispute))
           subjects.set(conflict, dispute.rows.flatMap(({ contested }) => contested)[0] ?? 'what')
       const conflicts = [
-        ...result.conflicts.filter((conflict) => !isAboutSum(conflict)),
+        ...result.conflicts.filter((one) => !isAboutSum(one) && !isSettledPosition(all, version, one)),
         ...subjects.keys(),
         ...decisions,
       ]
@@ -234,7 +258,7 @@ export class RowMerge {
         tree: version.tree,
         conflicts,
         subjects,
-        isReplayed: mayBeTotals || disputes.some(isReplayed),
+        isReplayed: mayBeSettled || disputes.some(isReplayed),
         merged: count,
       }
     }

@@ -2,6 +2,7 @@
 import { type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords, similarity } from '#shared/plan/similarity.ts'
+import { PHRASES } from '#shared/reading/reader/fields/spans.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
 import { matchRows, matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
@@ -118,11 +119,31 @@ const onlyReachesElsewhere = (base: PlanRow, row: PlanRow): boolean =>
   unlabelledLine(row).includes(bareWords(withoutLabelled(sentenceIn(base).words))) &&
   unlabelledLine(base).includes(bareWords(withoutLabelled(sentenceIn(row).words)))
 
+const withoutFigures = (row: PlanRow): string => {
+  const words = withoutLabelled(sentenceIn(row).words)
+  const rest = PHRASES.due(words).reduceRight(
+    (text, { start, end }) => text.slice(0, start) + text.slice(end),
+    words,
+  )
+  return bareWords(rest).replace(/[\d一二两三四五六七八九十]/gu, '')
+}
+
+const targetsBeside = ({ version, block }: PlanRow): string =>
+  rowsIn(version)
+    .flatMap((one) => (one.block === block ? one.cells.target : []))
+    .join()
+
+/** A sentence may have the target of a goal inside it, or a date that a label has since replaced. */
+const onlyHasOtherValues = (base: PlanRow, row: PlanRow): boolean =>
+  (base.cells.time !== row.cells.time || targetsBeside(base) !== targetsBeside(row)) &&
+  withoutFigures(base) === withoutFigures(row)
+
 const isReworded = (base: PlanRow, row: PlanRow): boolean =>
   isTouched(base, row) &&
   sentenceIn(base).words !== sentenceIn(row).words &&
   sentenceIn(base).gist !== sentenceIn(row).gist &&
-  !onlyReachesElsewhere(base, row)
+  !onlyReachesElsewhere(base, row) &&
+  !onlyHasOtherValues(base, row)
 
 const hasOtherValue = (base: PlanRow | undefined, row: PlanRow, field: FieldName): boolean =>
   base === undefined || !hasSameValue(base, row, field)
@@ -140,22 +161,14 @@ const allFrom = (row: PlanRow | undefined): Pick<Wanted, 'model' | 'values'> => 
 /** A sentence that is less like its earlier self is another name for the row. */
 const MIN_REWORDED = 0.5
 
-/** Words that were added to one name do not belong to another, nor to words that replaced their neighbours. */
+/** Words that were added to one name do not belong to another, nor beside other new words. */
 function areTwoNames(old: string, ours: string, theirs: string): boolean {
   if (ours === old || theirs === old || ours === theirs) return false
   if ([ours, theirs].some((name) => similarity(name, old) < MIN_REWORDED)) return true
-  const others = editsBetween(old, theirs)
-  return editsBetween(old, ours).some((a) =>
-    others.some(
-      (b) =>
-        a.from <= b.to &&
-        b.from <= a.to &&
-        a.insert !== b.insert &&
-        a.insert !== '' &&
-        b.insert !== '' &&
-        (a.from < a.to || b.from < b.to),
-    ),
+  const [own = [], others = []] = [ours, theirs].map((name) =>
+    editsBetween(old, name).filter(({ insert }) => insert !== ''),
   )
+  return own.some((a) => others.some((b) => a.from <= b.to && b.from <= a.to && a.insert !== b.insert))
 }
 
 /** The sentence with both sides' words; null if they changed the same ones, and undefined if neither reworded it. */
@@ -237,7 +250,14 @@ function cellsOf(wanted: Wanted, row: PlanRow): Cells {
  * Finds wanted rows in a text, which may still have a row as one version had it. All titles are tried before any guess.
  * A row that is to be gone is found only by its title, and a new one by that or a like one.
  */
-export function locate(all: readonly Wanted[], version: Version): Map<Wanted, PlanRow> {
+export const locate = (all: readonly Wanted[], version: Version): ReadonlyMap<Wanted, PlanRow> =>
+  locatedIn(all)(version)
+
+const locatedIn = memoizeWeak((all: readonly Wanted[]) =>
+  memoizeWeak((version: Version) => search(all, version)),
+)
+
+function search(all: readonly Wanted[], version: Version): Map<Wanted, PlanRow> {
   const found = new Map<Wanted, PlanRow>()
   const left = new Set(rowsIn(version))
   for (const weakest of ['title', 'elimination'] as const)

@@ -58,7 +58,7 @@ function addUnseen(expected: Expected, id: string, side: Version, other: Version
   for (const field of new Set(editsOf(other, id).flatMap(fieldsOf))) {
     const value = changes[field]
     if (side.view.get(id)?.values[field] !== undefined || field === 'counted') continue
-    if (own.includes(field)) expected.doubts.add(id)
+    if (own.includes(field)) expected.doubts.add(expected.doubts.has(id) ? `${id}: ${field}` : id)
     else if (value && (field === 'owners' || field === 'budget')) expected.unseen.push(value)
   }
 }
@@ -78,6 +78,13 @@ function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs
   // Typing a budget counts it, which may go against the other member's decision.
   const isRecounted =
     differ.includes('counted') && !differ.includes('budget') && !(decides(ours) && decides(theirs))
+  // A rate stays in the sentence beside a new budget, so counting it makes it a cost with the row's name.
+  const keepsRate = (side: Version, changes: Values): boolean =>
+    !!changes.budget &&
+    old.values.counted === 'open' &&
+    side.text.blocks.some(({ text }) => /每人.*\d+元（/u.test(text))
+  if ((decides(ours) && keepsRate(theirs, other)) || (decides(theirs) && keepsRate(ours, mine)))
+    expected.unjudged.add(`${id} #2`)
   if (isSumGone || isRecounted) for (const set of [expected.doubts, expected.unjudged]) set.add(id)
   else
     for (const field of differ)

@@ -1,0 +1,63 @@
+/** What the rows settle is kept out of the merge of words, where it would be a conflict that may take in a neighbour. */
+import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
+import { idsOf, type Node, type Versions } from '#shared/text/merge/node.ts'
+import type { Tree } from '#shared/text/merge/tree.ts'
+import { NODES } from '#shared/text/schema.ts'
+import { missingMoves } from './order.ts'
+import { isTable } from './revert.ts'
+import type { PlanRow } from './rows.ts'
+import { blockIn, type Version } from './version.ts'
+import { isTotal, locate, type Wanted } from './wanted.ts'
+
+/** A total's block without its figure. */
+function aroundSum({ version, block, sum }: PlanRow): string {
+  const text = blockIn(version).get(block)?.text ?? ''
+  return sum ? text.slice(0, sum.words.start) + text.slice(sum.words.end) : text
+}
+
+/** Our text without our figures in the totals that both sides changed. */
+function withBaseTotals({ base, ours }: Versions<Version>, all: readonly Wanted[]): Tree {
+  const ids = all.filter(isTotal).flatMap(({ base: old, ours: own, theirs }) => {
+    if (!old || !own || !theirs || own.block !== old.block || aroundSum(own) !== aroundSum(old)) return []
+    return [own, theirs].every(({ cells }) => cells.budget !== old.cells.budget) ? old.block : []
+  })
+  if (ids.length === 0) return ours.tree
+  const within = (nodes: readonly Node[]): Node[] => nodes.flatMap((node) => [node, ...within(node.children)])
+  const old = new Map(within(base.tree.body).map((node) => [`${node.type} ${idsOf(node)[0]}`, node]))
+  const restored = (node: Node): Node => {
+    const [id = ''] = isTable(node) || node.type === NODES.tableRow ? [] : idsOf(node)
+    const twin = ids.some((one) => one === id) ? old.get(`${node.type} ${id}`) : undefined
+    if (twin) return { ...twin, attrs: node.attrs }
+    return node.children.length === 0 ? node : { ...node, children: node.children.map(restored) }
+  }
+  return { ...ours.tree, body: ours.tree.body.map(restored) }
+}
+
+/** The base without the blocks of rows that both sides deleted. A side's new block there would count as an edit. */
+function withoutDeletedByBoth({ base, ours, theirs }: Versions<Version>, all: readonly Wanted[]): Tree {
+  const gone = new Set<unknown>(
+    all.flatMap((one) => (one.base && !one.ours && !one.theirs ? one.base.block : [])),
+  )
+  const isGone = (node: Node): boolean => {
+    const [id = ''] = isTable(node) ? [] : idsOf(node)
+    return gone.has(id) && !blockIn(ours).has(id) && !blockIn(theirs).has(id)
+  }
+  const body = gone.size > 0 ? base.tree.body.filter((node) => !isGone(node)) : base.tree.body
+  return body.length === base.tree.body.length ? base.tree : { ...base.tree, body }
+}
+
+export const withoutSettled = (versions: Versions<Version>, all: readonly Wanted[]): Versions<Tree> => ({
+  base: withoutDeletedByBoth(versions, all),
+  ours: withBaseTotals(versions, all),
+  theirs: versions.theirs.tree,
+})
+
+/** Whether a conflict only asks where an item stands, though each month has the order that both sides gave it. */
+export const isSettledPosition = (
+  all: readonly Wanted[],
+  version: Version,
+  { kind, block }: Conflict,
+): boolean =>
+  kind === 'position' &&
+  blockIn(version).get(block ?? '')?.kind === 'monthlyItem' &&
+  missingMoves(all, locate(all, version)).length === 0
