@@ -85,7 +85,11 @@ export const sentenceIn = memoizeWeak(
     return {
       words,
       gist: bareWords(rest),
-      name: rest.split(/[，,]/u).map(bareWords).find(Boolean) ?? '',
+      name:
+        rest
+          .split(/[，,（(]/u)
+          .map(bareWords)
+          .find(Boolean) ?? '',
       values,
     }
   },

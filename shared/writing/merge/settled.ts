@@ -4,6 +4,7 @@ import { idsOf, type Node, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { missingMoves } from './order.ts'
+import { reshapedIds } from './reshaped.ts'
 import { isTable } from './revert.ts'
 import type { PlanRow } from './rows.ts'
 import { blockIn, type Version } from './version.ts'
@@ -38,11 +39,14 @@ function withoutDeletedByBoth({ base, ours, theirs }: Versions<Version>, all: re
   const gone = new Set<unknown>(
     all.flatMap((one) => (one.base && !one.ours && !one.theirs ? one.base.block : [])),
   )
-  const isGone = (node: Node): boolean => {
-    const [id = ''] = isTable(node) ? [] : idsOf(node)
-    return gone.has(id) && !blockIn(ours).has(id) && !blockIn(theirs).has(id)
-  }
-  const body = gone.size > 0 ? base.tree.body.filter((node) => !isGone(node)) : base.tree.body
+  if (gone.size === 0) return base.tree
+  const sides = [ours.tree.body, theirs.tree.body]
+  const kept = new Set(
+    sides.flatMap((side) => [...side.flatMap(idsOf), ...reshapedIds(base.tree.body, side)]),
+  )
+  const body = base.tree.body.filter(
+    (node) => isTable(node) || !gone.has(idsOf(node)[0]) || idsOf(node).some((id) => kept.has(id)),
+  )
   return body.length === base.tree.body.length ? base.tree : { ...base.tree, body }
 }
 
