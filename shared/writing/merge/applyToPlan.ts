@@ -1,5 +1,6 @@
 /** Applies earlier changes to today's plan: a suggestion, a restored passage, a set-aside edit or a conflict's choice. */
 import type { Sum } from '#shared/plan/plan.ts'
+import { isRejection } from '#shared/plan/verdicts.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { findBlocks } from '#shared/text/merge/applying/findBlocks.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
@@ -12,7 +13,6 @@ import {
   sameList,
   sameNode,
   textOf,
-  type Versions,
 } from '#shared/text/merge/node.ts'
 import { type Body, hasId, isHeading, levelOf, until } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
@@ -67,12 +67,12 @@ function isWhole(change: Change, body: Body): boolean {
   return change.cell !== null || findBlocks(body, change).blocks.every((node) => hasId(node, ids))
 }
 
-/** The three versions of a merge; undefined if today's text is the change's own base, or that cannot be rebuilt. */
+/** The text that the changes were made for, and what they make of it; undefined if today's text is the change's own base, or that cannot be rebuilt. */
 function versionsOf(
   changes: readonly Change[],
   today: Version,
   versioner: Versioner,
-): Versions<Version> | undefined {
+): { base: Version; ours: Version } | undefined {
   const { body } = today.tree
   const known = changes.reduce((text, change) => asKnownTo(change, withoutTwinSection(change, text)), body)
   if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
@@ -83,7 +83,14 @@ function versionsOf(
   )
   if (!('body' in wanted)) return undefined
   const [base, ours] = withRenames(changes, old, versioner.withBody(today, wanted.body))
-  return { base, ours, theirs: today }
+  return { base, ours }
+}
+
+/** A change makes no decisions, so a row that no longer counts is a colleague's doing. */
+function withoutRejections(version: Version): Version {
+  const all = Object.entries(version.verdicts)
+  const kept = all.filter(([key, verdict]) => !isRejection(key, verdict))
+  return kept.length === all.length ? version : { ...version, verdicts: Object.fromEntries(kept) }
 }
 
 /** Of two total budgets the reader counts neither. */
@@ -109,8 +116,9 @@ export function applyToPlan(changes: readonly Change[], current: Tree): PlanChan
   const today = versioner.read(current)
   const known = versionsOf(changes, today, versioner)
   if (words.outcome === 'unchanged' && !known) return { outcome: 'unchanged', tree: current }
-  const versions = known ?? { base: today, ours: versioner.read(written), theirs: today }
-  const { base, ours } = versions
+  const base = withoutRejections(known?.base ?? today)
+  const ours = withoutRejections(known?.ours ?? versioner.read(written))
+  const versions = { base, ours, theirs: today }
   const report = { conflicts: [], merged: 0, tree: written }
   const force = (): Tree =>
     new RowMerge(versioner, { base, ours: today, theirs: ours }, [today]).run(report).tree
