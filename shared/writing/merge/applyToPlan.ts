@@ -3,22 +3,14 @@ import type { Sum } from '#shared/plan/plan.ts'
 import { isRejection } from '#shared/plan/verdicts.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { findBlocks } from '#shared/text/merge/applying/findBlocks.ts'
-import { copyValues } from '#shared/text/merge/attributes.ts'
 import { describe, type Report } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import {
-  changedKeys,
-  idsOf,
-  type Node,
-  sameList,
-  sameNode,
-  textOf,
-} from '#shared/text/merge/node.ts'
-import { type Body, hasId, isHeading, levelOf, until } from '#shared/text/merge/outline.ts'
+import { changedKeys, idsOf, sameList, sameNode, type Versions } from '#shared/text/merge/node.ts'
+import { type Body, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
+import { knownText } from './knownText.ts'
 import { versionerFor } from './mergePlans.ts'
-import { blockIdsOf, isTable, withRowsOf } from './revert.ts'
 import { RowMerge } from './rowMerge.ts'
 import { withoutMovedTasks, withRenames } from './tasksInCells.ts'
 import type { Version, Versioner } from './version.ts'
@@ -28,62 +20,28 @@ export type PlanChange =
   /** As in `ChangeResult`: something is in the way, and `forced` is the plan if the change overrides it. */
   | { outcome: 'missing' | 'changed'; current: string; forced: Tree | null }
 
-/** Today's text with the change's own blocks as it knew them. Its other blocks stand in for those that it did not store. */
-function asKnownTo({ cell, from }: Pick<Change, 'cell' | 'from'>, body: Body): Body {
-  if (cell !== null)
-    return body.map((node) =>
-      node.attrs['id'] === cell
-        ? { ...node, children: from }
-        : { ...node, children: asKnownTo({ cell, from }, node.children) },
-    )
-  const known = new Map(from.flatMap((node) => blockIdsOf(node).map((id) => [id, node])))
-  return body.map((node): Node => {
-    const [old] = blockIdsOf(node).flatMap((id) => known.get(id) ?? [])
-    if (old === undefined || old.type !== node.type) return node
-    if (isTable(node)) return withRowsOf(node, old)
-    return { ...old, attrs: copyValues(old.attrs, node.attrs, ['monthHeading', 'number']) }
-  })
-}
-
-/** Today's text without a section that a colleague began meanwhile under the very heading that the change adds. */
-function withoutTwinSection({ from, to: [heading], places = [] }: Change, body: Body): Body {
-  if (from.length > 0 || heading === undefined || !isHeading(heading)) return body
-  const neighbours = places.flatMap(({ above, below }) => [...above, ...below])
-  const isTwin = (node: Node): boolean =>
-    levelOf(node) === levelOf(heading) &&
-    textOf(node) === textOf(heading) &&
-    !hasId(node, [...neighbours, ...idsOf(heading)])
-  const start = body.findIndex(isTwin)
-  const own = until(
-    body.slice(start + 1),
-    (node) => levelOf(node) <= levelOf(heading) || hasId(node, neighbours),
-  )
-  return start < 0 ? body : body.toSpliced(start, own.length + 1)
-}
-
 /** False if a split or a join has given the change's words to other blocks. Only the merge of words can follow those. */
 function isWhole(change: Change, body: Body): boolean {
   const ids = [...change.from, ...change.to].flatMap(idsOf)
   return change.cell !== null || findBlocks(body, change).blocks.every((node) => hasId(node, ids))
 }
 
-/** The text that the changes were made for, and what they make of it; undefined if today's text is the change's own base, or that cannot be rebuilt. */
+/** The three versions of a merge; undefined if today's text is the change's own base, or that cannot be rebuilt. */
 function versionsOf(
   changes: readonly Change[],
   today: Version,
   versioner: Versioner,
-): { base: Version; ours: Version } | undefined {
+): Versions<Version> | undefined {
   const { body } = today.tree
-  const known = changes.reduce((text, change) => asKnownTo(change, withoutTwinSection(change, text)), body)
+  const known = changes.reduce((text, change) => knownText(change, text), body)
   if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
-  const old = withoutMovedTasks(changes, versioner.withBody(today, known), today, versioner)
+  const base = withoutMovedTasks(changes, versioner.withBody(today, known), today, versioner)
   const wanted = applyChanges(
     changes.map((change) => ({ ...change, isContested: false })),
-    old.tree.body,
+    base.tree.body,
   )
   if (!('body' in wanted)) return undefined
-  const [base, ours] = withRenames(changes, old, versioner.withBody(today, wanted.body))
-  return { base, ours }
+  return withRenames(changes, { base, ours: versioner.withBody(today, wanted.body), theirs: today })
 }
 
 /** A change makes no decisions, so a row that no longer counts is a colleague's doing. */
@@ -118,10 +76,10 @@ export function applyToPlan(changes: readonly Change[], current: Tree): PlanChan
   if (words.outcome === 'unchanged' && !known) return { outcome: 'unchanged', tree: current }
   const base = withoutRejections(known?.base ?? today)
   const ours = withoutRejections(known?.ours ?? versioner.read(written))
-  const versions = { base, ours, theirs: today }
+  const theirs = known?.theirs ?? today
   const report = { conflicts: [], merged: 0, tree: written }
   const force = (): Tree =>
-    new RowMerge(versioner, { base, ours: today, theirs: ours }, [today]).run(report).tree
+    new RowMerge(versioner, { base, ours: theirs, theirs: ours }, [theirs]).run(report).tree
   const mergeWords = (): Report & { tree: Tree } => {
     if ('body' in words && base.tree.body.length === current.body.length) return report
     const merged = mergeTrees(base.tree, ours.tree, current)
@@ -130,18 +88,23 @@ export function applyToPlan(changes: readonly Change[], current: Tree): PlanChan
   }
 
   const isContested = changes.some((change) => change.isContested)
-  if (!('body' in words) && (!known || isContested || words.outcome === 'missing'))
-    return { ...words, forced: force() }
-  const { tree, conflicts, subjects, isReplayed } = new RowMerge(versioner, versions, [today]).run(
-    mergeWords(),
-  )
+  // Words that are gone from a cell may be in another.
+  const isGone = words.outcome === 'missing' && changes.every(({ tasks }) => tasks === undefined)
+  if (!('body' in words) && (!known || isContested || isGone)) return { ...words, forced: force() }
+  const { tree, conflicts, subjects, isReplayed } = new RowMerge(versioner, { base, ours, theirs }, [
+    theirs,
+  ]).run(mergeWords())
   const stated = today.text.plan.budget?.stated
   if (stated && changes.every(({ from }) => from.length === 0) && displaces(versioner.read(tree), stated))
     return { outcome: 'changed', current: stated.quote, forced: tree }
   if (conflicts.length === 0 && ('body' in words || isReplayed))
     return { outcome: isSameTree(tree, current) ? 'unchanged' : 'applied', tree }
-  const isGone = conflicts.some((conflict) => subjects.get(conflict) === 'row' && conflict.theirs === '')
-  if (isGone) return { outcome: 'missing', current: '', forced: null }
-  const inTheWay = 'body' in words ? describe(conflicts.flatMap(({ patch }) => patch.from)) : words.current
-  return { outcome: 'changed', current: inTheWay, forced: force() }
+  if (conflicts.some((conflict) => subjects.get(conflict) === 'row' && conflict.theirs === ''))
+    return { outcome: 'missing', current: '', forced: null }
+  if (!('body' in words)) return { ...words, forced: force() }
+  return {
+    outcome: 'changed',
+    current: describe(conflicts.flatMap(({ patch }) => patch.from)),
+    forced: force(),
+  }
 }

@@ -4,7 +4,7 @@
  */
 import { quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { matchRows, matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
-import { at, type Node, ownText } from '#shared/text/merge/node.ts'
+import { mapVersions, type Node, ownText, type Versions } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Operation } from '../operations.ts'
@@ -69,10 +69,11 @@ export function withoutMovedTasks(
 function withFirstCharacter(nodes: Body, { block, entry }: PlanRow, id: number): Body {
   let offset = entry ? quoteSpan(entry).start : 0
   const marked = (line: Node): Node => {
-    const { length } = ownText(line)
-    const text = Array.from({ length }, (_, at) => (at === offset ? id : (line.source?.text[at] ?? NaN)))
+    const [at, { length }] = [offset, ownText(line)]
     offset -= length && length + 1
-    return { ...line, source: { element: NaN, text } }
+    if (at < 0 || at >= length) return line
+    const { element = id, text = Array<number>(length).fill(NaN) } = line.source ?? {}
+    return { ...line, source: { element, text: text.with(at, id) } }
   }
   const visit = (node: Node): Node =>
     blockIdsOf(node).includes(block)
@@ -81,24 +82,23 @@ function withFirstCharacter(nodes: Body, { block, entry }: PlanRow, id: number):
   return nodes.map(visit)
 }
 
-/** A stored change has no Yjs ids, by which a merge knows a renamed task. This gives it one that both versions share. */
-export function withRenames(changes: readonly Change[], base: Version, ours: Version): [Version, Version] {
-  const pairs = changes.flatMap((change) =>
-    (change.tasks?.renamed ?? []).flatMap(({ from, to }) => {
-      const [before, after] = [
-        tasksOf(change, base).own.filter(({ cells }) => cells.title === from),
-        tasksOf(change, ours).own.filter(({ cells }) => cells.title === to),
-      ]
-      return before.length === 1 && after.length === 1 ? [[...before, ...after]] : []
-    }),
+/** The one task with this title in a change's cells. */
+function taskNamed(title: string, change: Change, version: Version): PlanRow | undefined {
+  const [row, other] = tasksOf(change, version).own.filter(({ cells }) => cells.title === title)
+  return other === undefined ? row : undefined
+}
+
+/** A stored change has no Yjs ids, by which a merge knows a renamed task. This gives it one that all versions share. */
+export function withRenames(changes: readonly Change[], versions: Versions<Version>): Versions<Version> {
+  const renames = changes.flatMap((change) =>
+    (change.tasks?.renamed ?? []).map((titles) => ({ change, ...titles })),
   )
-  const marked = (version: Version, side: number): Version => {
-    const rows = pairs.map((pair) => at(pair, side))
-    const body = rows.reduce(
-      (nodes, row, index) => withFirstCharacter(nodes, row, -1 - index),
-      version.tree.body,
-    )
+  if (renames.length === 0) return versions
+  return mapVersions(versions, (version) => {
+    const body = renames.reduce((nodes, { change, from, to }, index) => {
+      const row = taskNamed(from, change, version) ?? taskNamed(to, change, version)
+      return row ? withFirstCharacter(nodes, row, -1 - index) : nodes
+    }, version.tree.body)
     return { ...version, tree: { ...version.tree, body } }
-  }
-  return pairs.length > 0 ? [marked(base, 0), marked(ours, 1)] : [base, ours]
+  })
 }

@@ -41,6 +41,13 @@ function strays({ change, blocks, merged }: Trial, asksToMove: Moves, hasMoved: 
   })
   // A phrase that the change does not know is a colleague's. It may go along with others of its block.
   const sources = new Set(phrases.filter(({ isAsked }) => isAsked).map(({ was }) => was))
+  // So may all of a block's, if the change moves that very block.
+  for (const block of blocks) {
+    const [old, wanted] = [change.from, change.to].map((nodes) =>
+      nodes.find((node) => hasId(node, idsOf(block))),
+    )
+    if (old && wanted && hasId(block, change.move) && asksToMove(old, wanted)) sources.add(block)
+  }
   return phrases.some(({ was, now, isAsked = sources.has(was) }) => hasMoved(was, now) && !isAsked)
 }
 

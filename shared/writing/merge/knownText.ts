@@ -1,0 +1,66 @@
+/** Rebuilds the text that a change was made for. Today's other blocks stand in for those that it did not store. */
+import { plainNodes } from '#shared/text/merge/applying/plainPatch.ts'
+import { withText } from '#shared/text/merge/applying/withText.ts'
+import { copyValues } from '#shared/text/merge/attributes.ts'
+import { HARD_BREAK, idsOf, type Node, ownText, textOf } from '#shared/text/merge/node.ts'
+import { type Body, hasId, isHeading, levelOf, until } from '#shared/text/merge/outline.ts'
+import type { Change } from '#shared/text/merge/storedChange.ts'
+import { blockIdsOf, isTable, withRowsOf } from './revert.ts'
+
+/** Today's version of the child at `index` of a stored table, row or cell. A cell's paragraphs may have no ids. */
+function twinIn(now: Node, old: Node, index: number): Node | undefined {
+  const ids = old.children.slice(index, index + 1).flatMap(idsOf)
+  if (ids.length > 0) return now.children.find((child) => hasId(child, ids))
+  return old.children.length === now.children.length ? now.children[index] : undefined
+}
+
+/** A suggestion stores no formats, so today's would count as a colleague's edits. A correction does, as it sets a value. */
+function withFormatsOf(now: Node | undefined, old: Node): Node {
+  if (now?.type !== old.type) return old
+  const stored = plainNodes([{ ...now, children: [] }], undefined, [now.type])[0]?.attrs ?? now.attrs
+  const formats = Object.entries(now.attrs).filter(([name]) => !(name in stored) && !name.startsWith('fix'))
+  const isPlain = old.runs.length > 0 && old.runs.every(({ marks }) => marks === '' || marks === HARD_BREAK)
+  return {
+    ...old,
+    attrs: { ...Object.fromEntries(formats), ...old.attrs },
+    runs: isPlain ? withText(now, ownText(old)).runs : old.runs,
+    children: old.children.map((child, index) => withFormatsOf(twinIn(now, old, index), child)),
+  }
+}
+
+/** Today's text with the change's own blocks as it knew them. */
+function asKnownTo({ cell, from }: Pick<Change, 'cell' | 'from'>, body: Body): Body {
+  if (cell !== null)
+    return body.map((node) =>
+      node.attrs['id'] === cell
+        ? withFormatsOf(node, { ...node, children: from })
+        : { ...node, children: asKnownTo({ cell, from }, node.children) },
+    )
+  const known = new Map(from.flatMap((node) => blockIdsOf(node).map((id) => [id, node])))
+  return body.map((node): Node => {
+    const [old] = blockIdsOf(node).flatMap((id) => known.get(id) ?? [])
+    if (old === undefined || old.type !== node.type) return node
+    const formatted = withFormatsOf(node, old)
+    if (isTable(node)) return withRowsOf(node, formatted)
+    return { ...formatted, attrs: copyValues(formatted.attrs, node.attrs, ['monthHeading', 'number']) }
+  })
+}
+
+/** Today's text without a section that a colleague began meanwhile under the very heading that the change adds. */
+function withoutTwinSection({ from, to: [heading], places = [] }: Change, body: Body): Body {
+  if (from.length > 0 || heading === undefined || !isHeading(heading)) return body
+  const neighbours = places.flatMap(({ above, below }) => [...above, ...below])
+  const isTwin = (node: Node): boolean =>
+    levelOf(node) === levelOf(heading) &&
+    textOf(node) === textOf(heading) &&
+    !hasId(node, [...neighbours, ...idsOf(heading)])
+  const start = body.findIndex(isTwin)
+  const own = until(
+    body.slice(start + 1),
+    (node) => levelOf(node) <= levelOf(heading) || hasId(node, neighbours),
+  )
+  return start < 0 ? body : body.toSpliced(start, own.length + 1)
+}
+
+export const knownText = (change: Change, body: Body): Body =>
+  asKnownTo(change, withoutTwinSection(change, body))
