@@ -34,7 +34,13 @@ export function keepMonthHeadings(current: Body, result: Body, written: Body): B
     first = undefined
   }
   const months = new Set(written.map(monthsOf))
-  for (const position of body.keys())
-    if (months.has(monthsOf(body[position]))) liftMonthHeading(body, position)
+  // A text may repeat a month's heading, and those words stay.
+  const repeated = new Set(
+    current.flatMap((node, index) =>
+      'monthHeading' in node.attrs && monthsOf(current[index - 1]) === monthsOf(node) ? node.attrs['id'] : [],
+    ),
+  )
+  for (const [position, node] of body.entries())
+    if (months.has(monthsOf(node)) && !repeated.has(node.attrs['id'])) liftMonthHeading(body, position)
   return body
 }

@@ -1,0 +1,237 @@
+/** Suggestions and conflicts' choices that meet a table which has changed since. */
+import { expect, test } from 'vitest'
+import type * as Y from 'yjs'
+import { draftEvents } from '#shared/documents/review/draft.ts'
+import { INITIAL_STATE } from '#shared/record/reduce.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
+import { applySuggestion } from '#shared/writing/merge/accept.ts'
+import { fork } from '../../harness/merge/replicas.ts'
+import { testId } from '../../harness/ids.ts'
+import { linesIn, planOf, tableOf } from '../../harness/operations.ts'
+import { type Base, baseOf } from '../../harness/rows/base.ts'
+import { type Edit, edited, type SetField, startOf, type Version } from '../../harness/rows/member.ts'
+import { acceptLate, chooseMine, mergeOnReturn } from '../../harness/rows/product.ts'
+import { TOTAL, viewOf } from '../../harness/rows/view.ts'
+
+const set = (id: string, field: SetField, words: string): Edit => ({
+  id,
+  type: 'set',
+  field,
+  words,
+  value: field === 'budget' ? words.replace(/\D/gu, '') : words,
+})
+const move = (id: string, month: number): Edit => ({ id, type: 'move', month })
+const rename = (id: string, word: string): Edit => ({ id, type: 'rename', words: `举办${word}`, word })
+const remove = (id: string): Edit => ({ id, type: 'delete' })
+const total = (words: string): Edit => ({ id: TOTAL, type: 'total', words, value: words.replace(/\D/gu, '') })
+
+/** The rows are known by these words of their titles. */
+function planWith(text: string, ...words: string[]): Base {
+  const base = baseOf(planOf(text))
+  const names = words.map((word) => ({ id: word, word }))
+  return { ...base, names, view: viewOf(base.text, names) }
+}
+
+const after = (base: Base, client: number, edits: Edit[], isWordsOnly = false): Y.Doc =>
+  edits.reduce(
+    (before: Version, edit) => {
+      const next = edited(base, before, edit, isWordsOnly)
+      if (typeof next === 'string') throw new Error(`${JSON.stringify(edit)} is ${next}`)
+      return next
+    },
+    startOf(base, client),
+  ).doc
+
+function accepted(base: Base, theirs: Edit[], suggested: Edit[]): { outcomes: string[]; lines: string[] } {
+  const doc = after(base, 2, theirs)
+  const outcomes = acceptLate(base.doc, after(base, 3, suggested, true), doc).map(({ outcome }) => outcome)
+  return { outcomes, lines: linesIn(base.read(doc)).slice(1) }
+}
+
+const schedule = (...rows: string[]): string => `## 一、月程安排${tableOf('时间|工作安排', ...rows)}`
+const HEADER = '时间|工作安排'
+const CELLS = planWith(
+  schedule('5月|1.评选先进班组；2.举办合唱比赛；3.检查食堂卫生', '9月|1.看望退休教师'),
+  ...['先进班组', '合唱比赛', '食堂卫生'],
+)
+
+test('a suggested budget follows its task into another month’s cell', () => {
+  expect(accepted(CELLS, [move('合唱比赛', 9)], [set('合唱比赛', 'budget', '650元')])).toEqual({
+    outcomes: ['applied'],
+    lines: [
+      HEADER,
+      '5月|1.评选先进班组；2.检查食堂卫生',
+      '9月|1.看望退休教师；2.举办合唱比赛（经费：650元）',
+    ],
+  })
+})
+
+test('a suggested deletion asks if its task has moved to another cell', () => {
+  expect(accepted(CELLS, [move('合唱比赛', 9)], [remove('合唱比赛')]).outcomes).toEqual(['changed'])
+})
+
+test('a budget for a deleted task does not go to its namesake in another month', () => {
+  const base = planWith(schedule('5月|1.评选先进班组；2.检查食堂卫生', '9月|1.看望退休教师；2.检查食堂卫生'))
+  const { id = testId(), text = '' } = base.text.blocks.find((block) => block.text.includes('班组')) ?? {}
+  const retyped = (client: number, from: number, words: string): Y.Doc => {
+    const doc = fork(client, base.doc)
+    applyToDoc(
+      doc,
+      { steps: [{ type: 'edit', block: id, from, to: text.length, text: words }], verdicts: {} },
+      testId,
+    )
+    return doc
+  }
+  const doc = retyped(2, text.indexOf('；'), '')
+  expect(acceptLate(base.doc, retyped(3, text.length, '（经费：650元）'), doc)).toEqual([
+    { outcome: 'missing' },
+  ])
+  expect(linesIn(base.read(doc)).join()).not.toContain('650')
+})
+
+test('a suggestion of an earlier release, which does not know the namesakes, stays in its cell', () => {
+  const draft = {
+    id: 'draft',
+    base: readTree(CELLS.doc).body,
+    doc: after(CELLS, 3, [set('合唱比赛', 'budget', '650元')], true),
+  }
+  const stored = draftEvents(draft, CELLS.doc, INITIAL_STATE, 'author').map(({ body }) => ({
+    ...body,
+    base: body.base && { ...body.base, tasks: undefined },
+  }))
+  const doc = after(CELLS, 2, [move('合唱比赛', 9)])
+  expect(stored.map((one) => applySuggestion(doc, one))).toEqual([{ outcome: 'missing' }])
+})
+
+test('a suggested name for a cell’s last task keeps a colleague’s budget', () => {
+  const { lines } = accepted(CELLS, [set('食堂卫生', 'budget', '650元')], [rename('食堂卫生', '棋赛')])
+  expect(lines).toContain('5月|1.评选先进班组；2.举办合唱比赛；3.举办棋赛（经费：650元）')
+})
+
+test('a new task in the place of a deleted one does not get its budget', () => {
+  const added: Edit = {
+    id: '棋赛',
+    type: 'add',
+    kind: 'monthlyItem',
+    words: '举办棋赛',
+    near: '合唱比赛',
+    month: 5,
+  }
+  const { outcomes, lines } = accepted(
+    CELLS,
+    [set('食堂卫生', 'budget', '650元')],
+    [remove('食堂卫生'), added],
+  )
+  expect(outcomes).toEqual(['changed'])
+  expect(lines).toContain('5月|1.评选先进班组；2.举办合唱比赛；3.检查食堂卫生（经费：650元）')
+})
+
+test('deleting a cell’s first task is one suggestion with the other tasks’ numbers', () => {
+  const { outcomes, lines } = accepted(CELLS, [], [remove('先进班组')])
+  expect(outcomes).toEqual(['applied'])
+  expect(lines).toContain('5月|1.举办合唱比赛；2.检查食堂卫生')
+})
+
+test('a label that a neighbour has got meanwhile is no obstacle', () => {
+  const base = planWith('## 一、工作目标\n建成母婴室2间；培训班组长60人；评选先进5名。', '母婴室', '班组长')
+  expect(accepted(base, [set('母婴室', 'owners', '马超')], [set('班组长', 'owners', '林娟')])).toEqual({
+    outcomes: ['applied'],
+    lines: ['建成母婴室2间（负责人：马超）；培训班组长60人（负责人：林娟）；评选先进5名。'],
+  })
+})
+
+const MONTHS = planWith(
+  '## 一、月程安排\n3月：\n1、召开职代会\n5月：\n1、检查食堂卫生\n2、举办合唱比赛',
+  '食堂卫生',
+)
+
+test('an item’s new month and day are one suggestion', () => {
+  const { outcomes, lines } = accepted(MONTHS, [], [set('食堂卫生', 'time', '3月12日')])
+  expect(outcomes).toEqual(['applied'])
+  expect(lines.slice(0, 3)).toEqual(['3月：', '1、召开职代会', '2、检查食堂卫生（时间：3月12日）'])
+})
+
+test('an item moves although a colleague has given it another name', () => {
+  const { outcomes, lines } = accepted(MONTHS, [rename('食堂卫生', '象棋友谊赛')], [move('食堂卫生', 3)])
+  expect(outcomes).toEqual(['applied'])
+  expect(lines.slice(0, 3)).toEqual(['3月：', '1、召开职代会', '2、举办象棋友谊赛'])
+})
+
+test('a total and a row number are no suggestions, and follow', () => {
+  const rows = tableOf('序号|项目|金额（元）', '1|图书|800', '2|球拍|450', '3|奖状|100', '|合计|1350')
+  const base = planWith(`## 一、经费预算${rows}`, '图书', '球拍')
+  expect(accepted(base, [set('球拍', 'budget', '500')], [remove('图书')])).toEqual({
+    outcomes: ['applied'],
+    lines: ['序号|项目|金额（元）', '1|球拍|500', '2|奖状|100', '|合计|600'],
+  })
+})
+
+test('a second total budget asks, also above costs that have a total', () => {
+  const base = planWith('## Budget\nBooks: £80\nBats: £45\nTotal: £125')
+  const { outcomes, lines } = accepted(base, [total('£900')], [total('£750')])
+  expect(outcomes).toEqual(['changed'])
+  expect(lines.join()).not.toContain('750')
+})
+
+test('a goal that was made a cost stays one when its neighbour is renamed', () => {
+  const base = planWith('## 一、工作目标\n建成母婴室2间，培训班组长60人。', '母婴室', '班组长')
+  const theirs: Edit[] = [
+    set('母婴室', 'budget', '700元'),
+    { id: '母婴室', type: 'makeCost' },
+    set('母婴室', 'budget', '900元'),
+  ]
+  const doc = after(base, 2, theirs)
+  const renamed: Edit = { id: '班组长', type: 'rename', words: '培训安全员60人', word: '安全员' }
+  expect(acceptLate(base.doc, after(base, 3, [renamed], true), doc)).toEqual([{ outcome: 'applied' }])
+  expect(base.read(doc).plan.costs?.map(({ amount }) => amount.value)).toEqual([900])
+})
+
+const MERGED = `## 一、月程安排${tableOf('月份|工作内容|负责人', '5月|评选先进班组|', '^|举办合唱比赛|', '9月|看望退休教师|')}`
+
+const CHOICES: [title: string, Base, theirs: Edit[], ours: Edit[], rows: Record<string, object | null>][] = [
+  [
+    'a task’s month and name',
+    planWith(schedule('5月|1.评选先进班组；2.检查食堂卫生（预算：300元）', '9月|1.看望退休教师'), '食堂卫生'),
+    [move('食堂卫生', 7), rename('食堂卫生', '棋赛')],
+    [move('食堂卫生', 9), rename('食堂卫生', '联欢会')],
+    { 联欢会: { time: '9月', budget: '300' }, 棋赛: null },
+  ],
+  [
+    'a task’s month and owner in a cell',
+    CELLS,
+    [move('合唱比赛', 7), set('合唱比赛', 'owners', '马超')],
+    [move('合唱比赛', 9), set('合唱比赛', 'owners', '林娟')],
+    { 合唱比赛: { time: '9月', owners: '林娟' } },
+  ],
+  [
+    'a task’s month and owner among merged cells',
+    planWith(MERGED, '合唱比赛'),
+    [move('合唱比赛', 7), set('合唱比赛', 'owners', '马超')],
+    [move('合唱比赛', 10), set('合唱比赛', 'owners', '林娟')],
+    { 合唱比赛: { time: '10月', owners: '林娟' } },
+  ],
+  [
+    'two tasks of a deleted paragraph',
+    planWith('## 一、主要工作\n3月召开职代会；5月举办合唱比赛。\n9月看望退休教师。', '职代会', '合唱比赛'),
+    [remove('职代会'), remove('合唱比赛')],
+    [set('职代会', 'budget', '300元'), set('合唱比赛', 'budget', '650元')],
+    { 职代会: { budget: '300' }, 合唱比赛: { budget: '650' } },
+  ],
+]
+
+test.for(CHOICES)(
+  'Use mine holds for both of two conflicts, in either order: %s',
+  ([, base, theirs, ours, rows]) => {
+    const { doc, conflicts } = mergeOnReturn(base.doc, after(base, 3, ours), after(base, 2, theirs))
+    const names = Object.keys(rows).map((word) => ({ id: word, word }))
+    for (const order of [conflicts, conflicts.toReversed()]) {
+      const chosen = fork(300, doc)
+      expect(order.map((conflict) => chooseMine(chosen, conflict))).toEqual(['applied', 'applied'])
+      const view = viewOf(base.read(chosen), names)
+      expect(Object.fromEntries(names.map(({ id }) => [id, view.get(id)?.values ?? null]))).toMatchObject(
+        rows,
+      )
+    }
+  },
+)
