@@ -33,14 +33,18 @@ export const droppedKey = ({ block, quote, metric = '-' }: Judged): string =>
 export const asReadKey = ({ block, quote, metric = '-' }: Judged): string =>
   verdictKey({ block, quote, metric: `${metric} asRead` })
 
+const RENAMED = 'renamed '
+
 /**
  * A verdict that a member gave a row another title, or deleted it (`now` is ''). Its text may not show which she did, if
  * it shares a block with others. The key names no block, since the row may also move, and a new figure is no new title.
  */
 export function renamedKey(old: string, now: string): string {
   const [quote = '', metric = ''] = [old, now].map((title) => title.replace(/\P{L}/gu, '').toLowerCase())
-  return `renamed ${hashOf(`${metric} ${quote}`).toString(36)}`
+  return RENAMED + hashOf(`${metric} ${quote}`).toString(36)
 }
+
+export const isRenamedKey = (key: string): boolean => key.startsWith(RENAMED)
 
 /** Marks the key of a dropped sentence. */
 export const SENTENCE = ' sentence_'

@@ -1,18 +1,19 @@
 /** Applies earlier changes to today's plan: a suggestion, a restored passage, a set-aside edit or a conflict's choice. */
 import type { Sum } from '#shared/plan/plan.ts'
-import { isRejection } from '#shared/plan/verdicts.ts'
+import { isRejection, isRenamedKey, type Verdicts } from '#shared/plan/verdicts.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { findBlocks } from '#shared/text/merge/applying/findBlocks.ts'
 import { describe, type Report } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { changedKeys, idsOf, sameList, sameNode, type Versions } from '#shared/text/merge/node.ts'
+import { changedKeys, idsOf, sameList, sameNode } from '#shared/text/merge/node.ts'
 import { type Body, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
+import { withVerdicts } from '#shared/text/verdicts.ts'
 import { knownText } from './knownText.ts'
 import { versionerFor } from './mergePlans.ts'
 import { RowMerge } from './rowMerge.ts'
-import { withoutMovedTasks, withRenames } from './tasksInCells.ts'
+import { renamesOf, withoutMovedTasks } from './tasksInCells.ts'
 import type { Version, Versioner } from './version.ts'
 
 export type PlanChange =
@@ -26,12 +27,12 @@ function isWhole(change: Change, body: Body): boolean {
   return change.cell !== null || findBlocks(body, change).blocks.every((node) => hasId(node, ids))
 }
 
-/** The three versions of a merge; undefined if today's text is the change's own base, or that cannot be rebuilt. */
+/** The base and our version of a merge; undefined if today's text is the change's own base, or that cannot be rebuilt. */
 function versionsOf(
   changes: readonly Change[],
   today: Version,
   versioner: Versioner,
-): Versions<Version> | undefined {
+): { base: Version; ours: Version } | undefined {
   const { body } = today.tree
   const known = changes.reduce((text, change) => knownText(change, text), body)
   if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
@@ -40,15 +41,15 @@ function versionsOf(
     changes.map((change) => ({ ...change, isContested: false })),
     base.tree.body,
   )
-  if (!('body' in wanted)) return undefined
-  return withRenames(changes, { base, ours: versioner.withBody(today, wanted.body), theirs: today })
+  return 'body' in wanted ? { base, ours: versioner.withBody(today, wanted.body) } : undefined
 }
 
-/** A change makes no decisions, so a row that no longer counts is a colleague's doing. */
-function withoutRejections(version: Version): Version {
+/** Verdicts have no date, so each row that was dropped or renamed counts as a colleague's doing, apart from `own`. */
+function withOwnVerdicts(version: Version, own: Verdicts = {}): Version {
   const all = Object.entries(version.verdicts)
-  const kept = all.filter(([key, verdict]) => !isRejection(key, verdict))
-  return kept.length === all.length ? version : { ...version, verdicts: Object.fromEntries(kept) }
+  const kept = all.filter(([key, verdict]) => !isRejection(key, verdict) && !isRenamedKey(key))
+  const isSame = kept.length === all.length && Object.keys(own).length === 0
+  return isSame ? version : { ...version, verdicts: { ...Object.fromEntries(kept), ...own } }
 }
 
 /** Of two total budgets the reader counts neither. */
@@ -74,12 +75,12 @@ export function applyToPlan(changes: readonly Change[], current: Tree): PlanChan
   const today = versioner.read(current)
   const known = versionsOf(changes, today, versioner)
   if (words.outcome === 'unchanged' && !known) return { outcome: 'unchanged', tree: current }
-  const base = withoutRejections(known?.base ?? today)
-  const ours = withoutRejections(known?.ours ?? versioner.read(written))
-  const theirs = known?.theirs ?? today
+  const renames = renamesOf(changes)
+  const base = withOwnVerdicts(known?.base ?? today)
+  const ours = withOwnVerdicts(known?.ours ?? versioner.read(written), renames)
   const report = { conflicts: [], merged: 0, tree: written }
   const force = (): Tree =>
-    new RowMerge(versioner, { base, ours: theirs, theirs: ours }, [theirs]).run(report).tree
+    new RowMerge(versioner, { base, ours: today, theirs: ours }, [today]).run(report).tree
   const mergeWords = (): Report & { tree: Tree } => {
     if ('body' in words && base.tree.body.length === current.body.length) return report
     const merged = mergeTrees(base.tree, ours.tree, current)
@@ -91,14 +92,15 @@ export function applyToPlan(changes: readonly Change[], current: Tree): PlanChan
   // Words that are gone from a cell may be in another.
   const isGone = words.outcome === 'missing' && changes.every(({ tasks }) => tasks === undefined)
   if (!('body' in words) && (!known || isContested || isGone)) return { ...words, forced: force() }
-  const { tree, conflicts, subjects, isReplayed } = new RowMerge(versioner, { base, ours, theirs }, [
-    theirs,
-  ]).run(mergeWords())
+  const merge = new RowMerge(versioner, { base, ours, theirs: today }, [today])
+  const { tree, conflicts, subjects, isReplayed } = merge.run(mergeWords())
   const stated = today.text.plan.budget?.stated
   if (stated && changes.every(({ from }) => from.length === 0) && displaces(versioner.read(tree), stated))
     return { outcome: 'changed', current: stated.quote, forced: tree }
   if (conflicts.length === 0 && ('body' in words || isReplayed))
-    return { outcome: isSameTree(tree, current) ? 'unchanged' : 'applied', tree }
+    return isSameTree(tree, current)
+      ? { outcome: 'unchanged', tree }
+      : { outcome: 'applied', tree: { ...tree, front: withVerdicts(tree.front, renames) } }
   if (conflicts.some((conflict) => subjects.get(conflict) === 'row' && conflict.theirs === ''))
     return { outcome: 'missing', current: '', forced: null }
   if (!('body' in words)) return { ...words, forced: force() }

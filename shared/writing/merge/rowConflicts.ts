@@ -72,8 +72,7 @@ export function rowConflict(
   }
   const block = (row ?? ours)?.block ?? null
   const texts = mapVersions({ base, ours, theirs }, describe)
-  // The row's other conflicts must still find it after our name was chosen.
-  const renamed = new Map(row && ours && wanted.contested.includes('what') ? [[row, ours]] : [])
+  const renamed = new Map(row && ours && contested === 'what' ? [[row, ours]] : [])
   const stored = row ? withTasks(patch, row.version, renamed) : patch
   return createConflict({ kind: 'text', block, patch: stored, ...texts })
 }

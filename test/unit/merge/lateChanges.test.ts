@@ -109,6 +109,16 @@ test('a suggested name for a cell’s last task keeps a colleague’s budget', (
   expect(lines).toContain('5月|1.评选先进班组；2.举办合唱比赛；3.举办棋赛（经费：650元）')
 })
 
+test('a suggested budget follows a task that got another name, also in another cell', () => {
+  const [renamed, budget] = [rename('食堂卫生', '棋赛'), set('食堂卫生', 'budget', '650元')]
+  expect(accepted(CELLS, [renamed], [budget]).lines).toContain(
+    '5月|1.评选先进班组；2.举办合唱比赛；3.举办棋赛（经费：650元）',
+  )
+  expect(accepted(CELLS, [renamed, move('食堂卫生', 9)], [budget]).lines).toContain(
+    '9月|1.看望退休教师；2.举办棋赛（经费：650元）',
+  )
+})
+
 test('a new task in the place of a deleted one does not get its budget', () => {
   const added: Edit = {
     id: '棋赛',
