@@ -53,7 +53,9 @@ const schedule = (...rows: string[]): string => `## 一、月程安排${tableOf(
 const HEADER = '时间|工作安排'
 const CELLS = planWith(
   schedule('5月|1.评选先进班组；2.举办合唱比赛；3.检查食堂卫生', '9月|1.看望退休教师'),
-  ...['先进班组', '合唱比赛', '食堂卫生'],
+  '先进班组',
+  '合唱比赛',
+  '食堂卫生',
 )
 
 test('a suggested budget follows its task into another month’s cell', () => {
