@@ -13,7 +13,7 @@ import { withVerdicts } from '#shared/text/verdicts.ts'
 import { knownText } from './knownText.ts'
 import { versionerFor } from './mergePlans.ts'
 import { RowMerge } from './rowMerge.ts'
-import { renamesOf, withoutMovedTasks } from './tasksInCells.ts'
+import { inTodaysCell, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
 import type { Version, Versioner } from './version.ts'
 
 export type PlanChange =
@@ -68,7 +68,12 @@ const isSameTree = (a: Tree, b: Tree): boolean =>
 export function applyToPlan(changes: readonly Change[], current: Tree): PlanChange {
   const words = applyChanges(changes, current.body)
   const body = 'body' in words ? words.body : words.forced
-  if (body === null) return { outcome: 'missing', current: '', forced: null }
+  if (body === null) {
+    const version = versionerFor(current).read(current)
+    const placed = changes.map((change) => inTodaysCell(change, version))
+    const isFound = placed.some(({ cell }, index) => cell !== changes[index]?.cell)
+    return isFound ? applyToPlan(placed, current) : { outcome: 'missing', current: '', forced: null }
+  }
 
   const written = { ...current, body }
   const versioner = versionerFor(current, written)

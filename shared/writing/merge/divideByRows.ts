@@ -7,7 +7,7 @@ import { type Body, firstIds, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { rightTotals } from '../costs/totals.ts'
 import { withDerived } from './derived.ts'
-import { follow, trailOf } from './follow.ts'
+import { follow, type Trail, trailOf } from './follow.ts'
 import { differingCells, isTable } from './revert.ts'
 import { patchBetween } from './rowConflicts.ts'
 import { fieldsOf, hasSameValue, lineOf, type PlanRow, rowsIn, serialsIn } from './rows.ts'
@@ -87,8 +87,13 @@ function redates(draft: Draft, change: Change): boolean {
   return rowsOf(draft.old, blockOf(change)).some((row) => !hasSameValue(row, alone?.get(row) ?? row, 'due'))
 }
 
-function groupsOf(draft: Draft, changes: readonly Change[]): Change[][] {
-  const moves = [...draft.followed].flatMap(([from, to]) =>
+function groupsOf(draft: Draft, { candidates }: Trail, changes: readonly Change[]): Change[][] {
+  // A task that may have been renamed on its way counts as moved.
+  const pairs = [
+    ...draft.followed,
+    ...[...candidates].flatMap(([from, all]) => all.map((to) => [from, to] as const)),
+  ]
+  const moves = pairs.flatMap(([from, to]) =>
     from.block === to.block ? [] : [[...cellsOfRow(from), ...cellsOfRow(to)]],
   )
   const sets = new DisjointSets<Change | string>()
@@ -105,6 +110,15 @@ function groupsOf(draft: Draft, changes: readonly Change[]): Change[][] {
     }
   }
   return [...Map.groupBy(changes, (change) => sets.find(change)).values()]
+}
+
+/** Of two rows that changed places, either may have passed the other. The table gives the moved one a new Yjs element. */
+function rebuiltRows(old: Version, wanted: Body): string[] {
+  const elements = new Set(wanted.map(({ source }) => source?.element))
+  const rows = new Set<string>(rowsIn(old).map(({ block }) => block))
+  return firstIds(old.tree.body.filter(({ source }) => !elements.has(source?.element))).filter((id) =>
+    rows.has(id),
+  )
 }
 
 /** One change that does what all of these do; null if they do not add up. A move keeps its place, and takes the new words. */
@@ -128,14 +142,17 @@ function joined(base: Body, group: readonly Change[]): Change | null {
  * new date, and edits of a block of which one alone would give a row a value that nobody wrote.
  */
 export function divideByRows(base: Body, wanted: Body): Change[] {
-  const changes = changesBetween(base, wanted)
-  if (changes.length < 2 && changes.every((change) => cellsOf(change).length === 0)) return changes
+  const first = changesBetween(base, wanted)
+  const hasMoves = first.some(({ move }) => move.length > 0)
+  if (first.length < 2 && !hasMoves && first.every((change) => cellsOf(change).length === 0)) return first
   const versioner = new Versioner('')
   const old = versioner.read({ front: {}, body: base })
   const now = versioner.withBody(old, wanted)
   const draft = { versioner, old, now, followed: follow(old, now) }
-  const { certain } = trailOf(old, now)
-  return groupsOf(draft, withoutDerived(draft, changes))
+  const rebuilt = hasMoves ? rebuiltRows(old, wanted) : []
+  const changes = rebuilt.length > 0 ? changesBetween(base, wanted, undefined, rebuilt) : first
+  const trail = trailOf(old, now)
+  return groupsOf(draft, trail, withoutDerived(draft, changes))
     .flatMap((group) => (group.length > 1 && joined(base, group)) || group)
-    .map((change) => withTasks(change, old, certain))
+    .map((change) => withTasks(change, old, trail.certain))
 }

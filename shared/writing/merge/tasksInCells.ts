@@ -3,21 +3,23 @@
  * a task that recurs, so a change also stores which of its titles were repeated.
  */
 import { renamedKey, type Verdicts } from '#shared/plan/verdicts.ts'
-import { matchRows, matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
+import { matchRows, matchRowsWithEvidence, type Row } from '#shared/reading/table/matchRows.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Operation } from '../operations.ts'
 import { write } from '../write.ts'
 import { blockIdsOf, isTable } from './revert.ts'
-import { type PlanRow, rowsIn } from './rows.ts'
+import { lineOf, type PlanRow, rowsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
+
+type Stored = Pick<Change, 'cell' | 'from'>
 
 const titleOf = ({ entry }: PlanRow): string => entry?.title ?? ''
 
-const storedCells = ({ cell, from }: Change): string[] =>
+const storedCells = ({ cell, from }: Stored): string[] =>
   cell === null ? from.filter(isTable).flatMap(blockIdsOf) : [cell]
 
 /** The tasks in the cells that a change stores, and those in the rest of their table. */
-function tasksOf(change: Change, version: Version): { own: PlanRow[]; others: PlanRow[] } {
+function tasksOf(change: Stored, version: Version): { own: PlanRow[]; others: PlanRow[] } {
   const cells = new Set(storedCells(change))
   const tableOf = (id: string): number | undefined => blockIn(version).get(id)?.cell?.table
   const tables = new Set(Array.from(cells, tableOf).filter((table) => table !== undefined))
@@ -28,15 +30,60 @@ function tasksOf(change: Change, version: Version): { own: PlanRow[]; others: Pl
   return { own, others }
 }
 
+/** Those of `rows` that have the title of a lost task, or were renamed from it. */
+function becomeOf(lost: readonly Row[], rows: readonly PlanRow[], { verdicts }: Version): PlanRow[] {
+  const matches = matchRowsWithEvidence(lost, rows, 'title')
+  const isRenamed = (row: PlanRow): boolean =>
+    lost.some(({ cells: { title = '' } }) => renamedKey(title, titleOf(row)) in verdicts)
+  return rows.filter((row) => matches.get(row)?.by === 'title' || isRenamed(row))
+}
+
+/** The tasks of the table that has this cell. */
+function tasksInTable(version: Version, cell: string): PlanRow[] {
+  const { own, others } = tasksOf({ cell, from: [] }, version)
+  return [...own, ...others]
+}
+
+/** How to find a cell again by its task. `header` is the table's first cell. */
+function rowOf(cell: string, base: Version): NonNullable<Change['tasks']>['row'] {
+  const [place, line] = [blockIn(base).get(cell)?.cell, lineOf(base, cell).map(({ id }) => id)]
+  const tasks = tasksInTable(base, cell)
+  const [task, other] = tasks.filter(({ block }) => line.includes(block))
+  const header = base.text.blocks.find((block) => block.cell?.table === place?.table)?.id
+  if (
+    !place ||
+    !header ||
+    !task ||
+    other ||
+    matchRows(
+      tasks.filter((one) => one !== task),
+      [task],
+      'title',
+    ).size > 0
+  )
+    return undefined
+  return { title: task.cells.title, column: place.column, header }
+}
+
+/** The change for the cell that has taken the place of its own, if that is gone and its task is not. */
+export function inTodaysCell(change: Change, today: Version): Change {
+  const { cell, tasks: { row } = {} } = change
+  if (cell === null || row === undefined || blockIn(today).has(cell)) return change
+  const [task, other] = becomeOf([{ cells: { title: row.title } }], tasksInTable(today, row.header), today)
+  const line = task && !other ? lineOf(today, task.block) : []
+  return { ...change, cell: line.find((block) => block.cell?.column === row.column)?.id ?? cell }
+}
+
 /** `base` is the text that the change was made for, and `followed` says what its rows certainly become. */
 export function withTasks(change: Change, base: Version, followed?: ReadonlyMap<PlanRow, PlanRow>): Change {
   const { own, others } = tasksOf(change, base)
-  if (own.length === 0) return change
+  const row = change.cell === null ? undefined : rowOf(change.cell, base)
+  if (own.length === 0 && row === undefined) return change
   const repeated = [...matchRows(others, own, 'title').keys()].map(({ cells }) => cells.title)
   const renamed = own
-    .map((row) => ({ from: titleOf(row), to: titleOf(followed?.get(row) ?? row) }))
+    .map((task) => ({ from: titleOf(task), to: titleOf(followed?.get(task) ?? task) }))
     .filter(({ from, to }) => from !== to)
-  return { ...change, tasks: { repeated, renamed } }
+  return { ...change, tasks: { repeated, renamed, ...(row && { row }) } }
 }
 
 /** `known` is today's text with the changes' cells as they were, so it has a task twice if that has left them since. */
@@ -52,10 +99,7 @@ export function withoutMovedTasks(
     const { own, others } = tasksOf(change, known)
     const staying = new Set(matchRows(own, tasksOf(change, today).own, 'title').values())
     const lost = own.filter((row) => !staying.has(row) && !repeated.includes(row.cells.title))
-    const matches = matchRowsWithEvidence(lost, others, 'title')
-    const isRenamed = (row: PlanRow): boolean =>
-      lost.some((old) => renamedKey(titleOf(old), titleOf(row)) in today.verdicts)
-    return others.filter((row) => matches.get(row)?.by === 'title' || isRenamed(row))
+    return becomeOf(lost, others, today)
   })
   if (moved.length === 0) return known
   const deletions = moved.map(({ block, kind, index }): Operation => ({

@@ -201,6 +201,43 @@ test('a goal that was made a cost stays one when its neighbour is renamed', () =
 
 const MERGED = `## 一、月程安排${tableOf('月份|工作内容|负责人', '5月|评选先进班组|', '^|举办合唱比赛|', '9月|看望退休教师|')}`
 
+test('a suggested owner follows its row among merged cells', () => {
+  const { outcomes, lines } = accepted(
+    planWith(MERGED, '合唱比赛'),
+    [move('合唱比赛', 10)],
+    [set('合唱比赛', 'owners', '林娟')],
+  )
+  expect(outcomes).toEqual(['applied'])
+  expect(lines).toContain('10月|举办合唱比赛|林娟')
+})
+
+test('a new item keeps its month when the only other item has left that', () => {
+  const base = planWith('## 一、月程安排\n3月：\n1、召开职代会\n5月：\n1、检查食堂卫生', '职代会')
+  const added: Edit = {
+    id: '棋赛',
+    type: 'add',
+    kind: 'monthlyItem',
+    words: '举办棋赛',
+    near: '职代会',
+    month: 3,
+  }
+  const doc = after(base, 2, [move('职代会', 9)])
+  expect(acceptLate(base.doc, after(base, 3, [added], true), doc)).toEqual([{ outcome: 'applied' }])
+  expect(base.read(doc).plan.monthly.find(({ title }) => title === '举办棋赛')?.months).toEqual([3])
+})
+
+test('of two neighbours that change places, the one that was moved is suggested', () => {
+  const base = planWith(
+    '## 一、主要工作\n9月召开职代会\n9月检查食堂卫生\n9月举办合唱比赛',
+    '职代会',
+    '食堂卫生',
+  )
+  const moved: Edit = { id: '职代会', type: 'reorder', place: 'after', other: '食堂卫生' }
+  const other: Edit = { id: '食堂卫生', type: 'reorder', place: 'before', other: '职代会' }
+  expect(accepted(base, [remove('食堂卫生')], [moved]).outcomes).not.toContain('missing')
+  expect(accepted(base, [remove('职代会')], [other]).outcomes).not.toContain('missing')
+})
+
 const CHOICES: [title: string, Base, theirs: Edit[], ours: Edit[], rows: Record<string, object | null>][] = [
   [
     'a task’s month and name',

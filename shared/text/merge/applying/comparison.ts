@@ -81,11 +81,12 @@ export function headingsOf(body: Body): Map<Node | undefined, Node | undefined> 
 export const changesMonth = (node: Node, old: Node | undefined): boolean =>
   node.type === old?.type && monthsOf(node) !== monthsOf(old)
 
-/** The fewest moves that explain the order, given that a block with another section or month has moved. */
-export function findMoved({ base, wanted, original }: Comparison): Node[] {
+/** The fewest moves that explain the order, given that a block with another section or month has moved. A tie goes to the `likely` ids. */
+export function findMoved({ base, wanted, original }: Comparison, likely: readonly string[] = []): Node[] {
   const [before, after] = [headingsOf(base), headingsOf(wanted)]
   const known = wanted.filter((node) => original.has(node))
   const positions = new Map<Node | undefined, number>(base.map((node, index) => [node, index]))
+  const placeOf = (node: Node | undefined): number => positions.get(original.get(node)) ?? 0
   const movedAmong = (headings: Body): Node[] => {
     const kept = new Set(headings.flatMap((node) => original.get(node) ?? []).filter(isHeading))
     const hasLeft = (node: Node): boolean => {
@@ -93,10 +94,12 @@ export function findMoved({ base, wanted, original }: Comparison): Node[] {
       return from !== undefined && to !== undefined && from !== to && kept.has(from) && kept.has(to)
     }
     const candidates = known.filter((node) => !hasLeft(node) && !changesMonth(node, original.get(node)))
-    const inOrder = longestIncreasingSubsequence(
-      candidates.map((node) => positions.get(original.get(node)) ?? 0),
-    )
-    const staying = new Set(candidates.filter((_, index) => inOrder.has(index)))
+    const inOrder = longestIncreasingSubsequence(candidates.map(placeOf))
+    const others = candidates.filter((node) => !hasId(node, likely))
+    const isTie =
+      others.length === inOrder.size &&
+      others.every((node, index) => placeOf(node) >= placeOf(others[index - 1]))
+    const staying = new Set(isTie ? others : candidates.filter((_, index) => inOrder.has(index)))
     return known.filter((node) => !staying.has(node))
   }
   const headings = known.filter(isHeading)

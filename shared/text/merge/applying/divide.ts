@@ -173,10 +173,15 @@ class Division {
 }
 
 /** Typed numbers that only follow from another change are no change. A `selection` leaves out all other differences. */
-export function changesBetween(base: Body, wanted: Body, selection?: Selection): Change[] {
+export function changesBetween(
+  base: Body,
+  wanted: Body,
+  selection?: Selection,
+  likelyMoved?: readonly string[],
+): Change[] {
   const texts = compare(base, wanted)
   if (selection === undefined) {
-    const division = new Division(texts, findMoved(texts), selection)
+    const division = new Division(texts, findMoved(texts, likelyMoved), selection)
     return verifyDivision(texts, texts.wanted.filter(division.isSettled), (groups) =>
       division.changes(groups),
     )
