@@ -1,5 +1,5 @@
 /** Members edit the table apart. `test/harness/rows/main.ts` runs the cases of one layout, or replays one. */
-import { expect, test } from 'vitest'
+import { expect } from 'vitest'
 import { sampled, scenario } from '../harness/cases.ts'
 import { cutDown, type Mode, runCase } from '../harness/rows/cases.ts'
 import { storyOf, Tally } from '../harness/rows/report.ts'
@@ -12,18 +12,6 @@ const SCENARIOS: [Mode, title: string, cases: number][] = [
   ['late', 'a suggestion that is accepted late gives the right rows, or is refused', 27],
 ]
 
-/** Seeds that still fail. See the limits in docs/develop/merging.md. */
-const KNOWN_FAULTS: [fault: string, Mode, seed: number][] = [
-  ['the second of two deletions in one sentence is chosen without asking again', 'pair', 20_261_170],
-  ['a task that got another name and another month’s cell is recognised', 'pair', 20_261_192],
-  ['such a task is not brought back against its deletion', 'pair', 20_261_193],
-  ['a conflict outlives a choice that moved its row among merged cells', 'triple', 20_261_146],
-]
-
-test.fails.for(KNOWN_FAULTS)('%s', ([, mode, seed]) => {
-  expect(runCase(mode, seed).faults).toEqual([])
-})
-
 for (const [mode, title, cases] of SCENARIOS) {
   const tally = new Tally()
   const needless: number[] = []
@@ -32,7 +20,6 @@ for (const [mode, title, cases] of SCENARIOS) {
     test: cases,
     soak: 5_000,
     run: (seed) => {
-      if (KNOWN_FAULTS.some(([, own, known]) => own === mode && known === seed)) return
       const one = runCase(mode, seed)
       tally.add(one)
       const fault = one.faults.find(({ kind }) => kind !== 'needless')

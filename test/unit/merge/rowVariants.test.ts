@@ -46,6 +46,8 @@ const addItem = (id: string, near: string, month: number): Edit => ({
 })
 const total = (words: string): Edit => ({ id: TOTAL, type: 'total', words, value: words.replace(/\D/gu, '') })
 
+const rename = (id: string, words: string, word: string): Edit => ({ id, type: 'rename', words, word })
+
 const schedule = (...rows: string[]): string => `## 一、月程安排${tableOf('时间|工作安排', ...rows)}`
 const LINES = schedule('5月|1、评选先进班组¶2、举办合唱比赛¶3、检查食堂卫生', '9月|1、看望退休教师')
 const JOINED = schedule('3月|1.换届选举；2.妇科普查；3.植树活动', '10月|1.登高比赛；2.财务检查')
@@ -261,6 +263,76 @@ const VARIANTS: Variant[] = [
     theirs: [{ type: 'typing', after: '班组长', words: '。发放图书300册。' }],
     ours: [set('班组长', 'budget', '4200元')],
     rows: { 班组长: { budget: '4200' }, 图书: { budget: '' } },
+  },
+  {
+    title: 'a task with another name in another month’s cell, and its budget',
+    text: JOINED,
+    theirs: [rename('妇科普查', '观看电影', '电影'), { id: '妇科普查', type: 'move', month: 10 }],
+    ours: [set('妇科普查', 'budget', '480元')],
+    rows: { 妇科普查: { title: '观看电影', time: '10月', budget: '480' } },
+  },
+  {
+    title: 'such a task, and its deletion',
+    text: LINES,
+    theirs: [{ id: '合唱比赛', type: 'delete' }],
+    ours: [{ id: '合唱比赛', type: 'move', month: 9 }, rename('合唱比赛', '观看电影', '电影')],
+    rows: { 合唱比赛: null },
+    mine: { 合唱比赛: { title: '观看电影', time: '9月' } },
+  },
+  {
+    title: 'a task that both deleted, and a new one in its place',
+    text: JOINED,
+    theirs: [{ id: '植树活动', type: 'delete' }],
+    ours: [{ id: '植树活动', type: 'delete' }, addItem('书画展', '妇科普查', 3)],
+    rows: { 植树活动: null, 书画展: { time: '3月' } },
+  },
+  {
+    title: 'a renamed task in the line of a deleted one, and the deleted one’s owner',
+    text: LINES,
+    theirs: [set('先进班组', 'owners', '马兰')],
+    ours: [rename('合唱比赛', '观看电影', '电影'), { id: '先进班组', type: 'delete' }],
+    rows: { 先进班组: { owners: '马兰' }, 合唱比赛: { title: '观看电影', owners: '' } },
+    mine: { 先进班组: null, 合唱比赛: { title: '观看电影', owners: '' } },
+  },
+  {
+    title: 'a task that moved past two others, and an owner between them',
+    text: JOINED,
+    theirs: [set('妇科普查', 'owners', '马兰')],
+    ours: [{ id: '植树活动', type: 'reorder', place: 'before', other: '换届选举' }],
+    rows: { 妇科普查: { owners: '马兰' } },
+    lines: ['3月|1.植树活动；2.换届选举；3.妇科普查（负责人：马兰）'],
+  },
+  {
+    title: 'a deleted cost, and two that changed places',
+    text: `## 一、经费预算${tableOf('序号|项目|金额（元）', '1|图书|800', '2|球拍|450', '3|茶叶|120', '|合计|1370')}`,
+    theirs: [{ id: '图书', type: 'delete' }],
+    ours: [{ id: '球拍', type: 'reorder', place: 'after', other: '茶叶' }],
+    rows: { 图书: null, 球拍: { budget: '450' } },
+    lines: ['1|茶叶|120', '2|球拍|450', '|合计|570'],
+  },
+  {
+    title: 'the only cost above a 小计, deleted and changed',
+    text: `## 一、经费预算${tableOf('序号|项目|金额（元）', '1|图书|800', '2|茶叶|120', '|小计|920', '3|球拍|450', '|小计|450', '|合计|1370')}`,
+    theirs: [{ id: '球拍', type: 'delete' }],
+    ours: [set('球拍', 'budget', '610元')],
+    rows: { 球拍: null },
+    lines: ['|小计|0元', '|合计|920'],
+    mine: { 球拍: { budget: '610' } },
+  },
+  {
+    title: 'each member deletes one of a paragraph’s two goals',
+    text: '## 一、工作目标\n建成母婴室2间；培训班组长60人。\n发展志愿者15名。',
+    theirs: [{ id: '母婴室', type: 'delete' }],
+    ours: [{ id: '班组长', type: 'delete' }],
+    rows: { 母婴室: null, 班组长: null, 志愿者: { target: '15名' } },
+  },
+  {
+    title: 'a name that one member replaced, and the other made longer',
+    text: `## Schedule${tableOf('No.|Month|Task|Owner', '1|May|Hold a jumble sale|', '2|July|Visit the mill|')}`,
+    theirs: [rename('jumble', 'Hold a disco', 'disco')],
+    ours: [rename('jumble', 'Hold a jumble sale and tombola', 'tombola')],
+    rows: { jumble: { title: 'Hold a disco' } },
+    mine: { jumble: { title: 'Hold a jumble sale and tombola' } },
   },
 ]
 
