@@ -1,6 +1,6 @@
 /** Each verdict is a key of the `front` map, so that answers given at the same time all survive a merge. */
 import type * as Y from 'yjs'
-import { isSumKey, Verdicts } from '#shared/plan/verdicts.ts'
+import { isRenamedKey, isSumKey, Verdicts } from '#shared/plan/verdicts.ts'
 import { FRONT } from './roots.ts'
 
 /** Includes the format's version. */
@@ -9,6 +9,9 @@ const PREFIX = 'verdict.1.'
 export const isVerdictKey = (key: string): boolean => key.startsWith(PREFIX)
 
 export const isSumVerdictKey = (key: string): boolean => isVerdictKey(key) && isSumKey(key)
+
+/** Such a verdict only accompanies an edit of words, so it is not counted or listed as one. */
+export const isRenamedVerdictKey = (key: string): boolean => isVerdictKey(key) && isRenamedKey(key.slice(PREFIX.length))
 
 type Values = Readonly<Record<string, unknown>>
 

@@ -4,6 +4,8 @@ import {
   decidedRole,
   droppedKey,
   isRejectable,
+  isSumKey,
+  judgedBlocks,
   type SumRole,
   sumVerdicts,
   type Verdict,
@@ -30,8 +32,10 @@ const hasVerdicts = ({ verdicts }: Version): boolean => Object.keys(verdicts).le
 /** The value of the side that changed it, and theirs if both did. */
 const changed = <T>({ base, ours, theirs }: Versions<T>): T => (theirs === base ? ours : theirs)
 
+const judgedIn = memoizeWeak(({ verdicts }: Version) => judgedBlocks(verdicts))
+
 const verdictOf = (row: PlanRow | undefined, keyOf: KeyOf): Verdict | undefined =>
-  row?.entry && row.version.verdicts[keyOf(row.entry)]
+  row?.entry && judgedIn(row.version).has(row.block) ? row.version.verdicts[keyOf(row.entry)] : undefined
 
 const drops = (one: PlanRow | undefined): boolean =>
   [droppedKey, verdictKey].some((keyOf) => verdictOf(one, keyOf) === 'wrong')
@@ -94,6 +98,7 @@ function rolesIn(
   all: readonly Wanted[],
   merged: Version,
 ): Map<PlacedSum, SumRole | null> {
+  if (!Object.keys(verdicts).some(isSumKey)) return new Map()
   const rows = all.flatMap(({ model, base, ours, theirs }) => (model ? [] : [base, ours, theirs]))
   // The decision about a deleted row's sum must not pass to a new sum in its block.
   const gone = new Set(rows.flatMap((row) => (row?.version === version ? sumsOf(row) : [])))
@@ -134,15 +139,16 @@ export function mergeDecisions(
         [versions.base, version].flatMap((words) => [...rolesIn(words, version.verdicts, all, merged)]),
       ),
   )
+  const hasRoles = Object.values(roles).some(({ size }) => size > 0)
   // An entry that became a cost has no decision about its sum if the rules count that anyway.
-  for (const [wanted, row] of locate(all, merged))
+  for (const [wanted, row] of hasRoles ? locate(all, merged) : [])
     for (const side of SIDES.filter(
       (one) => drops(wanted[one]) && !drops(wanted.base) && wanted[one]?.entry?.amount,
     ))
       for (const sum of sumsOf(row))
         if (!roles[side].has(sum) && roles[opposite(side)].get(sum) === 'leftOut' && !roles.base.get(sum))
           roles[side].set(sum, 'counted')
-  for (const { sum } of sumRows(merged)) {
+  for (const { sum } of hasRoles ? sumRows(merged) : []) {
     const base = roles.base.get(sum) ?? null
     const own = mapVersions(roles, (decided) => (decided.has(sum) ? (decided.get(sum) ?? null) : base))
     const role = changed(own)

@@ -183,9 +183,8 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
       const isReworded = own.some((wanted) => rewordersOf(wanted).length > 0)
       const isUnasked = questions.length === 0 && own.some((wanted) => hasTwoValues(wanted, isReworded))
       const last = isUnasked && blocks.every((id) => hasSameNeighbours(versions, id)) ? 'conflict' : 'words'
-      return isReworded && own.some(({ model }) => model?.kind !== 'cost')
-        ? dispute(last)
-        : dispute('ours', last)
+      const isCost = own.every(({ base, model }) => (model ?? base)?.kind === 'cost')
+      return isReworded && !isUnasked && !isCost ? dispute(last) : dispute('ours', last)
     }
     const isSafe = isExact || (questions.length > 0 && faults.every(isTheirs))
     return dispute('ours', 'theirs', isSafe ? 'words' : 'conflict')

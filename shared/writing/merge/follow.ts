@@ -123,15 +123,26 @@ const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
     (title) => title !== '' && isRenamed(old, row.version, title),
   )
 
+type Evidence = (old: PlanRow, row: PlanRow, certain: Pairs) => boolean
+
+/** A row's deletion may have been undone, or have lost a conflict, so its verdict only rules out the weaker evidence. */
+const unlessDeleted =
+  (shows: Evidence): Evidence =>
+  (old, row, certain) =>
+    !isRenamed(old, row.version, '') && shows(old, row, certain)
+
+const lettersOf = ({ cells }: PlanRow): string => cells.title.replace(/\P{L}/gu, '')
+
 /** What shows that a row with another title is `old`, from the surest. An owner does not, as she has many tasks. */
-const EVIDENCE: ((old: PlanRow, row: PlanRow, certain: Pairs) => boolean)[] = [
+const EVIDENCE: Evidence[] = [
   isRenamedTo,
   sharing(wordsOf),
-  (old, row) => old.cells.title !== '' && row.cells.title.includes(old.cells.title),
-  (old, row) => old.cells.budget !== '' && old.cells.budget === row.cells.budget,
-  (old, row) => layoutOf(old) === undefined && old.cells.time !== '' && old.cells.time === row.cells.time,
-  sharing(tailOf),
-  hasPlaceOf,
+  (old, row) => lettersOf(old) !== '' && lettersOf(old) === lettersOf(row),
+  unlessDeleted((old, row) => lettersOf(old) !== '' && lettersOf(row).includes(lettersOf(old))),
+  unlessDeleted((old, row) => old.cells.budget !== '' && old.cells.budget === row.cells.budget),
+  unlessDeleted((old, row) => !layoutOf(old) && old.cells.time !== '' && old.cells.time === row.cells.time),
+  unlessDeleted(sharing(tailOf)),
+  unlessDeleted(hasPlaceOf),
 ]
 
 export function trailOf(base: Version, side: Version): Trail {
@@ -147,16 +158,11 @@ export function trailOf(base: Version, side: Version): Trail {
   const taken = new Set(certain.values())
   const lost = new Set(rowsIn(base).filter((row) => row.entry && !certain.has(row)))
   const fresh = new Set(rowsIn(side).filter((row) => row.entry && !taken.has(row)))
-  const candidatesOf = (old: PlanRow): PlanRow[] =>
-    isRenamed(old, side, '') ? [] : [...fresh].filter((row) => mayBecome(old, row))
+  const candidatesOf = (old: PlanRow): PlanRow[] => [...fresh].filter((row) => mayBecome(old, row))
   for (const shows of EVIDENCE)
     for (const old of lost) {
       const row = only(candidatesOf(old), (one) => shows(old, one, certain))
-      if (
-        !row ||
-        only([...lost], (one) => candidatesOf(one).includes(row) && shows(one, row, certain)) !== old
-      )
-        continue
+      if (!row || only([...lost], (one) => mayBecome(one, row) && shows(one, row, certain)) !== old) continue
       certain.set(old, row)
       lost.delete(old)
       fresh.delete(row)
@@ -164,7 +170,9 @@ export function trailOf(base: Version, side: Version): Trail {
   const rank = (old: PlanRow, row: PlanRow): number =>
     2 * Number(guesses.get(old) === row) + Number(old.block === row.block)
   const candidates = new Map(
-    [...lost].map((old) => [old, candidatesOf(old).sort((a, b) => rank(old, b) - rank(old, a))]),
+    [...lost]
+      .filter((old) => !isRenamed(old, side, ''))
+      .map((old) => [old, candidatesOf(old).sort((a, b) => rank(old, b) - rank(old, a))]),
   )
   return { certain, candidates }
 }

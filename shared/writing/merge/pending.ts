@@ -7,6 +7,7 @@ import { changedKeys } from '#shared/text/merge/node.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import type { ReadText } from '../workingCopy.ts'
+import { isRenamedVerdictKey } from '#shared/text/verdicts.ts'
 import { mergePlans } from './mergePlans.ts'
 
 type Shown = Pick<Conflict, 'kind' | 'ours' | 'theirs'> & Partial<Conflict>
@@ -47,7 +48,9 @@ export function listChanges(
   const { tree, conflicts } = mergePlans(base, ours, current, known)
   const fronts = { base: current.front, ours: tree.front, theirs: current.front }
   return [
-    ...changedKeys(current.front, tree.front).map((field) => frontConflict(field, fronts)),
+    ...changedKeys(current.front, tree.front)
+      .filter((field) => !isRenamedVerdictKey(field))
+      .map((field) => frontConflict(field, fronts)),
     ...changesBetween(current.body, tree.body)
       .map((change) => toConflict(change, current.body))
       .map((edit) => (undoesOthers?.(edit.patch) ? contest(edit) : edit)),

@@ -56,7 +56,8 @@ const adding =
   (newId: Versioner['newId']): Round =>
   (wanted, found, version) => {
     const { model, what } = wanted
-    if (model === undefined || found.has(wanted)) return []
+    // A row that no side added or removed can only have been misread.
+    if (model === undefined || found.has(wanted) || (wanted.base && wanted.ours && wanted.theirs)) return []
     if (isStated(model)) return [{ type: 'budget', words: wordsIn(model, 'budget') }]
     const { block, kind, entry, index } = model
     // A sum that is no cost must not become one.

@@ -5,7 +5,16 @@
 import { BlockId } from '#shared/plan/ids.ts'
 import { type Conflict, createConflict, type Report } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { mapVersions, opposite, sameValue, type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
+import {
+  mapVersions,
+  opposite,
+  sameList,
+  sameNode,
+  sameValue,
+  type Side,
+  SIDES,
+  type Versions,
+} from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { mergeDecisions } from './decisions.ts'
 import { isDerived, withDerived } from './derived.ts'
@@ -15,8 +24,7 @@ import { keepsProse } from './keepsProse.ts'
 import { replay } from './replay.ts'
 import { revert, revertedIds } from './revert.ts'
 import { patchBetween, rowConflict } from './rowConflicts.ts'
-import { isSettledPosition, withoutSettled } from './settled.ts'
-import { isAboutSum } from './sumChoice.ts'
+import { isSettled, withoutSettled } from './settled.ts'
 import { areTableEdits } from './tableEdits.ts'
 import { joinTwinSections } from './twinSections.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
@@ -246,14 +254,17 @@ export class RowMerge {
         for (const conflict of this.blockConflict(version, dispute))
           subjects.set(conflict, dispute.rows.flatMap(({ contested }) => contested)[0] ?? 'what')
       const conflicts = [
-        ...result.conflicts.filter((one) => !isAboutSum(one) && !isSettledPosition(all, version, one)),
+        ...result.conflicts.filter((one) => !isSettled(all, version, one)),
         ...subjects.keys(),
         ...decisions,
       ]
       const written = disputes.filter(
         (one) => isReplayed(one) && one.rows.every((row) => row.contested.length === 0),
       )
-      const count = Math.max(first.merged, result.merged + written.length)
+      // The words may have merged an edit that is now a conflict.
+      const isWithheld =
+        conflicts.length > 0 && sameList(version.tree.body, versions.theirs.tree.body, sameNode)
+      const count = isWithheld ? 0 : Math.max(first.merged - subjects.size, result.merged + written.length)
       return {
         tree: version.tree,
         conflicts,

@@ -1,4 +1,5 @@
 /** What the rows settle is kept out of the merge of words, where it would be a conflict that may take in a neighbour. */
+import { verdictKey } from '#shared/plan/verdicts.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { idsOf, type Node, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
@@ -7,8 +8,9 @@ import { missingMoves } from './order.ts'
 import { reshapedIds } from './reshaped.ts'
 import { isTable } from './revert.ts'
 import type { PlanRow } from './rows.ts'
+import { isAboutSum } from './sumChoice.ts'
 import { blockIn, type Version } from './version.ts'
-import { isTotal, locate, type Wanted } from './wanted.ts'
+import { isTotal, isTouched, locate, type Wanted } from './wanted.ts'
 
 /** A total's block without its figure. */
 function aroundSum({ version, block, sum }: PlanRow): string {
@@ -56,12 +58,19 @@ export const withoutSettled = (versions: Versions<Version>, all: readonly Wanted
   theirs: versions.theirs.tree,
 })
 
-/** Whether a conflict only asks where an item stands, though each month has the order that both sides gave it. */
-export const isSettledPosition = (
-  all: readonly Wanted[],
-  version: Version,
-  { kind, block }: Conflict,
-): boolean =>
-  kind === 'position' &&
-  blockIn(version).get(block ?? '')?.kind === 'monthlyItem' &&
-  missingMoves(all, locate(all, version)).length === 0
+/** An edit confirms its row, which is no objection to a colleague's dropping it. */
+const isConfirmation = ({ base, ours, theirs }: Wanted, field: string): boolean =>
+  !!base?.entry &&
+  field.endsWith(verdictKey(base.entry)) &&
+  [ours, theirs].some((row) => isTouched(base, row))
+
+/** Whether the rows answer a conflict of the words. An item's position is no question if each month has both sides' order. */
+export function isSettled(all: readonly Wanted[], version: Version, conflict: Conflict): boolean {
+  const { kind, block, field } = conflict
+  if (kind === 'front') return isAboutSum(conflict) || all.some((one) => isConfirmation(one, field ?? ''))
+  return (
+    kind === 'position' &&
+    blockIn(version).get(block ?? '')?.kind === 'monthlyItem' &&
+    missingMoves(all, locate(all, version)).length === 0
+  )
+}

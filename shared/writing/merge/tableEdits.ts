@@ -69,7 +69,7 @@ function isInPlace(own: PlanRow, written: PlanRow | undefined): boolean {
   )
 }
 
-const wordsOf = ({ tree }: Version): string => tree.body.map(textOf).join('\n')
+const wordsOf = ({ tree }: Version): string => tree.body.map(textOf).join('\n').replace(LIST_NUMBER, '')
 
 /**
  * Takes the side's edits of these blocks back, and writes its rows again. They are table edits if that gives the same

@@ -296,11 +296,11 @@ const VARIANTS: Variant[] = [
   },
   {
     title: 'a task that moved past two others, and an owner between them',
-    text: JOINED,
-    theirs: [set('妇科普查', 'owners', '马兰')],
-    ours: [{ id: '植树活动', type: 'reorder', place: 'before', other: '换届选举' }],
-    rows: { 妇科普查: { owners: '马兰' } },
-    lines: ['3月|1.植树活动；2.换届选举；3.妇科普查（负责人：马兰）'],
+    text: LINES,
+    theirs: [set('合唱比赛', 'owners', '马兰')],
+    ours: [{ id: '食堂卫生', type: 'reorder', place: 'before', other: '先进班组' }],
+    rows: { 合唱比赛: { owners: '马兰' } },
+    lines: ['5月|1、检查食堂卫生\n2、评选先进班组\n3、举办合唱比赛（负责人：马兰）'],
   },
   {
     title: 'a deleted cost, and two that changed places',

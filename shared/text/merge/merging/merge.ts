@@ -1,4 +1,5 @@
 import { NODES } from '../../schema.ts'
+import { isRenamedVerdictKey } from '../../verdicts.ts'
 import { mergeValues } from '../attributes.ts'
 import { mergeBlocks } from './blocks.ts'
 import { type Conflict, createConflict, describeValue, type Report } from './conflict.ts'
@@ -26,7 +27,7 @@ export function mergeTrees(base: Tree, ours: Tree, theirs: Tree): MergedWords {
   const { bodies, merged } = rebaseSubstitutions(mapVersions({ base, ours, theirs }, ({ body }) => body))
   const report = {
     conflicts: contested.map((field) => frontConflict(field, fronts)),
-    merged: merged + changedKeys(theirs.front, front).length,
+    merged: merged + changedKeys(theirs.front, front).filter((key) => !isRenamedVerdictKey(key)).length,
   }
   const body = mergeFields(bodies, report, (rebased) =>
     mergeNumbered(rebased, (numbered) => mergeBlocks(numbered, report)),
