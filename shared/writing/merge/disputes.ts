@@ -7,6 +7,7 @@ import { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
 import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
+import { fillsLine } from '../costs/costWords.ts'
 import { type Deviation, findDeviations } from './deviations.ts'
 import { reshapedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells } from './revert.ts'
@@ -24,7 +25,7 @@ export type Dispute = {
   /** The blocks of its lines, in any version. */
   ids: Set<string>
   rows: Wanted[]
-  /** No label, cell or total shows that the table was used, so the edits may be prose that only resembles table edits. */
+  /** No label, cell or listed sum shows that the table was used, so the edits may be prose that only resembles table edits. */
   mayBeProse: boolean
   /** The best first. The last cannot fail. */
   ways: Way[]
@@ -117,7 +118,12 @@ function showsTable({ base, ours, theirs }: Versions<Version>, id: string): bool
   )
 }
 
-const isTotalOrStated = (wanted: Wanted): boolean => isTotal(wanted) || wanted.model?.sum?.role === 'stated'
+/** A total, the total budget, or a cost that has a line to itself. */
+function isListedSum(wanted: Wanted): boolean {
+  const { sum, version } = wanted.model ?? wanted.base ?? {}
+  if (!sum || !version) return false
+  return isTotal(wanted) || sum.role === 'stated' || (sum.role === 'cost' && fillsLine(version.text, sum))
+}
 
 const ABOUT_WORDS: ReadonlySet<Conflict['kind']> = new Set(['text', 'row', 'table'])
 
@@ -169,7 +175,7 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
   return [...groups].flatMap((group): Dispute[] => {
     const [own = [], faults = [], questions = []] = [rows.get(group), wrong.get(group), cards.get(group)]
     const blocks = members.get(group) ?? []
-    const mayBeProse = !blocks.some((id) => showsTable(versions, id)) && !own.some(isTotalOrStated)
+    const mayBeProse = !blocks.some((id) => showsTable(versions, id)) && !own.some(isListedSum)
     const dispute = (...ways: Way[]): Dispute[] => [{ ids: new Set(blocks), rows: own, mayBeProse, ways }]
     if (own.length === 0 && !blocks.some(isSerial)) return []
     const contests = own.flatMap((wanted) => wanted.contested).length
@@ -183,8 +189,7 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
       const isReworded = own.some((wanted) => rewordersOf(wanted).length > 0)
       const isUnasked = questions.length === 0 && own.some((wanted) => hasTwoValues(wanted, isReworded))
       const last = isUnasked && blocks.every((id) => hasSameNeighbours(versions, id)) ? 'conflict' : 'words'
-      const isCost = own.every(({ base, model }) => (model ?? base)?.kind === 'cost')
-      return isReworded && !isUnasked && !isCost ? dispute(last) : dispute('ours', last)
+      return isReworded && !isUnasked ? dispute(last) : dispute('ours', last)
     }
     const isSafe = isExact || (questions.length > 0 && faults.every(isTheirs))
     return dispute('ours', 'theirs', isSafe ? 'words' : 'conflict')

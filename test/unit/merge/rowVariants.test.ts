@@ -299,7 +299,7 @@ const VARIANTS: Variant[] = [
     text: LINES,
     theirs: [set('合唱比赛', 'owners', '马兰')],
     ours: [{ id: '食堂卫生', type: 'reorder', place: 'before', other: '先进班组' }],
-    rows: { 合唱比赛: { owners: '马兰' } },
+    rows: { 合唱比赛: { owners: '马兰' }, 食堂卫生: { owners: '' } },
     lines: ['5月|1、检查食堂卫生\n2、评选先进班组\n3、举办合唱比赛（负责人：马兰）'],
   },
   {
