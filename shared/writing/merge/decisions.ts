@@ -99,16 +99,23 @@ function rolesIn(
   merged: Version,
 ): Map<PlacedSum, SumRole | null> {
   if (!Object.keys(verdicts).some(isSumKey)) return new Map()
-  const rows = all.flatMap(({ model, base, ours, theirs }) => (model ? [] : [base, ours, theirs]))
-  // The decision about a deleted row's sum must not pass to a new sum in its block.
-  const gone = new Set(rows.flatMap((row) => (row?.version === version ? sumsOf(row) : [])))
-  const matches = [...matchRowsWithEvidence(sumRows(version), sumRows(merged))]
-  const pairs = matches.filter(
-    ([, { old, by }]) =>
-      (by === 'title' || !gone.has(old.sum)) &&
-      Object.keys(sumVerdicts(old.sum.sum, null)).some((key) => key in verdicts),
+  const found = locate(all, merged)
+  const pairs = new Map<PlacedSum, PlacedSum>()
+  const gone = new Set<PlacedSum>()
+  for (const wanted of all) {
+    const old = [wanted.base, wanted.ours, wanted.theirs].find((row) => row?.version === version)
+    const [before = [], after = []] = [old, found.get(wanted)].map((row) => row && sumsOf(row))
+    // The decision about a deleted row's sum must not pass to a new sum in its block.
+    if (wanted.model === undefined) for (const sum of before) gone.add(sum)
+    const [[from], [to]] = [before, after]
+    if (from && to && before.length + after.length === 2) pairs.set(to, from)
+  }
+  for (const [now, { old, by }] of matchRowsWithEvidence(sumRows(version), sumRows(merged)))
+    if (by === 'title' || (!gone.has(old.sum) && !pairs.has(now.sum))) pairs.set(now.sum, old.sum)
+  const decided = [...pairs].filter(([, { sum }]) =>
+    Object.keys(sumVerdicts(sum, null)).some((key) => key in verdicts),
   )
-  return new Map(pairs.map(([now, { old }]) => [now.sum, decidedRole(old.sum.sum, verdicts) ?? null]))
+  return new Map(decided.map(([now, { sum }]) => [now, decidedRole(sum, verdicts) ?? null]))
 }
 
 /** One conflict for a sum. It is that of the verdict which gives our role, and choosing it withdraws the others. */

@@ -12,10 +12,8 @@ export type Deviation = { wanted: Wanted; row: PlanRow | undefined; what: Contes
 const versionsOf = ({ base, ours, theirs }: Wanted): PlanRow[] => [base, ours, theirs].filter((row) => !!row)
 
 /** Whether the text has a row's block as a side left it. If that gives no row, the reader has changed its mind. */
-function hasWordsOf(version: Version, row: PlanRow): boolean {
-  const [now, own] = [version, row.version].map((one) => blockIn(one).get(row.block))
-  return now?.text === own?.text && now?.monthHeading === own?.monthHeading
-}
+const hasWordsOf = (version: Version, row: PlanRow): boolean =>
+  blockIn(version).get(row.block)?.text === blockIn(row.version).get(row.block)?.text
 
 /** A sentence that is less like the wanted one is another row's. */
 const MIN_WORDING = 0.5

@@ -184,7 +184,11 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
     const counted = questions.filter(({ kind }) => contests > 0 || (ABOUT_WORDS.has(kind) && !hasRivals))
     const isExact = faults.length === 0 && counted.length === contests && areAsked(merge, own, questions)
     if (isExact && !own.some((wanted) => relisted.includes(wanted))) return []
-    if (blocks.some(isReshaped)) return []
+    // A deleted row beside a new one can look like words that were cut and pasted.
+    if (blocks.some(isReshaped))
+      return mayBeProse || questions.length > 0 || faults.length === 0
+        ? []
+        : dispute('ours', 'theirs', 'words')
     if (mayBeProse) {
       const isReworded = own.some((wanted) => rewordersOf(wanted).length > 0)
       const isUnasked = questions.length === 0 && own.some((wanted) => hasTwoValues(wanted, isReworded))

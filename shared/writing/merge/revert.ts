@@ -124,16 +124,28 @@ export function revert(target: Body, source: Body, named: Ids): Body {
     replaceNamed(ours, base, isOwn),
   )
   const restored = source.filter(isOwn)
-  return withOneHeading(
-    keepMonthHeadings(source, withOldNumbers(body, source, ids), restored),
-    source,
-    restored,
+  const headed = keepMonthHeadings(source, withOldNumbers(body, source, ids), restored)
+  return withCommonHeadings(withOneHeading(headed, restored), target, source)
+}
+
+/** A month may be named again above a later item. That stays if both texts have it so. */
+function withCommonHeadings(body: Body, target: Body, source: Body): Body {
+  const [own, other] = [target, source].map(
+    (nodes) => new Map(nodes.flatMap(({ attrs }) => ('monthHeading' in attrs ? [[attrs['id'], attrs]] : []))),
   )
+  return body.map((node) => {
+    const twins = [own, other].map((headed) => headed?.get(node.attrs['id']))
+    const [twin] = twins
+    return twin &&
+      !('monthHeading' in node.attrs) &&
+      twins.every((one) => one?.['months'] === node.attrs['months'])
+      ? { ...node, attrs: copyValues(node.attrs, twin, ['monthHeading']) }
+      : node
+  })
 }
 
 /** An item that took over its month's heading gives it back. */
-function withOneHeading(body: Body, source: Body, restored: Body): Body {
-  const headed = new Set(source.flatMap(({ attrs }) => ('monthHeading' in attrs ? [attrs['id']] : [])))
+function withOneHeading(body: Body, restored: Body): Body {
   const months = new Set(restored.map(({ attrs }) => attrs['months']))
   return body.map((node, index) => {
     const { months: own } = node.attrs
@@ -141,7 +153,6 @@ function withOneHeading(body: Body, source: Body, restored: Body): Body {
     const first = body.slice(0, index).findLast(({ attrs }) => 'monthHeading' in attrs)
     return follows &&
       'monthHeading' in node.attrs &&
-      !headed.has(node.attrs['id']) &&
       first?.attrs['monthHeading'] === node.attrs['monthHeading']
       ? { ...node, attrs: copyValues(node.attrs, {}, ['monthHeading']) }
       : node

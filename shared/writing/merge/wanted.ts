@@ -133,9 +133,11 @@ const targetsBeside = ({ version, block }: PlanRow): string =>
     .flatMap((one) => (one.block === block ? one.cells.target : []))
     .join()
 
-/** A sentence may have the target of a goal inside it, or a date that a label has since replaced. */
+/** A sentence may have the target of a goal inside it, or a date or a sum that a label has since replaced. */
 const onlyHasOtherValues = (base: PlanRow, row: PlanRow): boolean =>
-  (base.cells.time !== row.cells.time || targetsBeside(base) !== targetsBeside(row)) &&
+  (base.cells.time !== row.cells.time ||
+    base.cells.budget !== row.cells.budget ||
+    targetsBeside(base) !== targetsBeside(row)) &&
   withoutFigures(base) === withoutFigures(row)
 
 const isReworded = (base: PlanRow, row: PlanRow): boolean =>
