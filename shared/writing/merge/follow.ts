@@ -4,7 +4,7 @@
  */
 import { withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { renamedKey } from '#shared/plan/verdicts.ts'
+import { isRenamedKey, leadsTo } from '#shared/plan/verdicts.ts'
 import { quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
@@ -112,10 +112,12 @@ function only(rows: readonly PlanRow[], test: (row: PlanRow) => boolean): PlanRo
   return other === undefined ? row : undefined
 }
 
+const renamesIn = memoizeWeak(({ verdicts }: Version) => Object.keys(verdicts).filter(isRenamedKey))
+
 /** Whether the table gave a row this title in `side`. The title '' means that it deleted the row. */
 function isRenamed({ entry, version }: PlanRow, side: Version, title: string): boolean {
-  const key = renamedKey(entry?.title ?? '', title)
-  return key in side.verdicts && !(key in version.verdicts)
+  const keys = renamesIn(side).filter((key) => !(key in version.verdicts))
+  return leadsTo(keys, entry?.title ?? '', title)
 }
 
 const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>

@@ -24,6 +24,7 @@ import { keepsProse } from './keepsProse.ts'
 import { replay } from './replay.ts'
 import { revert, revertedIds } from './revert.ts'
 import { patchBetween, rowConflict } from './rowConflicts.ts'
+import { hasOnlyFields } from './rows.ts'
 import { isSettled, withoutSettled } from './settled.ts'
 import { areTableEdits } from './tableEdits.ts'
 import { joinTwinSections } from './twinSections.ts'
@@ -75,7 +76,12 @@ export class RowMerge {
     const cover = this.coverOf(dispute, name)
     const blocks = blockIn(this.versions[name])
     const deletesLine = cover.rows.some(
-      ({ base, model, [name]: own }) => base && !model && !own && !blocks.has(base.block),
+      ({ base, model, [name]: own }) =>
+        base &&
+        !model &&
+        !own &&
+        !blocks.has(base.block) &&
+        !cover.rows.some((other) => other.model?.block === base.block),
     )
     return (
       this.areTableEdits(cover, name) &&
@@ -139,8 +145,12 @@ export class RowMerge {
     if (contested === 'row' && wanted.ours && this.canReplay(line, 'theirs')) {
       // A row comes back in the words and the place that it has in our text.
       const { ids, rows } = this.coverOf(line, 'ours')
-      const body = revert(version.tree.body, this.versions.ours.tree.body, ids)
-      starts.unshift({ start: this.versioner.withBody(version, body), rows })
+      // The base has the rows that only we deleted, which would otherwise be added somewhere else.
+      const lacksRow = wanted.base && rows.some(({ base, model, ours }) => base && model && !ours)
+      const body = revert(version.tree.body, this.versions[lacksRow ? 'base' : 'ours'].tree.body, ids)
+      // Among merged cells that would rewrite the whole table, which the next choice there could not follow.
+      const isAddable = ids.size > line.ids.size && hasOnlyFields(wanted.ours)
+      starts.splice(isAddable ? 1 : 0, 0, { start: this.versioner.withBody(version, body), rows })
     }
     for (const { start, rows } of starts) {
       const scope = new Set(rows.map((row) => (row === wanted ? flipped : row)))

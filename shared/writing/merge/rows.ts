@@ -154,3 +154,9 @@ export function describeRow(row: PlanRow | undefined): string {
   const values = FIELD_NAMES.map((field) => wordsIn(row, field))
   return [cells.title, ...values.filter((words) => !cells.title.includes(words))].join(' | ')
 }
+
+/** Whether a row's cells say all that its line does, so that nothing such as a remark is lost if it is added again. */
+export const hasOnlyFields = ({ version, block, cells }: PlanRow): boolean =>
+  lineOf(version, block).every(
+    ({ id, text }) => serialsIn(version).has(id) || Object.values(cells).some((cell) => cell.includes(text)),
+  )

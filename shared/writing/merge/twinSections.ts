@@ -10,7 +10,9 @@ export function joinTwinSections(body: Body, trees: Versions<Tree>): Body {
     trees[name].body.some((one) => idsOf(one)[0] === blockIdsOf(node)[0])
   const headings = body.filter(isHeading)
   for (const [at, second] of headings.entries()) {
-    const first = headings[at - 1]
+    const first = headings
+      .slice(0, at)
+      .findLast((one) => levelOf(one) < levelOf(second) || textOf(one) === textOf(second))
     if (!first || textOf(first) !== textOf(second) || levelOf(first) !== levelOf(second)) continue
     const [ours, theirs] = has('ours', first) ? [first, second] : [second, first]
     if (has('theirs', ours) || has('ours', theirs) || has('base', ours) || has('base', theirs)) continue
