@@ -5,7 +5,7 @@ import { matchRows } from '#shared/reading/table/matchRows.ts'
 import type { Step } from '../change.ts'
 import { replacing } from '../costs/costWords.ts'
 import type { PlacedSum } from '../costs/sums.ts'
-import { rightTotals, totalEdits } from '../costs/totals.ts'
+import { isListed, rightTotals, totalEdits } from '../costs/totals.ts'
 import { sequencesOf, withSerial } from '../serials.ts'
 import { type PlanRow, rowsIn, serialsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
@@ -32,6 +32,10 @@ function totalSteps(merged: Version, models: readonly Version[]): Step[] {
   const nowOf = (sums: Iterable<PlacedSum>): PlacedSum[] => [...sums].flatMap((sum) => now.get(sum) ?? [])
   const totals = new Set(models.flatMap((model) => nowOf(totalsIn(model).totals)))
   const costs = new Set(pairs.flatMap(([row, old]) => (old.sum?.role === 'cost' && row.sum) || []))
+  // A row that a late change brings is in no model, and a total that lacks it may be why it does not count.
+  const known = new Set(pairs.map(([row]) => row))
+  for (const row of sumsOf(merged))
+    if (row.sum?.line.isRow && isListed(row.sum) && !known.has(row)) costs.add(row.sum)
   const right = models
     .flatMap((model) => totalsIn(model).right)
     .flatMap((way) => nowOf([way.total]).map((total) => ({ ...way, total })))

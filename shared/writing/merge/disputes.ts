@@ -87,8 +87,9 @@ function hasSameNeighbours(versions: Versions<Version>, id: string): boolean {
 }
 
 /** Whether a deviation only means that our edit is withheld, so that the text has the row as they left it. */
-function isTheirs({ wanted: { theirs }, row, what }: Deviation): boolean {
+function isTheirs({ wanted: { theirs, model }, row, what }: Deviation): boolean {
   if (row === undefined || theirs === undefined) return row === theirs
+  if (what === 'row') return model === undefined
   return fieldsOf(row).every((field) => field !== what || hasSameValue(theirs, row, field))
 }
 

@@ -107,8 +107,8 @@ const sharing =
     old.block === row.block && partOf(old).some((id) => partOf(row).includes(id))
 
 /** The only one of `rows` that passes a test. */
-function only(rows: readonly PlanRow[], test: (row: PlanRow) => boolean): PlanRow | undefined {
-  const [row, other] = rows.filter(test)
+function only(rows: Iterable<PlanRow>, test: (row: PlanRow) => boolean): PlanRow | undefined {
+  const [row, other] = [...rows].filter(test)
   return other === undefined ? row : undefined
 }
 
@@ -127,11 +127,11 @@ const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
 
 type Evidence = (old: PlanRow, row: PlanRow, certain: Pairs) => boolean
 
-/** A row's deletion may have been undone, or have lost a conflict, so its verdict only rules out the weaker evidence. */
-const unlessDeleted =
+/** A row's deletion may have been undone, or have lost a conflict, so its verdict only rules out this weaker evidence. */
+const ifNear =
   (shows: Evidence): Evidence =>
   (old, row, certain) =>
-    !isRenamed(old, row.version, '') && shows(old, row, certain)
+    mayBecome(old, row) && !isRenamed(old, row.version, '') && shows(old, row, certain)
 
 const lettersOf = ({ cells }: PlanRow): string => cells.title.replace(/\P{L}/gu, '')
 
@@ -140,43 +140,48 @@ const EVIDENCE: Evidence[] = [
   isRenamedTo,
   sharing(wordsOf),
   (old, row) => lettersOf(old) !== '' && lettersOf(old) === lettersOf(row),
-  unlessDeleted((old, row) => lettersOf(old) !== '' && lettersOf(row).includes(lettersOf(old))),
-  unlessDeleted((old, row) => old.cells.budget !== '' && old.cells.budget === row.cells.budget),
-  unlessDeleted((old, row) => !layoutOf(old) && old.cells.time !== '' && old.cells.time === row.cells.time),
-  unlessDeleted(sharing(tailOf)),
-  unlessDeleted(hasPlaceOf),
+  ifNear((old, row) => lettersOf(old) !== '' && lettersOf(row).includes(lettersOf(old))),
+  ifNear((old, row) => old.cells.budget !== '' && old.cells.budget === row.cells.budget),
+  ifNear((old, row) => !layoutOf(old) && old.cells.time !== '' && old.cells.time === row.cells.time),
+  ifNear(sharing(tailOf)),
+  ifNear(hasPlaceOf),
 ]
 
 export function trailOf(base: Version, side: Version): Trail {
   const certain: Pairs = new Map()
   const guesses: Pairs = new Map()
+  // A sum is known by its block, and so is a row that has its block to itself.
+  const isShared = (one: PlanRow): boolean => layoutOf(one) !== undefined || matesOf(one).length > 1
   for (const [row, { old, by }] of matchRowsWithEvidence(rowsIn(base), rowsIn(side))) {
     const isGuess = by !== 'title' && by !== 'order' && (by !== 'likeness' || isRenamed(old, side, ''))
-    // A sum is known by its block, and so is a row that has its block to itself.
-    const isShared = (one: PlanRow): boolean => layoutOf(one) !== undefined || matesOf(one).length > 1
-    const isDoubtful = isGuess && old.entry && old.kind === row.kind && [old, row].some(isShared)
+    const isDoubtful = old.kind !== row.kind || (isGuess && old.entry && [old, row].some(isShared))
     ;(isDoubtful ? guesses : certain).set(old, row)
   }
   const taken = new Set(certain.values())
-  const lost = new Set(rowsIn(base).filter((row) => row.entry && !certain.has(row)))
-  const fresh = new Set(rowsIn(side).filter((row) => row.entry && !taken.has(row)))
-  const candidatesOf = (old: PlanRow): PlanRow[] => [...fresh].filter((row) => mayBecome(old, row))
-  for (const shows of EVIDENCE)
+  const lost = new Set(rowsIn(base).filter((row) => !certain.has(row)))
+  const fresh = new Set(rowsIn(side).filter((row) => !taken.has(row)))
+  const pair = (old: PlanRow, row: PlanRow): void => {
+    certain.set(old, row)
+    lost.delete(old)
+    fresh.delete(row)
+  }
+  for (const shows of EVIDENCE) {
+    const fits = (old: PlanRow, row: PlanRow): boolean =>
+      !!old.entry && old.kind === row.kind && shows(old, row, certain)
     for (const old of lost) {
-      const row = only(candidatesOf(old), (one) => shows(old, one, certain))
-      if (!row || only([...lost], (one) => mayBecome(one, row) && shows(one, row, certain)) !== old) continue
-      certain.set(old, row)
-      lost.delete(old)
-      fresh.delete(row)
+      const row = only(fresh, (one) => fits(old, one))
+      if (row && only(lost, (one) => fits(one, row)) === old) pair(old, row)
     }
+  }
+  // A row has changed its kind only if none of its own kind is left for it.
+  for (const [old, row] of guesses)
+    if (old.kind !== row.kind && lost.has(old) && fresh.has(row)) pair(old, row)
   const rank = (old: PlanRow, row: PlanRow): number =>
     2 * Number(guesses.get(old) === row) + Number(old.block === row.block)
-  const candidates = new Map(
-    [...lost]
-      .filter((old) => !isRenamed(old, side, ''))
-      .map((old) => [old, candidatesOf(old).sort((a, b) => rank(old, b) - rank(old, a))]),
-  )
-  return { certain, candidates }
+  const candidatesOf = (old: PlanRow): PlanRow[] =>
+    [...fresh].filter((row) => mayBecome(old, row)).sort((a, b) => rank(old, b) - rank(old, a))
+  const open = [...lost].filter((old) => old.entry && !isRenamed(old, side, ''))
+  return { certain, candidates: new Map(open.map((old) => [old, candidatesOf(old)])) }
 }
 
 /** Adds to `pairs` the first of a row's candidates that no other row has. */

@@ -163,12 +163,17 @@ const allFrom = (row: PlanRow | undefined): Pick<Wanted, 'model' | 'values'> => 
 /** A sentence that is less like its earlier self is another name for the row. */
 const MIN_REWORDED = 0.5
 
-/** Words that were added to one name do not belong to another, nor beside other new words. */
-function areTwoNames(old: string, ours: string, theirs: string): boolean {
-  if (ours === old || theirs === old || ours === theirs) return false
-  if ([ours, theirs].some((name) => similarity(name, old) < MIN_REWORDED)) return true
-  const [own = [], others = []] = [ours, theirs].map((name) =>
-    editsBetween(old, name).filter(({ insert }) => insert !== ''),
+/** Words that were added to one name do not belong to another. */
+const areTwoNames = (old: string, ours: string, theirs: string): boolean =>
+  ours !== old &&
+  theirs !== old &&
+  ours !== theirs &&
+  [ours, theirs].some((name) => similarity(name, old) < MIN_REWORDED)
+
+/** Whether both sides put new words at one place of a clause. Two new clauses or notes in brackets can both hold. */
+function haveRivalWords(old: string, ours: string, theirs: string): boolean {
+  const [own = [], others = []] = [ours, theirs].map((words) =>
+    editsBetween(old, words).filter(({ insert }) => /^[\p{L} ]+$/u.test(insert)),
   )
   return own.some((a) => others.some((b) => a.from <= b.to && b.from <= a.to && a.insert !== b.insert))
 }
@@ -179,7 +184,9 @@ function mergedSentence(rows: Versions<PlanRow>): string | null | undefined {
   if (side === undefined) return undefined
   const [old, own, other] = [sentenceIn(rows.base), sentenceIn(rows[side]), sentenceIn(rows[opposite(side)])]
   if (other.words === old.words || other.gist === own.gist) return own.words
-  if (areTwoNames(old.name, own.name, other.name)) return null
+  if (areTwoNames(old.name, own.name, other.name) || haveRivalWords(old.name, own.name, other.name))
+    return null
+  if (second !== undefined && haveRivalWords(old.words, own.words, other.words)) return null
   const { text, hasConflict } = mergeSentence(old.words, other.words, own.words)
   if (!hasConflict) return text
   // The other side only changed values in the sentence. If the new one has none of those, they go into labels.

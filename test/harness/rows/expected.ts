@@ -80,12 +80,16 @@ function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs
     differ.includes('counted') && !differ.includes('budget') && !(decides(ours) && decides(theirs))
   // A rate stays in the sentence beside a new budget, so counting it makes it a cost with the row's name.
   const keepsRate = (side: Version, changes: Values): boolean =>
-    !!changes.budget &&
+    'budget' in changes &&
     old.values.counted === 'open' &&
     side.text.blocks.some(({ text }) => /每人.*\d+元（/u.test(text))
   if ((decides(ours) && keepsRate(theirs, other)) || (decides(theirs) && keepsRate(ours, mine)))
     expected.unjudged.add(`${id} #2`)
-  if (isSumGone || isRecounted) for (const set of [expected.doubts, expected.unjudged]) set.add(id)
+  // A row that had no sum when it was dropped is no task for either member, and the other one counts its new sum.
+  const isDroppedBare = (side: Version): boolean =>
+    side.view.get(id)?.values.kind === 'dropped' && old.values.budget === '' && !moves(side, id, ['budget'])
+  if (isSumGone || isRecounted || (differ.includes('kind') && [ours, theirs].some(isDroppedBare)))
+    for (const set of [expected.doubts, expected.unjudged]) set.add(id)
   else
     for (const field of differ)
       if (field !== 'counted' || !differ.includes('budget')) expected.clashes.push({ id, field })
