@@ -186,10 +186,12 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
     const isExact = faults.length === 0 && counted.length === contests && areAsked(merge, own, questions)
     if (isExact && !own.some((wanted) => relisted.includes(wanted))) return []
     // A deleted row beside a new one can look like words that were cut and pasted.
-    if (blocks.some(isReshaped))
-      return mayBeProse || questions.length > 0 || faults.length === 0
-        ? []
-        : dispute('ours', 'theirs', 'words')
+    if (blocks.some(isReshaped)) {
+      const isSilent = !mayBeProse && questions.length === 0 && faults.length > 0
+      return isSilent && !blocks.some((id) => blockIn(merged).get(id)?.cell)
+        ? dispute('ours', 'theirs', 'words')
+        : []
+    }
     if (mayBeProse) {
       const isReworded = own.some((wanted) => rewordersOf(wanted).length > 0)
       const isUnasked = questions.length === 0 && own.some((wanted) => hasTwoValues(wanted, isReworded))
