@@ -188,7 +188,7 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
     // A deleted row beside a new one can look like words that were cut and pasted.
     if (blocks.some(isReshaped)) {
       const isSilent = !mayBeProse && questions.length === 0 && faults.length > 0
-      return isSilent && !blocks.some((id) => blockIn(merged).get(id)?.cell)
+      return isSilent && !blocks.some((id) => blockIn(versions.base).get(id)?.cell)
         ? dispute('ours', 'theirs', 'words')
         : []
     }

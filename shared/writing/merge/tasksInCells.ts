@@ -2,7 +2,7 @@
  * A change stores only its own cells, but a task can leave them for another month's. A like title elsewhere may as well be
  * a task that recurs, so a change also stores which of its titles were repeated.
  */
-import { renamedKey, type Verdicts } from '#shared/plan/verdicts.ts'
+import { isRenamedKey, leadsTo, renamedKey, type Verdicts } from '#shared/plan/verdicts.ts'
 import { matchRows, matchRowsWithEvidence, type Row } from '#shared/reading/table/matchRows.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Operation } from '../operations.ts'
@@ -34,7 +34,9 @@ function tasksOf(change: Stored, version: Version): { own: PlanRow[]; others: Pl
 function becomeOf(lost: readonly Row[], rows: readonly PlanRow[], { verdicts }: Version): PlanRow[] {
   const matches = matchRowsWithEvidence(lost, rows, 'title')
   const isRenamed = (row: PlanRow): boolean =>
-    lost.some(({ cells: { title = '' } }) => renamedKey(title, titleOf(row)) in verdicts)
+    lost.some(({ cells: { title = '' } }) =>
+      leadsTo(Object.keys(verdicts).filter(isRenamedKey), title, titleOf(row)),
+    )
   return rows.filter((row) => matches.get(row)?.by === 'title' || isRenamed(row))
 }
 
