@@ -115,7 +115,9 @@ export function revert(target: Body, source: Body, named: Ids): Body {
   const withRows = target.map((node) => {
     const twin = isTable(node) ? twinOf(node, source) : undefined
     if (twin === undefined || !(isNamed(node, ids) || isNamed(twin, ids))) return node
-    const rows = replaceNamed(node.children, twin.children, (row) => isNamed(row, ids))
+    const rows = goesWhole(node, twin)
+      ? twin.children
+      : replaceNamed(node.children, twin.children, (row) => isNamed(row, ids))
     return sameList(rows, node.children, sameNode) ? node : { ...node, children: rows }
   })
   const isOwn = (node: Node): boolean =>
