@@ -65,19 +65,15 @@ const isSameTree = (a: Tree, b: Tree): boolean =>
   sameList(a.body, b.body, sameNode) && changedKeys(a.front, b.front).length === 0
 
 /** The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`. */
-export function applyToPlan(changes: readonly Change[], current: Tree): PlanChange {
+export function applyToPlan(stored: readonly Change[], current: Tree): PlanChange {
+  const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
+  const today = versioner.read(current)
+  const changes = stored.map((change) => inTodaysCell(change, today))
   const words = applyChanges(changes, current.body)
   const body = 'body' in words ? words.body : words.forced
-  if (body === null) {
-    const version = versionerFor(current).read(current)
-    const placed = changes.map((change) => inTodaysCell(change, version))
-    const isFound = placed.some(({ cell }, index) => cell !== changes[index]?.cell)
-    return isFound ? applyToPlan(placed, current) : { outcome: 'missing', current: '', forced: null }
-  }
+  if (body === null) return { outcome: 'missing', current: '', forced: null }
 
   const written = { ...current, body }
-  const versioner = versionerFor(current, written)
-  const today = versioner.read(current)
   const known = versionsOf(changes, today, versioner)
   if (words.outcome === 'unchanged' && !known) return { outcome: 'unchanged', tree: current }
   const renames = renamesOf(changes)

@@ -2,7 +2,7 @@
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
-import { idsOf, withoutSource } from '#shared/text/merge/node.ts'
+import { idsOf, sameList, withoutSource } from '#shared/text/merge/node.ts'
 import { type Body, firstIds, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { rightTotals } from '../costs/totals.ts'
@@ -71,20 +71,26 @@ function misleads(draft: Draft, change: Change): boolean {
   })
 }
 
-/** Whether tasks join, leave or change places in a cell. Their numbers are then right only after all of its edits. */
+/** Whether rows change places in a block, or join or leave a cell. Its stops and numbers are then right only after all edits. */
 function isRelisted({ old, now, followed }: Draft, id: string): boolean {
   const [before, after] = [rowsOf(old, id), rowsOf(now, id)]
+  const kept = before.flatMap((row) => after.find((one) => one === followed.get(row)) ?? [])
+  const inOrder = after.filter((row) => kept.includes(row))
   const isCell = blockIn(old).get(id)?.cell !== undefined
-  return (
-    isCell && (before.length !== after.length || before.some((row, at) => followed.get(row) !== after[at]))
-  )
+  return !sameList(kept, inOrder) || (isCell && [before, after].some(({ length }) => length > kept.length))
 }
 
-/** Whether an edit gives an item another time. If the item also moves, the move alone would give it only the month. */
-function redates(draft: Draft, change: Change): boolean {
-  const result = applied(draft, [change])
-  const alone = result && follow(draft.old, result)
-  return rowsOf(draft.old, blockOf(change)).some((row) => !hasSameValue(row, alone?.get(row) ?? row, 'due'))
+/** Whether the edit of an item that also moves is about its time: it sets one, or the move alone gives another. */
+function redates(draft: Draft, edit: Change, move: Change): boolean {
+  const [edited, moved] = [edit, move].map((change) => {
+    const result = applied(draft, [change])
+    return result && follow(draft.old, result)
+  })
+  const differ = (a: PlanRow | undefined, b: PlanRow | undefined): boolean =>
+    !!a && !!b && !hasSameValue(a, b, 'due')
+  return rowsOf(draft.old, blockOf(edit)).some(
+    (row) => differ(row, edited?.get(row)) || differ(moved?.get(row), draft.followed.get(row)),
+  )
 }
 
 function groupsOf(draft: Draft, { candidates }: Trail, changes: readonly Change[]): Change[][] {
@@ -106,7 +112,7 @@ function groupsOf(draft: Draft, { candidates }: Trail, changes: readonly Change[
     const move = changes.find((change) => change.move.includes(id))
     for (const change of own) {
       if (isOne) sets.union(change, id)
-      if (move && redates(draft, change)) sets.union(change, move)
+      if (move && redates(draft, change, move)) sets.union(change, move)
     }
   }
   return [...Map.groupBy(changes, (change) => sets.find(change)).values()]

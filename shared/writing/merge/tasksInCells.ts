@@ -5,7 +5,9 @@
 import { isRenamedKey, leadsTo, renamedKey, type Verdicts } from '#shared/plan/verdicts.ts'
 import { matchRows, matchRowsWithEvidence, type Row } from '#shared/reading/table/matchRows.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
+import { monthCellsOf } from '../monthRows.ts'
 import type { Operation } from '../operations.ts'
+import { WorkingCopy } from '../workingCopy.ts'
 import { write } from '../write.ts'
 import { blockIdsOf, isTable } from './revert.ts'
 import { lineOf, type PlanRow, rowsIn } from './rows.ts'
@@ -46,34 +48,28 @@ function tasksInTable(version: Version, cell: string): PlanRow[] {
   return [...own, ...others]
 }
 
-/** How to find a cell again by its task. `header` is the table's first cell. */
+/** How to find a cell again by the one task that it is about. `header` is the table's first cell. */
 function rowOf(cell: string, base: Version): NonNullable<Change['tasks']>['row'] {
   const [place, line] = [blockIn(base).get(cell)?.cell, lineOf(base, cell).map(({ id }) => id)]
+  const header = base.text.blocks.find((block) => block.cell?.table === place?.table)?.id
+  // A merged cell, or one that lists a month's tasks, is not one task's.
+  if (!place || !header || place.rows || monthCellsOf(new WorkingCopy(base.text, () => header), place.table))
+    return undefined
   const tasks = tasksInTable(base, cell)
   const [task, other] = tasks.filter(({ block }) => line.includes(block))
-  const header = base.text.blocks.find((block) => block.cell?.table === place?.table)?.id
-  if (
-    !place ||
-    !header ||
-    !task ||
-    other ||
-    matchRows(
-      tasks.filter((one) => one !== task),
-      [task],
-      'title',
-    ).size > 0
-  )
-    return undefined
+  const rest = tasks.filter((one) => one !== task)
+  if (!task || other || matchRows(rest, [task], 'title').size > 0) return undefined
   return { title: task.cells.title, column: place.column, header }
 }
 
-/** The change for the cell that has taken the place of its own, if that is gone and its task is not. */
+/** The change for the cell that its task has today. */
 export function inTodaysCell(change: Change, today: Version): Change {
   const { cell, tasks: { row } = {} } = change
-  if (cell === null || row === undefined || blockIn(today).has(cell)) return change
+  if (cell === null || row === undefined) return change
   const [task, other] = becomeOf([{ cells: { title: row.title } }], tasksInTable(today, row.header), today)
   const line = task && !other ? lineOf(today, task.block) : []
-  return { ...change, cell: line.find((block) => block.cell?.column === row.column)?.id ?? cell }
+  const own = line.find((block) => block.cell?.column === row.column && !block.cell.rows)
+  return own ? { ...change, cell: own.id } : change
 }
 
 /** `base` is the text that the change was made for, and `followed` says what its rows certainly become. */

@@ -211,6 +211,26 @@ test('a suggested owner follows its row among merged cells', () => {
   expect(lines).toContain('10月|举办合唱比赛|林娟')
 })
 
+test('a suggested owner follows its task when two change places among merged cells', () => {
+  const swapped: Edit = { id: '合唱比赛', type: 'reorder', place: 'before', other: '先进班组' }
+  const { lines } = accepted(
+    planWith(MERGED, '先进班组', '合唱比赛'),
+    [swapped],
+    [set('合唱比赛', 'owners', '林娟')],
+  )
+  expect(lines.slice(1, 3)).toEqual(['5月|举办合唱比赛|林娟', '评选先进班组|'])
+})
+
+test('two goals that change places in a sentence are one suggestion', () => {
+  const base = planWith(
+    '## 一、工作目标\n表彰25名优秀班组长和安全员;建成2间母婴(哺乳)休息室。',
+    '班组长',
+    '母婴',
+  )
+  const swapped: Edit = { id: '班组长', type: 'reorder', place: 'after', other: '母婴' }
+  expect(accepted(base, [set('班组长', 'owners', '马超')], [swapped]).outcomes).toEqual(['applied'])
+})
+
 test('a new item keeps its month when the only other item has left that', () => {
   const base = planWith('## 一、月程安排\n3月：\n1、召开职代会\n5月：\n1、检查食堂卫生', '职代会')
   const added: Edit = {
