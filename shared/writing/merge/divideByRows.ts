@@ -80,16 +80,17 @@ function isRelisted({ old, now, followed }: Draft, id: string): boolean {
   return !sameList(kept, inOrder) || (isCell && [before, after].some(({ length }) => length > kept.length))
 }
 
+const differInTime = (a: PlanRow | undefined, b: PlanRow | undefined): boolean =>
+  !!a && !!b && !hasSameValue(a, b, 'due')
+
 /** Whether the edit of an item that also moves is about its time: it sets one, or the move alone gives another. */
 function redates(draft: Draft, edit: Change, move: Change): boolean {
   const [edited, moved] = [edit, move].map((change) => {
     const result = applied(draft, [change])
     return result && follow(draft.old, result)
   })
-  const differ = (a: PlanRow | undefined, b: PlanRow | undefined): boolean =>
-    !!a && !!b && !hasSameValue(a, b, 'due')
   return rowsOf(draft.old, blockOf(edit)).some(
-    (row) => differ(row, edited?.get(row)) || differ(moved?.get(row), draft.followed.get(row)),
+    (row) => differInTime(row, edited?.get(row)) || differInTime(moved?.get(row), draft.followed.get(row)),
   )
 }
 
