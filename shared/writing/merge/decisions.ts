@@ -52,6 +52,13 @@ function sumsOf({ version, block, entry, sum: own }: PlanRow): PlacedSum[] {
     )
 }
 
+/** A label's sum replaces one in the sentence. */
+function ownSums(row: PlanRow): PlacedSum[] {
+  const sums = sumsOf(row)
+  const counted = sums.filter(({ role }) => role === 'entry')
+  return counted.length > 0 ? counted : sums
+}
+
 /** A row that was dropped while the other side gave it a budget must not leave that sum behind as a cost. */
 function sumsLeftOut({ base, ours, theirs }: Wanted, row: PlanRow): Verdicts {
   const dropped = [ours, theirs, base].find(drops)
@@ -104,7 +111,7 @@ function rolesIn(
   const gone = new Set<PlacedSum>()
   for (const wanted of all) {
     const old = [wanted.base, wanted.ours, wanted.theirs].find((row) => row?.version === version)
-    const [before = [], after = []] = [old, found.get(wanted)].map((row) => row && sumsOf(row))
+    const [before = [], after = []] = [old, found.get(wanted)].map((row) => row && ownSums(row))
     // The decision about a deleted row's sum must not pass to a new sum in its block.
     if (wanted.model === undefined) for (const sum of before) gone.add(sum)
     const [[from], [to]] = [before, after]

@@ -97,3 +97,7 @@ function compare(all: readonly Wanted[], version: Version): Deviation[] {
     ])
   return [...own, ...doubles, ...misplaced]
 }
+
+/** Whether a text has a fault in any row but these. */
+export const hasOtherFaults = (all: readonly Wanted[], version: Version, known: readonly Wanted[]): boolean =>
+  findDeviations(all, version).some(({ wanted, what }) => what !== 'wording' && !known.includes(wanted))

@@ -8,7 +8,7 @@ import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import { fillsLine } from '../costs/costWords.ts'
-import { type Deviation, findDeviations } from './deviations.ts'
+import { type Deviation, findDeviations, hasOtherFaults } from './deviations.ts'
 import { reshapedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells } from './revert.ts'
 import { fieldsOf, hasSameValue, lineOf, type PlanRow, serialsIn, wordsIn } from './rows.ts'
@@ -56,13 +56,18 @@ function areAsked(
     const result = applyChanges([conflict.patch], merged.tree.body)
     return 'body' in result ? versioner.withBody(merged, result.body) : null
   })
+  const faulty = findDeviations(all, merged).map(({ wanted }) => wanted)
   return rows.every((wanted) =>
     wanted.contested.every((what) => {
       const flipped = withOurs(wanted, what)
       const [expected, own] = [all.with(all.indexOf(wanted), flipped), new Set([flipped, ...rows])]
       return questions.some((conflict) => {
         const chosen = choices(conflict)
-        return chosen !== null && !findDeviations(expected, chosen).some((one) => own.has(one.wanted))
+        return (
+          chosen !== null &&
+          !findDeviations(expected, chosen).some((one) => own.has(one.wanted)) &&
+          !hasOtherFaults(expected, chosen, faulty)
+        )
       })
     }),
   )

@@ -18,7 +18,7 @@ import {
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { mergeDecisions } from './decisions.ts'
 import { isDerived, withDerived } from './derived.ts'
-import { findDeviations } from './deviations.ts'
+import { findDeviations, hasOtherFaults } from './deviations.ts'
 import { type Dispute, findDisputes, idsOfRow } from './disputes.ts'
 import { keepsProse } from './keepsProse.ts'
 import { replay } from './replay.ts'
@@ -144,7 +144,11 @@ export class RowMerge {
     const starts = [{ start: version, rows: [wanted] }]
     if (contested === 'row' && wanted.ours && this.canReplay(line, 'theirs')) {
       // A row comes back in the words and the place that it has in our text.
-      const { ids, rows } = this.coverOf(line, 'ours')
+      const own = this.coverOf(line, 'ours').ids
+      const { ids, rows } = this.coverOf(
+        { ids: revertedIds(version.tree.body, this.versions.ours.tree.body, own) },
+        'ours',
+      )
       // The base has the rows that only we deleted, which would otherwise be added somewhere else.
       const lacksRow = wanted.base && rows.some(({ base, model, ours }) => base && model && !ours)
       const body = revert(version.tree.body, this.versions[lacksRow ? 'base' : 'ours'].tree.body, ids)
@@ -155,7 +159,8 @@ export class RowMerge {
     for (const { start, rows } of starts) {
       const scope = new Set(rows.map((row) => (row === wanted ? flipped : row)))
       const result = replay(this.versioner, start, all, scope, { keepsOrder: start === version })
-      if (this.isRight(result, all, scope)) return result
+      const known = [...scope, ...findDeviations(this.all, version).map((one) => one.wanted)]
+      if (this.isRight(result, all, scope) && !hasOtherFaults(all, result, known)) return result
     }
     return undefined
   }
@@ -173,13 +178,14 @@ export class RowMerge {
     const contests: [Conflict, Contested][] = []
     for (const wanted of rows)
       for (const contested of wanted.contested) {
+        const row = locate(this.all, version).get(wanted)
+        // The writer would add their row anew, outside the paragraph in which they kept it.
+        const home = wanted.model && blockIn(wanted.model.version).get(wanted.model.block)
+        if (contested === 'row' && home && !home.cell && home.id !== row?.block) return undefined
         const chosen = this.chosen(version, wanted, contested)
         const patch = chosen && patchBetween(version.tree.body, chosen.tree.body)
         if (!patch) return undefined
-        contests.push([
-          rowConflict(wanted, contested, locate(this.all, version).get(wanted), patch),
-          contested,
-        ])
+        contests.push([rowConflict(wanted, contested, row, patch), contested])
       }
     return contests
   }
@@ -231,13 +237,8 @@ export class RowMerge {
   /** Whether writing the disputes' rows gave a fault to a row that the merge of words had right. */
   private spoilsOthers(before: Version, version: Version, disputes: readonly Dispute[]): boolean {
     if (!disputes.some(isReplayed)) return false
-    const known = new Set([
-      ...disputes.flatMap(({ rows }) => rows),
-      ...findDeviations(this.all, before).map(({ wanted }) => wanted),
-    ])
-    return findDeviations(this.all, version).some(
-      ({ wanted, what }) => !known.has(wanted) && what !== 'wording',
-    )
+    const faulty = findDeviations(this.all, before).map(({ wanted }) => wanted)
+    return hasOtherFaults(this.all, version, [...disputes.flatMap(({ rows }) => rows), ...faulty])
   }
 
   /** `first` is the merge of the three versions' words. */
