@@ -21,9 +21,11 @@ import { mapVersions, opposite, SIDES, type Versions } from '#shared/text/merge/
 import { withVerdicts } from '#shared/text/verdicts.ts'
 import { type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
+import { locate } from './locate.ts'
+import { isTouched } from './rowEdits.ts'
 import { lineOf, type PlanRow, wordsIn } from './rows.ts'
 import type { Version } from './version.ts'
-import { isTouched, locate, type Wanted } from './wanted.ts'
+import type { Wanted } from './wanted.ts'
 
 type KeyOf = (typeof ENTRY_KEYS)[number]
 

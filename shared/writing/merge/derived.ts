@@ -7,9 +7,9 @@ import { replacing } from '../costs/costWords.ts'
 import type { PlacedSum } from '../costs/sums.ts'
 import { isListed, rightTotals, totalEdits } from '../costs/totals.ts'
 import { sequencesOf, withSerial } from '../serials.ts'
+import type { Lineage } from './lineages.ts'
 import { type PlanRow, rowsIn, serialsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
-import type { Lineage } from './wanted.ts'
 
 const totalsIn = memoizeWeak(({ text }: Version) => rightTotals(text))
 

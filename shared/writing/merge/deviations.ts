@@ -1,10 +1,12 @@
 /** Compares a merged text with the rows that it is to have. */
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords, similarity } from '#shared/plan/similarity.ts'
+import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
+import { rewordersOf } from './rowEdits.ts'
 import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
 import { blockIn, type Version } from './version.ts'
-import { type Contested, locate, rewordersOf, type Wanted } from './wanted.ts'
+import type { Contested, Wanted } from './wanted.ts'
 
 /** `row` is the text's; undefined if it lacks the wanted one. `wording` is a sentence that is only worded differently. */
 export type Deviation = { wanted: Wanted; row: PlanRow | undefined; what: Contested | 'wording' | 'order' }

@@ -11,9 +11,10 @@ import { fillsLine } from '../costs/costWords.ts'
 import { type Deviation, findDeviations, hasOtherFaults } from './deviations.ts'
 import { reshapedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells } from './revert.ts'
+import { rewordersOf } from './rowEdits.ts'
 import { fieldsOf, hasSameValue, lineOf, type PlanRow, serialsIn, wordsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
-import { isTotal, rewordersOf, type Wanted, withOurs } from './wanted.ts'
+import { isTotal, type Wanted, withOurs } from './wanted.ts'
 
 /**
  * How a dispute is settled. A side's name: its edits there are taken back, and its rows written again. `words`: the merge

@@ -2,10 +2,11 @@
 import type { Changes } from '../fields/rewrite.ts'
 import type { Operation, RowRef } from '../operations.ts'
 import { write } from '../write.ts'
+import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
-import { locate, type Wanted } from './wanted.ts'
+import type { Wanted } from './wanted.ts'
 
 type Found = ReadonlyMap<Wanted, PlanRow>
 type Round = (wanted: Wanted, found: Found, version: Version) => Operation[]

@@ -7,9 +7,9 @@ import { idsOf, mapVersions, type Node, sameNode, withoutSource } from '#shared/
 import type { Body } from '#shared/text/merge/outline.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
-import { withTasks } from './tasksInCells.ts'
 import { hasSpans } from './revert.ts'
 import { describeRow, type PlanRow, sentenceIn, wordsIn } from './rows.ts'
+import { withTasks } from './tasksInCells.ts'
 import type { Contested, Wanted } from './wanted.ts'
 
 /** Rows on each side that a patch keeps, to find its place. */

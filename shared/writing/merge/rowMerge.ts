@@ -21,6 +21,8 @@ import { isDerived, withDerived } from './derived.ts'
 import { findDeviations, hasOtherFaults } from './deviations.ts'
 import { type Dispute, findDisputes, idsOfRow } from './disputes.ts'
 import { keepsProse } from './keepsProse.ts'
+import { lineagesOf } from './lineages.ts'
+import { locate } from './locate.ts'
 import { replay } from './replay.ts'
 import { revert, revertedIds } from './revert.ts'
 import { patchBetween, rowConflict } from './rowConflicts.ts'
@@ -29,7 +31,7 @@ import { isSettled, withoutSettled } from './settled.ts'
 import { areTableEdits } from './tableEdits.ts'
 import { joinTwinSections } from './twinSections.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
-import { type Contested, lineagesOf, locate, resolve, type Wanted, withOurs } from './wanted.ts'
+import { type Contested, resolve, type Wanted, withOurs } from './wanted.ts'
 
 export type Merged = Report & {
   tree: Tree

@@ -4,13 +4,15 @@ import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { idsOf, type Node, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
+import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { reshapedIds } from './reshaped.ts'
 import { isTable } from './revert.ts'
+import { isTouched } from './rowEdits.ts'
 import type { PlanRow } from './rows.ts'
 import { isAboutSum } from './sumChoice.ts'
 import { blockIn, type Version } from './version.ts'
-import { isTotal, isTouched, locate, type Wanted } from './wanted.ts'
+import { isTotal, type Wanted } from './wanted.ts'
 
 /** A total's block without its figure. */
 function aroundSum({ version, block, sum }: PlanRow): string {

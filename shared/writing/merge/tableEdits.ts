@@ -6,11 +6,12 @@ import { HARD_BREAK, isImage, type Node, ownText, type Side, textOf } from '#sha
 import { type Body, isHeading } from '#shared/text/merge/outline.ts'
 import { splitTokens } from '#shared/text/merge/tokens.ts'
 import { findDeviations } from './deviations.ts'
+import { locate } from './locate.ts'
 import { replay } from './replay.ts'
 import { blockIdsOf, revert } from './revert.ts'
 import { fieldsOf, type PlanRow, sentenceIn, serialsIn, wordsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
-import { isTotal, locate, resolve, type Wanted } from './wanted.ts'
+import { isTotal, resolve, type Wanted } from './wanted.ts'
 
 const FORMAT = /^(?:textAlign|indent|page|level|list|fix\w*|columnRole)$/u
 /** The 2. or 2、 before a task, which follows from its position. */

@@ -1,0 +1,91 @@
+/** Lines up the rows of a merge's three versions. */
+import { bareWords } from '#shared/plan/similarity.ts'
+import { matchRows } from '#shared/reading/table/matchRows.ts'
+import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
+import { ENTRY_KEYS } from '../verdicts.ts'
+import { guess, trailOf } from './follow.ts'
+import { isEdited, isTouched } from './rowEdits.ts'
+import { fieldsOf, hasSameValue, type PlanRow, rowsIn, wordsOfLine } from './rows.ts'
+import type { Version } from './version.ts'
+
+/** One row in each version that has it. */
+export type Lineage = Versions<PlanRow | undefined> & {
+  /** A side removed its words. Without this, a side that lacks the row only reads the same words differently. */
+  isDeleted?: boolean
+  /** The side that lacks the row has a new one that may be it. */
+  isInDoubt?: boolean
+}
+
+const isSameAddition = (a: PlanRow, b: PlanRow): boolean =>
+  a.kind === b.kind &&
+  ((a.sum?.role === 'stated' && b.sum?.role === 'stated' && a.cells.title === b.cells.title) ||
+    (bareWords(a.cells.title) === bareWords(b.cells.title) &&
+      fieldsOf(a).every((field) => hasSameValue(a, b, field))))
+
+/** A sum in a line that is as it was is no new cost: only the reader has changed its mind. */
+const addedIn = (base: Version, side: Version, known: Map<PlanRow, PlanRow>): Set<PlanRow> => {
+  const old = new Set(known.values())
+  return new Set(
+    rowsIn(side).filter(
+      (row) => !old.has(row) && (row.kind !== 'cost' || isTouched({ ...row, version: base }, row)),
+    ),
+  )
+}
+
+const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): boolean =>
+  !followed.has(row) && wordsOfLine({ ...row, version: side }) !== wordsOfLine(row)
+
+const rejects = ({ entry, version }: PlanRow): boolean =>
+  entry !== undefined && ENTRY_KEYS.some((keyOf) => version.verdicts[keyOf(entry)] === 'wrong')
+
+/** Whether a side stopped counting a row, or began again. */
+const isDecided = (base: PlanRow, row: PlanRow): boolean => rejects(base) !== rejects(row)
+
+/**
+ * Follows the rows into both sides. Where it matters what a row became and nothing shows it, this takes the reading that
+ * asks: the row is deleted if the other side changed it, and renamed if the other side lacks it too.
+ */
+function followBoth({ base, ours, theirs }: Versions<Version>): {
+  pairs: Record<Side, Map<PlanRow, PlanRow>>
+  doubts: Set<PlanRow>
+} {
+  const trails = { ours: trailOf(base, ours), theirs: trailOf(base, theirs) }
+  const pairs = { ours: new Map(trails.ours.certain), theirs: new Map(trails.theirs.certain) }
+  const doubts = new Set<PlanRow>()
+  for (const side of SIDES) {
+    const [trail, others] = [trails[side], trails[opposite(side)].certain]
+    for (const old of trail.candidates.keys()) if (!others.has(old)) guess(pairs[side], trail, old)
+    for (const [old, candidates] of trail.candidates) {
+      const other = others.get(old)
+      if (other === undefined || candidates.length === 0) continue
+      if (isEdited(old, other, false) || isDecided(old, other)) doubts.add(old)
+      else guess(pairs[side], trail, old, { inItsBlock: true })
+    }
+  }
+  return { pairs, doubts }
+}
+
+export function lineagesOf(versions: Versions<Version>): Lineage[] {
+  const { base, ours, theirs } = versions
+  const { pairs, doubts } = followBoth(versions)
+  const { ours: own, theirs: other } = pairs
+  const [added, theirAdded] = [addedIn(base, ours, own), addedIn(base, theirs, other)]
+  const twins = matchRows([...theirAdded], [...added])
+  const both = [...added].map((row): Lineage => {
+    const twin = twins.get(row)
+    return twin && isSameAddition(row, twin) && theirAdded.delete(twin)
+      ? { base: undefined, ours: row, theirs: twin }
+      : { base: undefined, ours: row, theirs: undefined }
+  })
+  return [
+    ...rowsIn(base).map((row) => ({
+      base: row,
+      ours: own.get(row),
+      theirs: other.get(row),
+      isDeleted: deletes(ours, own, row) || deletes(theirs, other, row),
+      isInDoubt: doubts.has(row),
+    })),
+    ...Array.from(theirAdded, (row) => ({ base: undefined, ours: undefined, theirs: row })),
+    ...both,
+  ]
+}

@@ -1,0 +1,60 @@
+/** Finds the wanted rows in a merged text. */
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Cells } from '#shared/reading/table/cells.ts'
+import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
+import { type PlanRow, rowsIn, sentenceIn, wordsIn } from './rows.ts'
+import type { Version } from './version.ts'
+import type { Wanted } from './wanted.ts'
+
+/** The cells by which a wanted row is recognised. */
+function cellsOf(wanted: Wanted, row: PlanRow): Cells {
+  const { base, ours, theirs, values, what } = wanted
+  if (base === undefined) return row.cells
+  const titled = [ours, theirs].find((one) => one && what !== undefined && sentenceIn(one).words === what)
+  const { title } = (titled ?? [theirs, ours].find((one) => one?.cells.title !== base.cells.title) ?? row)
+    .cells
+  if (title === row.cells.title && Object.values(values).every((one) => one.cells === row.cells))
+    return row.cells
+  const [target = '', time = '', frequency = '', owners = '', budget = ''] = (
+    ['target', 'due', 'frequency', 'owners', 'budget'] as const
+  ).map((field) => wordsIn(values[field] ?? row, field))
+  return { title, target, time, frequency, owners, budget }
+}
+
+/**
+ * The text may still have a row as one version had it. All titles are tried before any guess.
+ * A row that is to be gone is found only by its title, and a new one by that or a like one.
+ */
+export const locate = (all: readonly Wanted[], version: Version): ReadonlyMap<Wanted, PlanRow> =>
+  locatedIn(all)(version)
+
+const locatedIn = memoizeWeak((all: readonly Wanted[]) =>
+  memoizeWeak((version: Version) => search(all, version)),
+)
+
+function search(all: readonly Wanted[], version: Version): Map<Wanted, PlanRow> {
+  const found = new Map<Wanted, PlanRow>()
+  const left = new Set(rowsIn(version))
+  for (const weakest of ['title', 'elimination'] as const)
+    for (const name of ['model', 'theirs', 'ours', 'base'] as const) {
+      if (left.size === 0) return found
+      const probes = all.flatMap((wanted) => {
+        const row = found.has(wanted) || (!wanted.model && weakest !== 'title') ? undefined : wanted[name]
+        if (row === undefined) return []
+        return {
+          wanted,
+          block: row.block,
+          kind: row.kind,
+          cells: name === 'model' ? cellsOf(wanted, row) : row.cells,
+        }
+      })
+      for (const [row, { old, by }] of probes.length > 0
+        ? matchRowsWithEvidence(probes, [...left], weakest)
+        : []) {
+        if (old.wanted.base === undefined && by === 'elimination') continue
+        found.set(old.wanted, row)
+        left.delete(row)
+      }
+    }
+  return found
+}

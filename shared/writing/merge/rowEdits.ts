@@ -1,0 +1,94 @@
+/** What one side did to a row, and the sentence that two sides' rewordings give. */
+import { type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { bareWords, similarity } from '#shared/plan/similarity.ts'
+import { PHRASES } from '#shared/reading/reader/fields/spans.ts'
+import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
+import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
+import { editsBetween } from '#shared/text/suggestion.ts'
+import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsOfLine } from './rows.ts'
+
+export const isTouched = (base: PlanRow | undefined, row: PlanRow | undefined): boolean =>
+  base === undefined || row === undefined ? base !== row : wordsOfLine(base) !== wordsOfLine(row)
+
+const unlabelledLine = memoizeWeak((row: PlanRow): string => bareWords(withoutLabelled(wordsOfLine(row))))
+
+/** A label for a goal inside an item may end that item sooner, which changes none of its words. */
+const onlyReachesElsewhere = (base: PlanRow, row: PlanRow): boolean =>
+  base.block === row.block &&
+  unlabelledLine(row).includes(bareWords(withoutLabelled(sentenceIn(base).words))) &&
+  unlabelledLine(base).includes(bareWords(withoutLabelled(sentenceIn(row).words)))
+
+const withoutFigures = (row: PlanRow): string => {
+  const words = withoutLabelled(sentenceIn(row).words)
+  const rest = PHRASES.due(words).reduceRight(
+    (text, { start, end }) => text.slice(0, start) + text.slice(end),
+    words,
+  )
+  return bareWords(rest).replace(/[\d一二两三四五六七八九十]/gu, '')
+}
+
+const targetsBeside = ({ version, block }: PlanRow): string =>
+  rowsIn(version)
+    .flatMap((one) => (one.block === block ? one.cells.target : []))
+    .join()
+
+/** A sentence may have the target of a goal inside it, or a date or a sum that a label has since replaced. */
+const onlyHasOtherValues = (base: PlanRow, row: PlanRow): boolean =>
+  (base.cells.time !== row.cells.time ||
+    base.cells.budget !== row.cells.budget ||
+    targetsBeside(base) !== targetsBeside(row)) &&
+  withoutFigures(base) === withoutFigures(row)
+
+export const isReworded = (base: PlanRow, row: PlanRow): boolean =>
+  isTouched(base, row) &&
+  sentenceIn(base).words !== sentenceIn(row).words &&
+  sentenceIn(base).gist !== sentenceIn(row).gist &&
+  !onlyReachesElsewhere(base, row) &&
+  !onlyHasOtherValues(base, row)
+
+export const hasOtherValue = (base: PlanRow | undefined, row: PlanRow, field: FieldName): boolean =>
+  base === undefined || !hasSameValue(base, row, field)
+
+/** A month's heading changes the rows below it, but that is no edit of theirs. */
+export const isEdited = (base: PlanRow, row: PlanRow, isDerived: boolean): boolean =>
+  isTouched(base, row) &&
+  (isReworded(base, row) || (!isDerived && fieldsOf(row).some((field) => hasOtherValue(base, row, field))))
+
+/** The sides that reworded a row. */
+export const rewordersOf = ({ base, ...sides }: Versions<PlanRow | undefined>): Side[] =>
+  SIDES.filter((side) => base && sides[side] && isReworded(base, sides[side]))
+
+/** A sentence that is less like its earlier self is another name for the row. */
+const MIN_REWORDED = 0.5
+
+/** Words that were added to one name do not belong to another. */
+const areTwoNames = (old: string, ours: string, theirs: string): boolean =>
+  ours !== old &&
+  theirs !== old &&
+  ours !== theirs &&
+  [ours, theirs].some((name) => similarity(name, old) < MIN_REWORDED)
+
+/** Whether both sides put new words at one place of a clause. Two new clauses or notes in brackets can both hold. */
+function haveRivalWords(old: string, ours: string, theirs: string): boolean {
+  const [own = [], others = []] = [ours, theirs].map((words) =>
+    editsBetween(old, words).filter(({ insert }) => /^[\p{L} ]+$/u.test(insert)),
+  )
+  return own.some((a) => others.some((b) => a.from <= b.to && b.from <= a.to && a.insert !== b.insert))
+}
+
+/** The sentence with both sides' words; null if they changed the same ones, and undefined if neither reworded it. */
+export function mergedSentence(rows: Versions<PlanRow>): string | null | undefined {
+  const [side, second] = SIDES.filter((one) => isReworded(rows.base, rows[one]))
+  if (side === undefined) return undefined
+  const [old, own, other] = [sentenceIn(rows.base), sentenceIn(rows[side]), sentenceIn(rows[opposite(side)])]
+  if (other.words === old.words || other.gist === own.gist) return own.words
+  if (areTwoNames(old.name, own.name, other.name) || haveRivalWords(old.name, own.name, other.name))
+    return null
+  if (second !== undefined && haveRivalWords(old.words, own.words, other.words)) return null
+  const { text, hasConflict } = mergeSentence(old.words, other.words, own.words)
+  if (!hasConflict) return text
+  // The other side only changed values in the sentence. If the new one has none of those, they go into labels.
+  const isKept = (value: string): boolean => !other.words.includes(value) && own.words.includes(value)
+  return second !== undefined || old.values.some(isKept) ? null : own.words
+}
