@@ -147,11 +147,12 @@ const EVIDENCE: Evidence[] = [
   ifNear(hasPlaceOf),
 ]
 
+/** Any other row is known by its block, as a sum is. */
+const isShared = (row: PlanRow): boolean => layoutOf(row) !== undefined || matesOf(row).length > 1
+
 export function trailOf(base: Version, side: Version): Trail {
   const certain: Pairs = new Map()
   const guesses: Pairs = new Map()
-  // A sum is known by its block, and so is a row that has its block to itself.
-  const isShared = (one: PlanRow): boolean => layoutOf(one) !== undefined || matesOf(one).length > 1
   for (const [row, { old, by }] of matchRowsWithEvidence(rowsIn(base), rowsIn(side))) {
     const isGuess = by !== 'title' && by !== 'order' && (by !== 'likeness' || isRenamed(old, side, ''))
     const isDoubtful = old.kind !== row.kind || (isGuess && old.entry && [old, row].some(isShared))
