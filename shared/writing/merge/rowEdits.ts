@@ -72,7 +72,9 @@ const areTwoNames = (old: string, ours: string, theirs: string): boolean =>
 /** Whether both sides put new words at one place of a clause. Two new clauses or notes in brackets can both hold. */
 function haveRivalWords(old: string, ours: string, theirs: string): boolean {
   const [own = [], others = []] = [ours, theirs].map((words) =>
-    editsBetween(old, words).filter(({ insert }) => /^[\p{L} ]+$/u.test(insert)),
+    editsBetween(old, words).filter(
+      ({ from, insert }) => /^[\p{L} ]+$/u.test(insert) && !/\p{P}\s*$/u.test(old.slice(0, from)),
+    ),
   )
   return own.some((a) => others.some((b) => a.from <= b.to && b.from <= a.to && a.insert !== b.insert))
 }

@@ -87,7 +87,7 @@ export const sentenceIn = memoizeWeak(
       gist: bareWords(rest),
       name:
         rest
-          .split(/[，,（(]/u)
+          .split(/[，,。；;（(]/u)
           .map(bareWords)
           .find(Boolean) ?? '',
       values,
