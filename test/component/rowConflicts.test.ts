@@ -84,12 +84,15 @@ test('two values of one field are one card, which names the row, the field and b
   await cards.card('健康体检').click('都保留')
   await cards.card('办公费').click('采用')
   await expect.poll(() => chair.editor.lines()).toContain('合计1500元')
-  expect(await chair.table.cells()).toEqual(
-    expect.arrayContaining([
-      ['走访退休教师', '三月', '赵敏', '1,200元'],
-      ['组织健康体检', '五月', '王芳、孙莉', ''],
-    ]),
-  )
+  // The table is drawn after the text.
+  await expect
+    .poll(() => chair.table.cells())
+    .toEqual(
+      expect.arrayContaining([
+        ['走访退休教师', '三月', '赵敏', '1,200元'],
+        ['组织健康体检', '五月', '王芳、孙莉', ''],
+      ]),
+    )
 })
 
 test('a deletion against an edit names the deleted row and not its neighbour, the field and who deleted', async () => {
