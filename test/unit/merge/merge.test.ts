@@ -121,6 +121,14 @@ test('a phrase in brackets stays whole when a colleague’s arrives at any point
   expect(outline(doc)).toEqual(sequential(insertAfter('困难职工', `${other}（`)))
 })
 
+test('two sentences behind an item’s full stop both hold, since neither renames it', () => {
+  const sentences = ['名单另行通知。', '各班组自愿参加。']
+  const [one, other] = sentences.map((words) => insertAfter('困难职工。', words))
+  const { doc, conflicts } = merge(one, other)
+  for (const words of sentences) expect(outline(doc).join()).toContain(words)
+  expect(conflicts).toEqual([])
+})
+
 describe('the same change made twice takes effect once', () => {
   test.each<[string, Edit]>([
     ['a figure', replace('3000元', '5000元')],

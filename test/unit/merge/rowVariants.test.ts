@@ -334,14 +334,6 @@ const VARIANTS: Variant[] = [
     rows: { jumble: { title: 'Hold a disco' } },
     mine: { jumble: { title: 'Hold a jumble sale and tombola' } },
   },
-  {
-    title: 'words that two members type behind an item’s full stop',
-    text: '## 一、月程安排\n5月份：\n1、举办合唱比赛。\n2、检查食堂卫生。',
-    theirs: [{ type: 'typing', after: '合唱比赛', words: '另行通知' }],
-    ours: [{ type: 'typing', after: '合唱比赛', words: '自愿参加' }],
-    rows: { 食堂卫生: { time: '5月' } },
-    lines: [expect.stringMatching(/另行通知自愿参加|自愿参加另行通知/u)],
-  },
 ]
 
 function typed(base: Base, before: Version, { after, words }: Typing): Version {
