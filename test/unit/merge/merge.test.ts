@@ -122,8 +122,8 @@ test('a phrase in brackets stays whole when a colleague’s arrives at any point
 })
 
 test('two sentences behind an item’s full stop both hold, since neither renames it', () => {
-  const sentences = ['名单另行通知。', '各班组自愿参加。']
-  const [one, other] = sentences.map((words) => insertAfter('困难职工。', words))
+  const sentences = ['名单另行通知。', '各班组自愿参加。'] as const
+  const [one, other] = [insertAfter('困难职工。', sentences[0]), insertAfter('困难职工。', sentences[1])]
   const { doc, conflicts } = merge(one, other)
   for (const words of sentences) expect(outline(doc).join()).toContain(words)
   expect(conflicts).toEqual([])
