@@ -71,8 +71,11 @@ export function labelLikeNeighbours(copy: WorkingCopy, id: BlockId): void {
   if (head.id !== id) return
   const months = head.months ?? []
   const monthHeading = models.map(([other]) => monthsLike(other?.monthHeading ?? '', months)).find(Boolean)
-  if (monthHeading && monthHeading !== `${printMonths(months, copy.first.plan.lang)}\n`)
-    copy.apply({ type: 'set', block: id, attributes: { monthHeading } })
+  const automatic = `${printMonths(months, copy.first.plan.lang)}\n`
+  // Without a heading of its own above 4月底, a merge would take the item for one of that run.
+  const isAboveMonth = copy.blocks[copy.indexOf(id) + run.length]?.months?.join() === months.join()
+  if (months.length > 0 && (isAboveMonth || (monthHeading ?? automatic) !== automatic))
+    copy.apply({ type: 'set', block: id, attributes: { monthHeading: monthHeading ?? automatic } })
 }
 
 /** Before an item leaves its run, the items that counted on from it move up. */

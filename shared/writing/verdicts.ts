@@ -40,7 +40,7 @@ function carriedOver(copy: WorkingCopy): Answer[] {
 
 /** What tells a merge that a row in a cell, or among others in a paragraph, was renamed or deleted. */
 export function renameVerdicts(text: ReadText, operation: Operation): Verdicts {
-  if (text.isWordsOnly || (operation.type !== 'set' && operation.type !== 'delete')) return {}
+  if (operation.type !== 'set' && operation.type !== 'delete') return {}
   const now = operation.type === 'delete' ? '' : operation.changes.what
   const entry = now === undefined || operation.entry.kind === 'cost' ? null : entryIn(text, operation.entry)
   const old = entry && readingOf(entry)?.title

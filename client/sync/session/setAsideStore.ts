@@ -110,7 +110,8 @@ export class SetAsideStore {
       for (const record of this.records) {
         const edits = this.merging.has(record.id) ? undefined : this.listed.get(record)
         const arrived = edits?.length ? engine.arrivedPlaces(record, replica.doc, edits) : []
-        if (edits?.length === 0) void this.drop(record.id)
+        const isLastCopy = replica.storeState().broken && !this.unstored.has(record.id)
+        if (edits?.length === 0 && !isLastCopy) void this.drop(record.id)
         else if (arrived.length > 0) void this.markDone(record.id, arrived, replica)
       }
     } catch (cause) {
@@ -173,7 +174,9 @@ export class SetAsideStore {
     this.records = this.records.map((one) => (one.id === id ? { ...one, ...change(one) } : one))
     if (this.unstored.has(id)) return
     await replica.whenStored()
-    if (replica.storeState().stored) await updateSetAside(this.db, id, change).then(this.tellTabs, logWarning)
+    // A failing store may lack work that the server has, and a restore can take it from there.
+    const { stored, broken } = replica.storeState()
+    if (stored && !broken) await updateSetAside(this.db, id, change).then(this.tellTabs, logWarning)
   }
 
   /** After a restore, merges the work that was never synced, once the server's text is here. */

@@ -12,6 +12,7 @@ import { monthsOf } from '#shared/text/merge/outline.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { holdsWords } from '#shared/text/passages.ts'
 import { NODES } from '#shared/text/schema.ts'
+import { readVerdicts } from '#shared/text/verdicts.ts'
 import { CurrentText } from './currentText.ts'
 import { hashId } from './stamp.ts'
 import { suggestionKey, suggestionsFor } from './suggest.ts'
@@ -69,7 +70,9 @@ export function draftEvents(
       one.resolved || one.author !== author ? [] : suggestionKey(one),
     ),
   )
-  return suggestionsFor(new CurrentText(doc), draft.base, wantedOf(draft))
+  const known = readVerdicts(doc) ?? {}
+  const renames = Object.entries(readVerdicts(draft.doc) ?? {}).filter(([key]) => !(key in known))
+  return suggestionsFor(new CurrentText(doc), draft.base, wantedOf(draft), Object.fromEntries(renames))
     .filter(({ content }) => !open.has(suggestionKey(content)))
     .map(({ content, contested }) => ({
       id: EventId.parse(hashId(draft.id, content)),

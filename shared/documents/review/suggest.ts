@@ -1,6 +1,7 @@
 /** The one builder of suggestions. A source says which text it started from, and which it wants. */
 import { strToU8 } from 'fflate'
 import { MAX_COMMENT_LENGTH, MAX_JSON_BYTES } from '#shared/plan/limits.ts'
+import type { Verdicts } from '#shared/plan/verdicts.ts'
 import { suggestedText, type Thread } from '#shared/record/threads.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
@@ -110,8 +111,9 @@ export function* suggestChanges(
   current: CurrentText,
   base: readonly Node[],
   wanted: readonly Node[],
+  renames?: Verdicts,
 ): Generator<{ change: Change; suggestions: Suggested[] }> {
-  for (const change of divideByRows(base, withoutListConversions(base, wanted)))
+  for (const change of divideByRows(base, withoutListConversions(base, wanted), renames))
     if (isShown(change)) yield { change, suggestions: suggestionsOf(current, change) }
 }
 

@@ -5,15 +5,15 @@ import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { findBlocks } from '#shared/text/merge/applying/findBlocks.ts'
 import { describe, type Report } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { changedKeys, idsOf, sameList, sameNode } from '#shared/text/merge/node.ts'
+import { idsOf, sameList, sameNode } from '#shared/text/merge/node.ts'
 import { type Body, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
 import { knownText } from './knownText.ts'
-import { versionerFor } from './mergePlans.ts'
+import { isSameTree, versionerFor } from './mergePlans.ts'
 import { RowMerge } from './rowMerge.ts'
-import { inTodaysCell, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
+import { inTodaysCell, overriddenTime, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
 import type { Version, Versioner } from './version.ts'
 
 export type PlanChange =
@@ -61,9 +61,6 @@ function displaces({ text }: Version, stated: Sum): boolean {
   )
 }
 
-const isSameTree = (a: Tree, b: Tree): boolean =>
-  sameList(a.body, b.body, sameNode) && changedKeys(a.front, b.front).length === 0
-
 /** The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`. */
 export function applyToPlan(stored: readonly Change[], current: Tree): PlanChange {
   const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
@@ -98,6 +95,8 @@ export function applyToPlan(stored: readonly Change[], current: Tree): PlanChang
   const stated = today.text.plan.budget?.stated
   if (stated && changes.every(({ from }) => from.length === 0) && displaces(versioner.read(tree), stated))
     return { outcome: 'changed', current: stated.quote, forced: tree }
+  const [time] = changes.flatMap((change) => overriddenTime(change, today, versioner.read(tree)) ?? [])
+  if (time !== undefined) return { outcome: 'changed', current: time, forced: tree }
   if (conflicts.length === 0 && ('body' in words || isReplayed))
     return isSameTree(tree, current)
       ? { outcome: 'unchanged', tree }

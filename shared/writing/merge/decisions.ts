@@ -135,7 +135,7 @@ function sumConflict({ sum }: PlacedSum, role: SumRole): Conflict {
     ours: withVerdicts({}, { [key]: 'right' }),
     theirs: withVerdicts({}, { [key]: 'wrong' }),
   }
-  return { ...frontConflict(Object.keys(fronts.ours)[0] ?? '', fronts), block: sum.block }
+  return { ...frontConflict(Object.keys(fronts.ours)[0] ?? '', fronts), block: sum.block, role }
 }
 
 /** The verdicts that `merged` lacks, and the sums about which the sides decided differently. */

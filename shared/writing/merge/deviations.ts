@@ -76,6 +76,9 @@ const deviationsIn = memoizeWeak((all: readonly Wanted[]) =>
   memoizeWeak((version: Version) => compare(all, version)),
 )
 
+const isGoneFrom = ({ base, model, contested }: Wanted, block: string): boolean =>
+  model === undefined && contested.length > 0 && base?.block === block
+
 function compare(all: readonly Wanted[], version: Version): Deviation[] {
   const found = locate(all, version)
   const own = all.flatMap((wanted) => {
@@ -89,10 +92,11 @@ function compare(all: readonly Wanted[], version: Version): Deviation[] {
     const wanted = all.find((one) => versionsOf(one).some(({ cells }) => bareWords(cells.title) === title))
     // Both sides may add one row in two places, and a block may hold a row that no version had.
     const isDouble = wanted && (wanted.base ?? wanted.model?.sum?.role === 'stated') && title !== ''
-    return isDouble ? [{ wanted, row, what: 'row' as const }] : []
+    // The fields that one side gave to a row which the other deleted can make a row of the words before them.
+    const owner = isDouble ? wanted : row.entry && all.find((one) => isGoneFrom(one, row.block))
+    return owner ? [{ wanted: owner, row, what: 'row' as const }] : []
   })
   const misplaced = missingMoves(all, found)
-    .filter(({ isCertain }) => isCertain)
     .flatMap(({ wanted, other }): Deviation[] => [
       { wanted, row: found.get(other), what: 'order' },
       { wanted: other, row: found.get(wanted), what: 'order' },

@@ -12,7 +12,7 @@ import { type Deviation, findDeviations, hasOtherFaults } from './deviations.ts'
 import { reshapedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells } from './revert.ts'
 import { rewordersOf } from './rowEdits.ts'
-import { fieldsOf, hasSameValue, lineOf, type PlanRow, serialsIn, wordsIn } from './rows.ts'
+import { fieldsOf, hasSameValue, lineOf, type PlanRow, sentenceIn, serialsIn, wordsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 import { isTotal, type Wanted, withOurs } from './wanted.ts'
 
@@ -83,8 +83,14 @@ function hasTwoValues({ base, ours, theirs, contested }: Wanted, isReworded: boo
   )
 }
 
-/** False if a side may have split or joined a block, so that it cannot be taken back alone. */
-function hasSameNeighbours(versions: Versions<Version>, id: string): boolean {
+/** A clause may take its month from the one before it, which the other side has deleted. */
+const losesTime = ({ wanted: { ours, theirs }, row, what }: Deviation): boolean =>
+  what === 'due' && row?.cells.time === '' && [ours, theirs].every((one) => !!one?.cells.time)
+
+/** False if a side may have split or joined a block, so that it cannot be taken back alone. A new month explains new neighbours. */
+function isWhole(versions: Versions<Version>, id: string): boolean {
+  const months = Object.values(versions).map((one) => blockIn(one).get(id)?.months?.join())
+  if (!months.includes(undefined) && new Set(months).size > 1) return true
   const around = Object.values(versions).map(({ text: { blocks } }) => {
     const at = blocks.findIndex((block) => block.id === id)
     return at < 0 ? '' : `${blocks[at - 1]?.id} ${blocks[at + 1]?.id}`
@@ -96,6 +102,7 @@ function hasSameNeighbours(versions: Versions<Version>, id: string): boolean {
 function isTheirs({ wanted: { theirs, model }, row, what }: Deviation): boolean {
   if (row === undefined || theirs === undefined) return row === theirs
   if (what === 'row') return model === undefined
+  if (what === 'what') return sentenceIn(theirs).gist === sentenceIn(row).gist
   return fieldsOf(row).every((field) => field !== what || hasSameValue(theirs, row, field))
 }
 
@@ -193,15 +200,16 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
     if (isExact && !own.some((wanted) => relisted.includes(wanted))) return []
     // A deleted row beside a new one can look like words that were cut and pasted.
     if (blocks.some(isReshaped)) {
-      const isSilent = !mayBeProse && questions.length === 0 && faults.length > 0
-      return isSilent && !blocks.some((id) => blockIn(versions.base).get(id)?.cell)
+      const isWrong = !mayBeProse && (contests > 0 || (questions.length === 0 && faults.length > 0))
+      return isWrong && !blocks.some((id) => blockIn(versions.base).get(id)?.cell)
         ? dispute('ours', 'theirs', 'words')
         : []
     }
     if (mayBeProse) {
       const isReworded = own.some((wanted) => rewordersOf(wanted).length > 0)
-      const isUnasked = questions.length === 0 && own.some((wanted) => hasTwoValues(wanted, isReworded))
-      const last = isUnasked && blocks.every((id) => hasSameNeighbours(versions, id)) ? 'conflict' : 'words'
+      const isUnasked =
+ questions.length === 0 && (own.some((wanted) => hasTwoValues(wanted, isReworded)) || faults.some(losesTime))
+      const last = isUnasked && blocks.every((id) => isWhole(versions, id)) ? 'conflict' : 'words'
       return isReworded && !isUnasked ? dispute(last) : dispute('ours', last)
     }
     const isSafe = isExact || (questions.length > 0 && faults.every(isTheirs))

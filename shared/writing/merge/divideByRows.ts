@@ -1,4 +1,5 @@
 /** Divides a draft into suggestions, so that accepting only some of them cannot lose, double or mix up a row. */
+import type { Verdicts } from '#shared/plan/verdicts.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
@@ -146,15 +147,16 @@ function joined(base: Body, group: readonly Change[]): Change | null {
 
 /**
  * `changesBetween`, except that some changes are one: a task's leaving a cell and joining another, an item's move and its
- * new date, and edits of a block of which one alone would give a row a value that nobody wrote.
+ * new date, and edits of a block of which one alone would give a row a value that nobody wrote. `renames` are the
+ * draft's verdicts about the rows that it renamed or deleted.
  */
-export function divideByRows(base: Body, wanted: Body): Change[] {
+export function divideByRows(base: Body, wanted: Body, renames: Verdicts = {}): Change[] {
   const first = changesBetween(base, wanted)
   const hasMoves = first.some(({ move }) => move.length > 0)
   if (first.length < 2 && !hasMoves && first.every((change) => cellsOf(change).length === 0)) return first
   const versioner = new Versioner('')
   const old = versioner.read({ front: {}, body: base })
-  const now = versioner.withBody(old, wanted)
+  const now = { ...versioner.withBody(old, wanted), verdicts: renames }
   const draft = { versioner, old, now, followed: follow(old, now) }
   const rebuilt = hasMoves ? rebuiltRows(old, wanted) : []
   const changes = rebuilt.length > 0 ? changesBetween(base, wanted, undefined, rebuilt) : first

@@ -14,7 +14,7 @@ const seedOf = (trees: readonly Tree[]): string =>
 
 export const versionerFor = (...trees: Tree[]): Versioner => new Versioner(seedOf(trees))
 
-const isSameTree = (a: Tree, b: Tree): boolean =>
+export const isSameTree = (a: Tree, b: Tree): boolean =>
   changedKeys(a.front, b.front).length === 0 && sameList(a.body, b.body, sameNode)
 
 /** A year that one side replaced throughout is no edit of a row. Replaced punctuation may only be that of moved fields. */

@@ -1,7 +1,7 @@
 /** The order that a side gave to the goals, the costs or the items of one month. */
 import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { opposite, type Side, SIDES } from '#shared/text/merge/node.ts'
+import { type Side, SIDES } from '#shared/text/merge/node.ts'
 import type { Reorder } from '../operations.ts'
 import { type PlanRow, rowsIn } from './rows.ts'
 import type { Version } from './version.ts'
@@ -9,8 +9,8 @@ import type { Wanted } from './wanted.ts'
 
 type Found = ReadonlyMap<Wanted, PlanRow>
 
-/** Puts `wanted` beside `other`. `isCertain` is false if both sides reordered these rows, so that neither order must hold. */
-export type Move = { wanted: Wanted; place: Reorder['place']; other: Wanted; isCertain: boolean }
+/** Puts `wanted` beside `other`. */
+export type Move = { wanted: Wanted; place: Reorder['place']; other: Wanted }
 
 const placesIn = memoizeWeak((version: Version) => new Map(rowsIn(version).map((row, at) => [row, at])))
 const placeOf = (row: PlanRow | undefined): number => (row && placesIn(row.version).get(row)) ?? NaN
@@ -24,9 +24,9 @@ function listOf(row: PlanRow | undefined): string | undefined {
 const isSorted = (places: readonly number[]): boolean =>
   places.every((place, at) => at === 0 || (places[at - 1] ?? place) <= place)
 
-/** The places in the base of a side's rows. A row that is new to its list counts as behind all others. */
-const basePlaces = (rows: readonly Wanted[], side: Side): number[] =>
-  rows.map((one) => (listOf(one.base) === listOf(one[side]) ? placeOf(one.base) : Infinity))
+/** A row that is new to its list counts as behind all others. */
+const basePlace = ({ base }: Wanted, list: string | undefined): number =>
+  listOf(base) === list ? placeOf(base) : Infinity
 
 /** The lists whose order a side changed, in that order. */
 const reorderedBy = memoizeWeak((all: readonly Wanted[]) => {
@@ -34,41 +34,54 @@ const reorderedBy = memoizeWeak((all: readonly Wanted[]) => {
     const rows = all.filter((one) => one.model && (one[side]?.index ?? -1) >= 0)
     rows.sort((a, b) => placeOf(a[side]) - placeOf(b[side]))
     const lists = [...Map.groupBy(rows, (one) => listOf(one[side]))]
-    return new Map(lists.filter(([, list]) => !isSorted(basePlaces(list, side))))
+    return new Map(lists.filter(([name, list]) => !isSorted(list.map((one) => basePlace(one, name)))))
   }
   return { ours: listsOf('ours'), theirs: listsOf('theirs') }
 })
 
 /** The fewest moves that give a text's rows the order of `list`. They apply one after another. */
-function movesTo(list: readonly Wanted[], found: Found): Omit<Move, 'isCertain'>[] {
+function movesTo(list: readonly Wanted[], found: Found): Move[] {
   const kept = new Set(longestIncreasingSubsequence(list.map((one) => placeOf(found.get(one)))))
   const first = list[Math.min(...kept)]
-  return list.flatMap((wanted, at): Omit<Move, 'isCertain'>[] => {
+  return list.flatMap((wanted, at): Move[] => {
     const above = list[at - 1]
     if (kept.has(at) || first === undefined) return []
     return [above ? { wanted, place: 'after', other: above } : { wanted, place: 'before', other: first }]
   })
 }
 
-/** Each row that a side moved, with the neighbour that it then had. */
-function movedIn(list: readonly Wanted[], side: Side): Wanted[][] {
-  const places = basePlaces(list, side)
-  return list.flatMap((one, at) => {
-    const above = list[at - 1]
-    return above && (places[at - 1] ?? 0) > (places[at] ?? 0) ? [[above, one]] : []
-  })
+/**
+ * `rows` in an order in which each pair that either side reversed is reversed, and as few others as that allows. Such an
+ * order always exists. Undefined if `rows` already has all those pairs so.
+ */
+function withBothOrders(rows: readonly Wanted[], name: string | undefined): Wanted[] | undefined {
+  const placeIn = (row: PlanRow | undefined): number => (listOf(row) === name ? placeOf(row) : NaN)
+  const old = rows.toSorted((a, b) => basePlace(a, name) - basePlace(b, name) || 0)
+  const passed = new Map<Wanted, Set<Wanted>>()
+  let isMissing = false
+  for (const [at, one] of old.entries()) {
+    const own = old
+      .slice(0, at)
+      .filter((other) => SIDES.some((side) => placeIn(one[side]) < placeIn(other[side])))
+    isMissing ||= own.some((other) => rows.indexOf(other) < rows.indexOf(one))
+    passed.set(one, new Set(own.flatMap((other) => [other, ...(passed.get(other) ?? [])])))
+  }
+  if (!isMissing) return undefined
+  const precedes = (a: Wanted, b: Wanted): boolean =>
+    old.indexOf(a) < old.indexOf(b) ? !passed.get(b)?.has(a) : !!passed.get(a)?.has(b)
+  return old.toSorted((a, b) => (precedes(a, b) ? -1 : 1))
 }
 
 /** What a text lacks of the sides' orders. */
 export function missingMoves(all: readonly Wanted[], found: Found): Move[] {
-  const reordered = reorderedBy(all)
-  return SIDES.flatMap((side) =>
-    [...reordered[side]].flatMap(([name, rows]) => {
-      const list = rows.filter((one) => listOf(found.get(one)) === name)
-      const isCertain = !reordered[opposite(side)].has(name)
-      return (isCertain ? [list] : movedIn(list, side))
-        .flatMap((part) => movesTo(part, found))
-        .map((move) => ({ ...move, isCertain }))
-    }),
-  )
+  const { ours, theirs } = reorderedBy(all)
+  return [...new Set([...theirs.keys(), ...ours.keys()])].flatMap((name) => {
+    const [own, others] = [ours, theirs].map((lists) => lists.get(name))
+    const rows = [...new Set([...(own ?? []), ...(others ?? [])])].filter(
+      (one) => listOf(found.get(one)) === name,
+    )
+    if (!own || !others) return movesTo(rows, found)
+    rows.sort((a, b) => placeOf(found.get(a)) - placeOf(found.get(b)))
+    return movesTo(withBothOrders(rows, name) ?? [], found)
+  })
 }

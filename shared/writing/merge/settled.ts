@@ -1,6 +1,7 @@
 /** What the rows settle is kept out of the merge of words, where it would be a conflict that may take in a neighbour. */
 import { verdictKey } from '#shared/plan/verdicts.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
+import { mergeNumbered } from '#shared/text/merge/merging/listNumbers.ts'
 import { idsOf, type Node, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
@@ -48,10 +49,12 @@ function withoutDeletedByBoth({ base, ours, theirs }: Versions<Version>, all: re
   const kept = new Set(
     sides.flatMap((side) => [...side.flatMap(idsOf), ...reshapedIds(base.tree.body, side)]),
   )
-  const body = base.tree.body.filter(
-    (node) => isTable(node) || !gone.has(idsOf(node)[0]) || idsOf(node).some((id) => kept.has(id)),
-  )
-  return body.length === base.tree.body.length ? base.tree : { ...base.tree, body }
+  const stays = (node: Node): boolean =>
+    isTable(node) || !gone.has(idsOf(node)[0]) || idsOf(node).some((id) => kept.has(id))
+  if (base.tree.body.every(stays)) return base.tree
+  // A list with a gap in its typed numbers would not be counted again.
+  const bodies = { base: base.tree.body, ours: ours.tree.body, theirs: theirs.tree.body }
+  return { ...base.tree, body: mergeNumbered(bodies, (counted) => counted.base.filter(stays)) }
 }
 
 export const withoutSettled = (versions: Versions<Version>, all: readonly Wanted[]): Versions<Tree> => ({

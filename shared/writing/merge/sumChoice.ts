@@ -4,7 +4,7 @@ import { decidedRole, SUM_ROLES, type SumRole, sumVerdicts } from '#shared/plan/
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { isSumVerdictKey, withVerdicts } from '#shared/text/verdicts.ts'
-import { sumsIn } from '../costs/sums.ts'
+import { sumsIn, sumsOfBlock } from '../costs/sums.ts'
 import { Versioner } from './version.ts'
 
 /** `ours` is null if our version only withdraws a decision, as one of the two conflicts that 0.7 stored for a sum does. */
@@ -13,7 +13,7 @@ export type SumChoice = { sum: Sum; theirs: SumRole | null; ours: SumRole | null
 export const isAboutSum = ({ kind, field }: Pick<Conflict, 'kind' | 'field'>): boolean =>
   kind === 'front' && isSumVerdictKey(field ?? '')
 
-/** Null if the conflict is about anything else, or the sum's words have changed. */
+/** Null if the conflict is about anything else, or its block no longer shows which sum it is about. */
 export function sumChoiceOf(tree: Tree, conflict: Conflict): SumChoice | null {
   if (!isAboutSum(conflict)) return null
   const { text, verdicts } = new Versioner('').read(tree)
@@ -28,5 +28,7 @@ export function sumChoiceOf(tree: Tree, conflict: Conflict): SumChoice | null {
         ours: conflict.ours === 'right' ? role : null,
       }
   }
-  return null
+  const [only, other] = conflict.block ? sumsOfBlock(text, conflict.block) : []
+  if (!only || other || !conflict.role) return null
+  return { sum: only.sum, theirs: decidedRole(only.sum, verdicts) ?? null, ours: conflict.role }
 }

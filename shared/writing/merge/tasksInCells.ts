@@ -59,7 +59,7 @@ function rowOf(cell: string, base: Version): NonNullable<Change['tasks']>['row']
   const [task, other] = tasks.filter(({ block }) => line.includes(block))
   const rest = tasks.filter((one) => one !== task)
   if (!task || other || matchRows(rest, [task], 'title').size > 0) return undefined
-  return { title: task.cells.title, column: place.column, header }
+  return { title: task.cells.title, time: task.cells.time, column: place.column, header }
 }
 
 /** The change for the cell that its task has today. */
@@ -70,6 +70,18 @@ export function inTodaysCell(change: Change, today: Version): Change {
   const line = task && !other ? lineOf(today, task.block) : []
   const own = line.find((block) => block.cell?.column === row.column && !block.cell.rows)
   return own ? { ...change, cell: own.id } : change
+}
+
+/**
+ * The time that a colleague gave a change's task in another cell, if `result` overrides it. A label in the task's own cell
+ * does that without a clash of words.
+ */
+export function overriddenTime({ cell, tasks }: Change, today: Version, result: Version): string | undefined {
+  if (cell === null || tasks?.row?.time === undefined) return undefined
+  const [before, after] = [today, result].map(
+    (version) => rowsIn(version).find(({ block }) => block === cell)?.cells.time,
+  )
+  return before !== tasks.row.time && after !== undefined && after !== before ? before : undefined
 }
 
 /** `base` is the text that the change was made for, and `followed` says what its rows certainly become. */

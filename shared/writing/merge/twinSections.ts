@@ -1,13 +1,13 @@
 /** Both sides may begin the same section, as the writer does for a plan's first cost. The merged text has it once. */
-import { idsOf, type Node, textOf, type Versions } from '#shared/text/merge/node.ts'
-import { type Body, isHeading, levelOf, until } from '#shared/text/merge/outline.ts'
+import { idsOf, mapVersions, type Node, SIDES, textOf, type Versions } from '#shared/text/merge/node.ts'
+import { type Body, hasId, isHeading, levelOf, until } from '#shared/text/merge/outline.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { blockIdsOf } from './revert.ts'
 
+type Has = (name: keyof Versions<Tree>, node: Node) => boolean
+
 /** Moves the earlier of two such sections down to the later, under their heading. */
-export function joinTwinSections(body: Body, trees: Versions<Tree>): Body {
-  const has = (name: keyof typeof trees, node: Node): boolean =>
-    trees[name].body.some((one) => idsOf(one)[0] === blockIdsOf(node)[0])
+function withOneHeading(body: Body, has: Has): Body {
   const headings = body.filter(isHeading)
   for (const [at, second] of headings.entries()) {
     const first = headings
@@ -19,7 +19,30 @@ export function joinTwinSections(body: Body, trees: Versions<Tree>): Body {
     const other = first === ours ? 'theirs' : 'ours'
     const own = until(body.slice(body.indexOf(first) + 1), (node) => node === second || has(other, node))
     const rest = body.filter((node) => node !== first && !own.includes(node))
-    return joinTwinSections(rest.toSpliced(rest.indexOf(second), 1, theirs, ...own), trees)
+    return withOneHeading(rest.toSpliced(rest.indexOf(second), 1, theirs, ...own), has)
   }
   return body
+}
+
+/** Moves a side's lines of such a section above the further sections that the other side began. */
+function withOwnLines(body: Body, side: Body, has: Has): Body {
+  let result = body
+  for (const [at, heading] of side.entries()) {
+    if (!isHeading(heading) || has('base', heading)) continue
+    const ids = until(side.slice(at + 1), (node) => isHeading(node) || has('base', node)).flatMap(idsOf)
+    const lines = result.filter((node) => hasId(node, ids))
+    const [first] = lines
+    const above = first ? result.slice(0, result.indexOf(first)) : []
+    const start = above.findLastIndex((node) => isHeading(node) && textOf(node) === textOf(heading))
+    const end = above.findIndex((node, index) => index > start && isHeading(node))
+    if (start >= 0 && end >= 0 && !above.slice(start).some((node) => has('base', node)))
+      result = result.filter((node) => !lines.includes(node)).toSpliced(end, 0, ...lines)
+  }
+  return result
+}
+
+export function joinTwinSections(body: Body, trees: Versions<Tree>): Body {
+  const ids = mapVersions(trees, (tree) => new Set(tree.body.flatMap(blockIdsOf)))
+  const has: Has = (name, node) => ids[name].has(blockIdsOf(node)[0] ?? '')
+  return SIDES.reduce((text, side) => withOwnLines(text, trees[side].body, has), withOneHeading(body, has))
 }

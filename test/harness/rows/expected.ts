@@ -145,6 +145,9 @@ export function expectedOf(base: View, ours: Version, theirs: Version): Expected
   return expected
 }
 
+const MONTHS = 'Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec'
+const FIGURES = new RegExp(String.raw`(?:the )?(?:\d+(?:st|nd|rd|th)? )?(?:${MONTHS})[a-z]*|\d+`, 'gu')
+
 /** Where a view is not as expected: a description for each row and field. */
 export function differences(
   expected: Expected,
@@ -161,7 +164,7 @@ export function differences(
       for (const field of FIELDS) {
         const [want, is] = [wanted[field], actual[field]]
         // A date or a figure in the title may stand there or in a label, and is compared as its own field.
-        const shown = (words: string): string => (field === 'title' ? words.replace(/\d+/gu, '') : words)
+        const shown = (words: string): string => (field === 'title' ? words.replace(FIGURES, '') : words)
         if (want !== undefined && is !== undefined && shown(want) !== shown(is))
           found.set(`${id}: ${field}`, `${id}: ${field} is “${is}”, not “${want}”`)
       }

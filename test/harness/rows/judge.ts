@@ -118,6 +118,12 @@ export function judgeMerge(base: Base, ours: Version, theirs: Version): Judged {
   return { ...judged, mine }
 }
 
+/** The words of a row's block and its months. */
+function lineOf({ text, view }: Version, id: string): string {
+  const block = text.blocks.find((one) => one.id === view.get(id)?.ref?.block)
+  return block?.cell ? JSON.stringify(view.get(id)) : `${block?.months?.join()} ${block?.text}`
+}
+
 /** A refused suggestion leaves its values as the text had them. The accepted ones must still be right. */
 export function judgeSuggestions(base: Base, draft: Version, theirs: Version): Judged {
   const expected = expectedOf(base.view, draft, theirs)
@@ -133,7 +139,12 @@ export function judgeSuggestions(base: Base, draft: Version, theirs: Version): J
     const rows = new Map([...theirs.view].map(([id, { values }]) => [id, values]))
     const changed = differences({ ...expected, theirs: rows, order: [], unseen: [] }, 'theirs', result)
     // Some of a row's suggestions may be accepted and others not, which gives a title that nobody saw.
-    const isWrong = (key: string): boolean => changed.has(key) && !key.endsWith(': title')
+    // A row whose deletion is refused may take its time from a sentence above, which an accepted one has changed.
+    const isInherited = (key: string): boolean => {
+      const [id = '', field] = key.split(': ')
+      return field === 'time' && !draft.view.has(id) && lineOf(theirs, id) === lineOf(result, id)
+    }
+    const isWrong = (key: string): boolean => changed.has(key) && !key.endsWith(': title') && !isInherited(key)
     faults.push(
       ...faultsOf(
         'wrong',

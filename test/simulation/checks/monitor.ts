@@ -63,6 +63,7 @@ export class Monitor {
     for (const { before, after, returned } of content.unchecked.splice(0)) {
       world.log(`the server has ${summaryOf(after)}`)
       ledger.history.checkTable(after.table, 'the server')
+      this.noteWithdrawn(before, after)
       ledger.history.checkUpdate(before, after, returned)
     }
     for (const figure of content.figures) this.checkFigure(figure, 'the server')
@@ -96,6 +97,16 @@ export class Monitor {
       }
       entry.wasOffered ||= isOffered(entry, conflicts)
       entry.wasInRecord ||= entry.kind === 'comment' ? times > 0 : isOffered(entry, conflicts)
+    }
+  }
+
+  /** One tab may send a word while another, which is connecting, merges it into a conflict. Its author then has the card. */
+  private noteWithdrawn(before: View, after: View): void {
+    for (const entry of this.ledger.entries) {
+      const isGone = entry.kind === 'word' && isShownIn(entry, before) && !isShownIn(entry, after)
+      if (!isGone || !entry.wasOffered || deviceOf(entry).tabs.length < 2) continue
+      this.ledger.history.delete(entry.mark)
+      this.present.delete(entry)
     }
   }
 

@@ -25,6 +25,9 @@ const QUARTERS = /(?<=^|\s)第?[一二三四]季度(?=\s?[：:]|\s)/gu
 /** What follows a day that heads its tasks (3月8日 女职工运动会). */
 const AFTER_DAY = /^(?:之?前|前后|左右)?(?:\s+\p{Script=Han}|\s?[：:])/u
 
+/** in March, by May: a month after a short English word is part of its sentence. */
+const IN_SENTENCE = /(?:^| )[a-z]{2} $/iu
+
 const startsWithMonth = (text: string): boolean =>
   monthHeadingOf(text) !== null || leadingMonth(text, true) !== null
 
@@ -34,6 +37,7 @@ export function spacedMonthStarts(text: string): number[] {
     .filter(
       ({ start, end, time }) =>
         (start === 0 || /\s/u.test(text[start - 1] ?? '')) &&
+        !IN_SENTENCE.test(text.slice(Math.max(0, start - 4), start)) &&
         markerStart(text, start) === start &&
         (time === null
           ? startsWithMonth(text.slice(start, start + MAX_MONTH_HEADING))

@@ -2,6 +2,7 @@
  * Gives every sum of the text one role: it is counted, the stated budget, a subtotal, or left out. The rules only
  * propose one, and a member's decision replaces it (RULES R14).
  */
+import { endOfWords, withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Budget, Goal, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
@@ -81,6 +82,18 @@ const sumOf = ({ found: { sum }, amount }: Account): Sum => (amount === sum.amou
 const totalSumOf = (account: Account): TotalSum =>
   account.parts ? { ...sumOf(account), parts: account.parts } : sumOf(account)
 
+/**
+ * An entry that a member made a cost gives it its words, which other labels or sums may part from its budget. The found
+ * title stays in the account, because verdicts are stored under it.
+ */
+function costWithTitle(account: Account, { dropped = [] }: Plan): Sum {
+  const sum = sumOf(account)
+  const [entry, other] = dropped.filter(({ block }) => block === sum.block)
+  const words = entry && !other && account.found.isLabelled ? withoutLabelled(entry.quote) : ''
+  const isNamed = words === '' || sum.title.includes(words) || (words.includes(sum.title) && sum.title !== '')
+  return isNamed ? sum : { ...sum, title: words.slice(0, endOfWords(words)) }
+}
+
 function budgetOf(accounts: readonly Account[], verdicts: Verdicts): Budget {
   const byRole = Map.groupBy(accounts, ({ role }) => role)
   const [stated] = byRole.get('stated') ?? []
@@ -124,7 +137,7 @@ export function withSums(plan: Plan, text: SumText, verdicts: Verdicts = {}): Pl
       ? entries
       : entries.flatMap((one) => (corrected.has(one) ? ((corrected.get(one) as T | null) ?? []) : one))
   const others = accounts.filter(({ role, entries }) => role !== 'counted' || entries.length === 0)
-  const costs = others.filter(({ role }) => role === 'counted').map(sumOf)
+  const costs = others.filter(({ role }) => role === 'counted').map((one) => costWithTitle(one, plan))
   return {
     ...plan,
     goals: correct(plan.goals),

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { BlockId } from '#shared/plan/ids.ts'
+import { SUM_ROLES } from '#shared/plan/verdicts.ts'
 import { idsOf, type Node, textOf, type Versions, withoutSource } from '../node.ts'
 import { Change } from '../storedChange.ts'
 
@@ -26,6 +27,8 @@ export const Conflict = z.object({
   clients: z.array(z.int().nonnegative()).max(MAX_CLIENTS),
   /** How to get from the merged text to our version. */
   patch: Change,
+  /** Our decision about a sum. `field` has it too, but only together with words that may change. */
+  role: z.enum(SUM_ROLES).optional(),
 })
 export type Conflict = z.infer<typeof Conflict>
 
