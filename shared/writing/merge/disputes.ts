@@ -30,6 +30,8 @@ export type Dispute = {
   mayBeProse: boolean
   /** The best first. The last cannot fail. */
   ways: Way[]
+  /** Whether the conflicts of the words already offer all that a `conflict` of its blocks would. */
+  isAsked?: () => boolean
 }
 
 /** The blocks that choosing a conflict's other version changes. */
@@ -72,6 +74,14 @@ function areAsked(
       })
     }),
   )
+}
+
+/** Whether choosing our version in all these conflicts gives each withheld field our value. */
+function offersOurs({ versioner, all, merged }: Merge, faults: readonly Deviation[], questions: readonly Conflict[]): boolean {
+  const result = applyChanges(questions.map(({ patch }) => patch), merged.tree.body)
+  if (questions.length === 0 || !('body' in result)) return questions.length > 0
+  const left = findDeviations(all, versioner.withBody(merged, result.body))
+  return !faults.some(({ wanted, what }) => what !== 'wording' && left.some((one) => one.wanted === wanted && one.what === what))
 }
 
 /** Whether both sides gave a row another name, or a field another value. Two new clauses of prose can both hold. */
@@ -210,9 +220,11 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
       const isUnasked =
  questions.length === 0 && (own.some((wanted) => hasTwoValues(wanted, isReworded)) || faults.some(losesTime))
       const last = isUnasked && blocks.every((id) => isWhole(versions, id)) ? 'conflict' : 'words'
-      return isReworded && !isUnasked ? dispute(last) : dispute('ours', last)
+      const isDeletion = own.some((wanted) => wanted.contested.includes('row'))
+      return isReworded && !isUnasked && !isDeletion ? dispute(last) : dispute('ours', last)
     }
-    const isSafe = isExact || (questions.length > 0 && faults.every(isTheirs))
-    return dispute('ours', 'theirs', isSafe ? 'words' : 'conflict')
+    if (isExact) return dispute('ours', 'theirs', 'words')
+    const isAsked = (): boolean => faults.every(isTheirs) && offersOurs(merge, faults, questions)
+    return dispute('ours', 'theirs', 'conflict').map((one) => ({ ...one, isAsked }))
   })
 }

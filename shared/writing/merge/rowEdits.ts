@@ -90,7 +90,6 @@ export function mergedSentence(rows: Versions<PlanRow>): string | null | undefin
   if (second !== undefined && haveRivalWords(old.words, own.words, other.words)) return null
   const { text, hasConflict } = mergeSentence(old.words, other.words, own.words)
   if (!hasConflict) return text
-  // The other side only changed values in the sentence. If the new one has none of those, they go into labels.
-  const isKept = (value: string): boolean => !other.words.includes(value) && own.words.includes(value)
-  return second !== undefined || old.values.some(isKept) ? null : own.words
+  // If the other side only changed values in the sentence, they are written into the new one.
+  return second === undefined ? own.words : null
 }

@@ -102,6 +102,7 @@ export class RowMerge {
     )
       ways.shift()
     while ((ways[0] === 'ours' || ways[0] === 'theirs') && !this.canReplay(dispute, ways[0])) ways.shift()
+    if (ways[0] === 'conflict' && dispute.isAsked?.()) ways[0] = 'words'
   }
 
   private withDecisions(version: Version): { version: Version; conflicts: Conflict[] } {
