@@ -119,8 +119,9 @@ function rolesIn(
     const [[from], [to]] = [before, after]
     if (from && to && before.length + after.length === 2) pairs.set(to, from)
   }
+  const settled = new Set([...gone, ...pairs.values()])
   for (const [now, { old, by }] of matchRowsWithEvidence(sumRows(version), sumRows(merged)))
-    if (by === 'title' || (!gone.has(old.sum) && !pairs.has(now.sum))) pairs.set(now.sum, old.sum)
+    if (by === 'title' || (!settled.has(old.sum) && !pairs.has(now.sum))) pairs.set(now.sum, old.sum)
   const decided = [...pairs].filter(([, { sum }]) =>
     Object.keys(sumVerdicts(sum, null)).some((key) => key in verdicts),
   )
