@@ -38,19 +38,21 @@ const GRANDLY = new RegExp(`[${GRAND}]+`, 'u')
 /** Whether a number is written in the numerals of public bodies (壹、), which rank above 一、. */
 export const isGrand = (number: string): boolean => GRANDLY.test(number)
 
-/** Reads the number that a line begins with, or null. */
-export function typedNumber(line: string): TypedNumber | null {
-  if (!BEGINS.test(line)) return null
-  // Full-width digits (１、) are digits; a number is within the first characters.
-  const plain = narrow(line.slice(0, 40))
+const numberIn = memoize((start): TypedNumber | null => {
+  // Full-width digits (１、) are digits.
+  const plain = narrow(start)
   for (const { level, pattern } of STYLES) {
     const match = pattern.exec(plain)
     const value = match === null ? null : valueOf(plainOf(match[1] ?? match[2] ?? ''))
-    if (match !== null && value !== null) return { text: line.slice(0, match[0].length), value, level }
+    if (match !== null && value !== null) return { text: start.slice(0, match[0].length), value, level }
   }
-  const circled = CIRCLED.indexOf(line[0] ?? ' ')
-  return circled < 0 ? null : { text: line[0] ?? '', value: (circled % 20) + 1, level: 4 }
-}
+  const circled = CIRCLED.indexOf(start[0] ?? ' ')
+  return circled < 0 ? null : { text: start[0] ?? '', value: (circled % 20) + 1, level: 4 }
+})
+
+/** Reads the number that a line begins with, or null. It is within the first characters. */
+export const typedNumber = (line: string): TypedNumber | null =>
+  BEGINS.test(line) ? numberIn(line.slice(0, 40)) : null
 
 /** A number in the style of a sample: the sample's numeral is replaced; none for no sample. */
 export function printNumber(sample: string, value: number): string {

@@ -39,11 +39,20 @@ export function flattenLists(nodes: readonly Node[], path: readonly Level[] = []
   })
 }
 
+/** Such a block stays the same object, so that what is memoized for it still holds. */
+const isOutsideLists = ({ type, attrs, children }: Node): boolean =>
+  children.length === 0 && type !== PLACEHOLDER && !('list' in attrs || 'listItem' in attrs || 'listRestart' in attrs)
+
 /** The inverse of `flattenLists`. */
 export function nestLists(blocks: readonly Node[]): Node[] {
   const result: Node[] = []
   const open: { level: Level; items: Node[]; content: Node[] }[] = []
   for (const block of blocks) {
+    if (isOutsideLists(block)) {
+      open.length = 0
+      result.push(block)
+      continue
+    }
     const { list, listItem, listRestart, ...attrs } = block.attrs
     const path = parseJson(Path, list) ?? []
     open.splice(path.length)

@@ -17,6 +17,7 @@ export function pairBlocks(base: readonly Node[], side: readonly Node[]): number
     (node) =>
       (named ??= new Set(base.filter((one) => idsOf(one).length > 0))).has(node) ? [] : keys(node)
   return pairBy(base, side, [
+    (node) => (node.source === undefined ? [] : [node]),
     identityIfNamed,
     ({ attrs }) => (attrs['id'] === undefined ? [] : [attrs['id']]),
     // A block that was dragged into a table is not that table.

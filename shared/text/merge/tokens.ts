@@ -1,3 +1,4 @@
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { NUMERALS, splitTokens } from '#shared/plan/splitTokens.ts'
 import { pushAll } from './arrays.ts'
 import { type Node, ownText, type Run } from './node.ts'
@@ -68,10 +69,13 @@ export function createLine(node: Node, key: string, index: number): Line {
   return line
 }
 
+/** The versions of a merge share their unchanged nodes. */
+export const splitNode = memoizeWeak((node: Node): readonly string[] => splitTokens(ownText(node)))
+
 export function tokenize(line: Line): void {
   const marks = marksPerUnit(line.node.runs)
   let from = 0
-  for (const text of splitTokens(ownText(line.node))) {
+  for (const text of splitNode(line.node)) {
     const to = from + text.length
     const items = line.node.source?.text.slice(from, to) ?? []
     line.tokens.push({ text, marks: marks.slice(from, to), items, line, base: null, doubtful: false })

@@ -36,8 +36,10 @@ const changed = <T>({ base, ours, theirs }: Versions<T>): T => (theirs === base 
 
 const judgedIn = memoizeWeak(({ verdicts }: Version) => judgedBlocks(verdicts))
 
+const isJudged = (row: PlanRow | undefined): boolean => !!row && judgedIn(row.version).has(row.block)
+
 const verdictOf = (row: PlanRow | undefined, keyOf: KeyOf): Verdict | undefined =>
-  row?.entry && judgedIn(row.version).has(row.block) ? row.version.verdicts[keyOf(row.entry)] : undefined
+  row?.entry && isJudged(row) ? row.version.verdicts[keyOf(row.entry)] : undefined
 
 const drops = (one: PlanRow | undefined): boolean =>
   [droppedKey, verdictKey].some((keyOf) => verdictOf(one, keyOf) === 'wrong')
@@ -75,7 +77,7 @@ function sumsLeftOut({ base, ours, theirs }: Wanted, row: PlanRow): Verdicts {
 function entryVerdicts(all: readonly Wanted[], merged: Version): Verdicts {
   const verdicts: Verdicts = {}
   for (const [wanted, row] of locate(all, merged)) {
-    if (row.entry === undefined) continue
+    if (row.entry === undefined || ![wanted.base, wanted.ours, wanted.theirs].some(isJudged)) continue
     for (const keyOf of ENTRY_KEYS) {
       const [base, ours = base, theirs = base] = [wanted.base, wanted.ours, wanted.theirs].map((one) =>
         verdictOf(one, keyOf),

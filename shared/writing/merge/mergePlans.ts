@@ -2,7 +2,7 @@
 import { hashOf } from '#shared/plan/hash.ts'
 import { bareWords } from '#shared/plan/similarity.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { changedKeys, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
+import { changedKeys, type Node, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import type { ReadText } from '../workingCopy.ts'
@@ -24,8 +24,24 @@ const withReplacedWords = (body: Body, replaced: Body): Body =>
     return old === node || bareWords(textOf(old)) === bareWords(textOf(node)) ? old : node
   })
 
-/** `theirs` reached the server first, and holds wherever there is a conflict. `known` is any reading of the plan, and only saves time. */
-export function mergePlans(base: Tree, ours: Tree, theirs: Tree, known?: ReadText): Merged {
+const hasSameSource = (a: Node, b: Node): boolean =>
+  a.source?.element === b.source?.element &&
+  sameList(a.source?.text ?? [], b.source?.text ?? []) &&
+  sameList(a.children, b.children, hasSameSource)
+
+/** A side's unchanged blocks as the base's objects, so that whatever is memoized for one version serves all three. */
+function withNodesOf(base: Tree, side: Tree): Tree {
+  const old = new Map(base.body.map((node) => [node.source?.element, node]))
+  const body = side.body.map((node) => {
+    const twin = node.source && old.get(node.source.element)
+    return twin && sameNode(twin, node) && hasSameSource(twin, node) ? twin : node
+  })
+  return { ...side, body }
+}
+
+/** `others` reached the server first, and holds wherever there is a conflict. `known` is any reading of the plan, and only saves time. */
+export function mergePlans(base: Tree, own: Tree, others: Tree, known?: ReadText): Merged {
+  const [ours, theirs] = [withNodesOf(base, own), withNodesOf(base, others)]
   const { bodies, ...words } = mergeTrees(base, ours, theirs)
   if (isSameTree(base, ours) || isSameTree(base, theirs))
     return { ...words, subjects: new Map(), isReplayed: false }

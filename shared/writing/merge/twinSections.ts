@@ -42,6 +42,8 @@ function withOwnLines(body: Body, side: Body, has: Has): Body {
 }
 
 export function joinTwinSections(body: Body, trees: Versions<Tree>): Body {
+  const old = new Set(trees.base.body.filter(isHeading).flatMap(idsOf))
+  if (body.every((node) => !isHeading(node) || old.has(idsOf(node)[0] ?? ''))) return body
   const ids = mapVersions(trees, (tree) => new Set(tree.body.flatMap(blockIdsOf)))
   const has: Has = (name, node) => ids[name].has(blockIdsOf(node)[0] ?? '')
   return SIDES.reduce((text, side) => withOwnLines(text, trees[side].body, has), withOneHeading(body, has))

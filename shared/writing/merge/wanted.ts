@@ -32,6 +32,8 @@ export function resolve(lineage: Lineage, isDerived: boolean): Wanted {
     const own = allFrom(base === undefined ? left : isContested ? theirs : undefined)
     return { ...lineage, ...own, ...(isDerived && { values: {} }), contested: isContested ? ['row'] : [] }
   }
+  if (base?.entry && base.entry === ours.entry && base.entry === theirs.entry)
+    return { ...lineage, ...allFrom(theirs), contested: [] }
   const model = base && (ours.kind !== base.kind || ours.block !== base.block) ? ours : theirs
   const wanted: Wanted = { ...lineage, model, values: {}, contested: [] }
   for (const field of isDerived ? [] : fieldsOf(model)) {

@@ -1,6 +1,6 @@
 /** Finds the months that a plan covers, from its title or first lines. */
 import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeRecent, memoizeWeak } from '#shared/plan/memoize.ts'
 import { narrow } from '#shared/plan/numerals.ts'
 import type { Month, MonthlyItem, Period } from '#shared/plan/plan.ts'
 import { pattern, words } from '../text/patterns.ts'
@@ -87,26 +87,25 @@ function alongSchedule(period: Period, { months, isOrdered }: Schedule): Period 
 export const periodIn = (title: string | null, lines: readonly string[], schedule: Schedule): Period =>
   periodUnder(title, lines, schedule) ?? alongSchedule(namedPeriod(title, lines, schedule), schedule)
 
+/** The opening lines are the same in most readings of a plan, so their tests are memoized. */
+const mayStatePeriod = memoizeRecent(
+  (line) =>
+    !isCollectionTitle(line) &&
+    !/[|｜\t]|^表\s?\d/u.test(line) &&
+    (!PAGE_METADATA.test(toSimplified(line.slice(0, MAX_TIME_LENGTH * 2))) || SPLIT_YEAR.test(line.trim())) &&
+    (!DATE_ALONE.test(yearsInDigits(narrow(line.trim()))) || explicitPeriod(line) !== null),
+)
+
+/** In running text a year may date any event, so only one that starts the line counts. */
+const periodWords = memoizeRecent((line): string[] => {
+  if (PAST_YEAR.test(toSimplified(line))) return []
+  const isShort = line.length <= 40 && !/[，。；]/u.test(line)
+  return [isShort ? line : (RUN_IN_TITLE.exec(line)?.[0] ?? leadingYear(line))]
+})
+
 function namedPeriod(title: string | null, lines: readonly string[], schedule: Schedule): Period {
-  const openingLines = lines
-    .slice(0, 10)
-    .filter(
-      (line) =>
-        !isCollectionTitle(line) &&
-        !/[|｜\t]|^表\s?\d/u.test(line) &&
-        (!PAGE_METADATA.test(toSimplified(line.slice(0, MAX_TIME_LENGTH * 2))) ||
-          SPLIT_YEAR.test(line.trim())) &&
-        (!DATE_ALONE.test(yearsInDigits(narrow(line.trim()))) || explicitPeriod(line) !== null),
-    )
-  const sources = [...labelledTimes(lines), ...openingLines]
-  // In running text a year may date any event, so only one that starts the line counts.
-  const inText = sources
-    .filter((line) => !PAST_YEAR.test(toSimplified(line)))
-    .map((line) =>
-      line.length <= 40 && !/[，。；]/u.test(line)
-        ? line
-        : (RUN_IN_TITLE.exec(line)?.[0] ?? leadingYear(line)),
-    )
+  const openingLines = lines.slice(0, 10).filter((line) => mayStatePeriod(line))
+  const inText = [...labelledTimes(lines), ...openingLines].flatMap((line) => periodWords(line))
   const inTitle = title === null || isCollectionTitle(title) ? null : planPartOf(title)
   const candidates = inTitle === null ? inText : [inTitle, ...inText]
   for (const line of candidates) {

@@ -2,7 +2,7 @@
 import { NODES } from '../../schema.ts'
 import { copyValues } from '../attributes.ts'
 import { type Cluster, isNew, type Merged } from '../matching/clusters.ts'
-import { at, deriveId, idsOf, mapVersions, type Node, type Side, SIDES, type Versions } from '../node.ts'
+import { at, deriveId, idsOf, mapVersions, type Node, sameNode, type Side, SIDES, type Versions } from '../node.ts'
 import { mergeOrder, type Order } from './order.ts'
 import type { Line } from '../tokens.ts'
 
@@ -73,7 +73,7 @@ function fitNeighbours(blocks: readonly Merged[], lines: Versions<Line[]>, index
       const id = attrs[name]
       if (typeof id === 'string' && theirIds.has(id)) attrs[name] = deriveId(`${id} ${key}`)
     }
-    nodes.push({ ...node, attrs })
+    nodes.push(sameNode(node, { ...node, attrs }) ? node : { ...node, attrs })
     const wasInside = origins.some(
       ({ own, before }) => 'monthHeading' in own.attrs && sameMonth(before?.node, own),
     )

@@ -2,18 +2,19 @@
  * A check of the merged text that does not depend on the alignment. A word that the base has once must be in the
  * result once if both sides kept it, and not at all if one deleted it.
  */
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Outcome } from './arrange.ts'
 import { type Cluster, isUnchanged, nodesOf } from '../matching/clusters.ts'
 import type { Conflict } from './conflict.ts'
 import { at, type Node, ownText, SIDES } from '../node.ts'
-import { baseLineOf, type Line, print, splitTokens, wordsOf } from '../tokens.ts'
+import { baseLineOf, type Line, print, splitNode, wordsOf } from '../tokens.ts'
 import { replacedBy, survivorsOf } from '../matching/transfers.ts'
 import { valuesIn } from '../matching/values.ts'
 
-const wordsIn = (node: Node): string[] =>
-  wordsOf(splitTokens(ownText(node)).map((text) => ({ text }))).map((word) =>
+const wordsIn = memoizeWeak((node: Node): string[] =>
+  wordsOf(splitNode(node).map((text) => ({ text }))).map((word) =>
     word.map(({ text }) => text).join(''),
-  )
+  ))
 
 function countWords(nodes: readonly Node[]): Map<string, number> {
   const counts = new Map<string, number>()
