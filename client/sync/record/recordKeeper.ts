@@ -109,7 +109,8 @@ export class RecordKeeper {
       throw cause
     })
     if (this.loop.kind === 'closed') return
-    if (before === 'unread' && seen.contradicts(stored.events)) {
+    const isReplacing = (): boolean => this.unwritten.some(({ replace }) => replace)
+    if (before === 'unread' && (isReplacing() || seen.contradicts(stored.events))) {
       const events = seen.all()
       // The server was restored, and this tab has fetched its new history before it could read the old one.
       holdLost(user, plan, findLost(stored.events, events))
@@ -117,7 +118,7 @@ export class RecordKeeper {
     }
     const { seq } = seen.head
     // Until a replacement is written, the store has a history that this tab has given up.
-    if (!this.unwritten.some(({ replace }) => replace)) seen.restore(stored.events)
+    if (!isReplacing()) seen.restore(stored.events)
     onRead(stored)
     if (before !== 'unread' && seen.head.seq > seq) onAhead()
   }

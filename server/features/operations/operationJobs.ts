@@ -122,7 +122,12 @@ export function suggest(request: Suggesting): Suggestions {
   if ('faults' in written) return { kind: 'wrong', ...written }
   applyToDoc(doc, written.change, newId)
   if (isOversized({ id: request.key, base, doc })) return { kind: 'too-large' }
-  const bodies = suggestionsFor(new CurrentText(current), base, readTree(doc).body, written.change.verdicts).map(
+  const bodies = suggestionsFor(
+    new CurrentText(current),
+    base,
+    readTree(doc).body,
+    written.change.verdicts,
+  ).map(
     ({ content, contested }) =>
       PlanEventBody.parse({
         kind: 'comment',

@@ -41,7 +41,9 @@ export function flattenLists(nodes: readonly Node[], path: readonly Level[] = []
 
 /** Such a block stays the same object, so that what is memoized for it still holds. */
 const isOutsideLists = ({ type, attrs, children }: Node): boolean =>
-  children.length === 0 && type !== PLACEHOLDER && !('list' in attrs || 'listItem' in attrs || 'listRestart' in attrs)
+  children.length === 0 &&
+  type !== PLACEHOLDER &&
+  !('list' in attrs || 'listItem' in attrs || 'listRestart' in attrs)
 
 /** The inverse of `flattenLists`. */
 export function nestLists(blocks: readonly Node[]): Node[] {

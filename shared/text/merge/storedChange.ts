@@ -31,7 +31,9 @@ const Tasks = z.object({
   /** The titles that the change replaces. By its words alone, such a task may have been deleted and another added. */
   renamed: z.array(z.object({ from: z.string(), to: z.string() })),
   /** The one task in the row of its `cell`, if no other had that title. Among merged cells, a row that moves gets others. */
-  row: z.object({ title: z.string(), time: z.string().optional(), column: z.int().nonnegative(), header: Id }).optional(),
+  row: z
+    .object({ title: z.string(), time: z.string().optional(), column: z.int().nonnegative(), header: Id })
+    .optional(),
 })
 
 /**

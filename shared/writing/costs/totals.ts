@@ -12,9 +12,9 @@ import { isTotalOfLines, type PlacedSum, sumsAt, sumsIn } from './sums.ts'
 const headsGroup = ({ role, shape, whole }: PlacedSum): boolean =>
   role === 'subtotal' && shape === 'plain' && !whole
 
-/** The reader leaves out a 合计 above which no sum counts, as when all its rows were deleted or dropped. */
+/** The reader leaves out a 合计 of 0 whose table has no other sum. */
 const isTotal = (one: PlacedSum): boolean =>
-  isTotalOfLines(one.sum.amount.value === 0 || one.role === 'leftOut' ? { ...one, role: 'subtotal' } : one) || headsGroup(one)
+  isTotalOfLines(one.sum.amount.value === 0 ? { ...one, role: 'subtotal' } : one) || headsGroup(one)
 
 /** 4500元（肆仟伍佰元整）: a total in capital numerals is left to the author, whom the check then points to it. */
 const isSpelledOut = ({ line }: PlacedSum): boolean =>

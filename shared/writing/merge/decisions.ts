@@ -17,7 +17,7 @@ import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import { frontConflict } from '#shared/text/merge/merging/merge.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
-import { mapVersions, opposite, SIDES, type Versions } from '#shared/text/merge/node.ts'
+import { addTo, mapVersions, opposite, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
 import { type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
@@ -113,17 +113,23 @@ function rolesIn(
   const found = locate(all, merged)
   const pairs = new Map<PlacedSum, PlacedSum>()
   const gone = new Set<PlacedSum>()
+  const owners = new Map<PlacedSum, Wanted[]>()
   for (const wanted of all) {
     const old = [wanted.base, wanted.ours, wanted.theirs].find((row) => row?.version === version)
     const [before = [], after = []] = [old, found.get(wanted)].map((row) => row && ownSums(row))
     // The decision about a deleted row's sum must not pass to a new sum in its block.
     if (wanted.model === undefined) for (const sum of before) gone.add(sum)
+    for (const sum of [...before, ...after]) addTo(owners, sum, wanted)
     const [[from], [to]] = [before, after]
     if (from && to && before.length + after.length === 2) pairs.set(to, from)
   }
   const settled = new Set([...gone, ...pairs.values()])
+  const mayBeOne = (old: PlacedSum, now: PlacedSum): boolean =>
+    !settled.has(old) &&
+    !pairs.has(now) &&
+    (owners.get(old)?.some((one) => owners.get(now)?.includes(one) ?? true) ?? true)
   for (const [now, { old, by }] of matchRowsWithEvidence(sumRows(version), sumRows(merged)))
-    if (by === 'title' || (!settled.has(old.sum) && !pairs.has(now.sum))) pairs.set(now.sum, old.sum)
+    if (by === 'title' || mayBeOne(old.sum, now.sum)) pairs.set(now.sum, old.sum)
   const decided = [...pairs].filter(([, { sum }]) =>
     Object.keys(sumVerdicts(sum, null)).some((key) => key in verdicts),
   )

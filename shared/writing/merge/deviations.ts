@@ -96,11 +96,10 @@ function compare(all: readonly Wanted[], version: Version): Deviation[] {
     const owner = isDouble ? wanted : row.entry && all.find((one) => isGoneFrom(one, row.block))
     return owner ? [{ wanted: owner, row, what: 'row' as const }] : []
   })
-  const misplaced = missingMoves(all, found)
-    .flatMap(({ wanted, other }): Deviation[] => [
-      { wanted, row: found.get(other), what: 'order' },
-      { wanted: other, row: found.get(wanted), what: 'order' },
-    ])
+  const misplaced = missingMoves(all, found).flatMap(({ wanted, other }): Deviation[] => [
+    { wanted, row: found.get(other), what: 'order' },
+    { wanted: other, row: found.get(wanted), what: 'order' },
+  ])
   return [...own, ...doubles, ...misplaced]
 }
 

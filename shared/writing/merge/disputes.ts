@@ -77,11 +77,21 @@ function areAsked(
 }
 
 /** Whether choosing our version in all these conflicts gives each withheld field our value. */
-function offersOurs({ versioner, all, merged }: Merge, faults: readonly Deviation[], questions: readonly Conflict[]): boolean {
-  const result = applyChanges(questions.map(({ patch }) => patch), merged.tree.body)
+function offersOurs(
+  { versioner, all, merged }: Merge,
+  faults: readonly Deviation[],
+  questions: readonly Conflict[],
+): boolean {
+  const result = applyChanges(
+    questions.map(({ patch }) => patch),
+    merged.tree.body,
+  )
   if (questions.length === 0 || !('body' in result)) return questions.length > 0
   const left = findDeviations(all, versioner.withBody(merged, result.body))
-  return !faults.some(({ wanted, what }) => what !== 'wording' && left.some((one) => one.wanted === wanted && one.what === what))
+  return !faults.some(
+    ({ wanted, what }) =>
+      what !== 'wording' && left.some((one) => one.wanted === wanted && one.what === what),
+  )
 }
 
 /** Whether both sides gave a row another name, or a field another value. Two new clauses of prose can both hold. */
@@ -97,15 +107,18 @@ function hasTwoValues({ base, ours, theirs, contested }: Wanted, isReworded: boo
 const losesTime = ({ wanted: { ours, theirs }, row, what }: Deviation): boolean =>
   what === 'due' && row?.cells.time === '' && [ours, theirs].every((one) => !!one?.cells.time)
 
-/** False if a side may have split or joined a block, so that it cannot be taken back alone. A new month explains new neighbours. */
-function isWhole(versions: Versions<Version>, id: string): boolean {
-  const months = Object.values(versions).map((one) => blockIn(one).get(id)?.months?.join())
-  if (!months.includes(undefined) && new Set(months).size > 1) return true
-  const around = Object.values(versions).map(({ text: { blocks } }) => {
+/** False if a side may have split or joined a block, so that it cannot be taken back alone: a neighbour came or went, and is no row. */
+function isWhole({ versions, all }: Merge, id: string): boolean {
+  const texts = Object.values(versions)
+  const around = texts.map(({ text: { blocks } }) => {
     const at = blocks.findIndex((block) => block.id === id)
-    return at < 0 ? '' : `${blocks[at - 1]?.id} ${blocks[at + 1]?.id}`
+    return at < 0 ? null : [blocks[at - 1]?.id ?? '', blocks[at + 1]?.id ?? '']
   })
-  return new Set(around).size === 1
+  const isExplained = (other: string): boolean =>
+    other === '' ||
+    texts.every((one) => blockIn(one).has(other)) ||
+    all.some(({ base, model }) => (base ?? model)?.block === other)
+  return around.every((ids) => ids?.every(isExplained))
 }
 
 /** Whether a deviation only means that our edit is withheld, so that the text has the row as they left it. */
@@ -218,10 +231,10 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
     if (mayBeProse) {
       const isReworded = own.some((wanted) => rewordersOf(wanted).length > 0)
       const isUnasked =
- questions.length === 0 && (own.some((wanted) => hasTwoValues(wanted, isReworded)) || faults.some(losesTime))
-      const last = isUnasked && blocks.every((id) => isWhole(versions, id)) ? 'conflict' : 'words'
-      const isDeletion = own.some((wanted) => wanted.contested.includes('row'))
-      return isReworded && !isUnasked && !isDeletion ? dispute(last) : dispute('ours', last)
+        questions.length === 0 &&
+        (own.some((wanted) => hasTwoValues(wanted, isReworded)) || faults.some(losesTime))
+      const last = isUnasked && blocks.every((id) => isWhole(merge, id)) ? 'conflict' : 'words'
+      return isReworded && !isUnasked ? dispute(last) : dispute('ours', last)
     }
     if (isExact) return dispute('ours', 'theirs', 'words')
     const isAsked = (): boolean => faults.every(isTheirs) && offersOurs(merge, faults, questions)

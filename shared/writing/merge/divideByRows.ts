@@ -145,12 +145,7 @@ function joined(base: Body, group: readonly Change[]): Change | null {
   return { ...move, to }
 }
 
-/**
- * `changesBetween`, except that some changes are one: a task's leaving a cell and joining another, an item's move and its
- * new date, and edits of a block of which one alone would give a row a value that nobody wrote. `renames` are the
- * draft's verdicts about the rows that it renamed or deleted.
- */
-export function divideByRows(base: Body, wanted: Body, renames: Verdicts = {}): Change[] {
+function divide(base: Body, wanted: Body, renames: Verdicts): Change[] {
   const first = changesBetween(base, wanted)
   const hasMoves = first.some(({ move }) => move.length > 0)
   if (first.length < 2 && !hasMoves && first.every((change) => cellsOf(change).length === 0)) return first
@@ -165,3 +160,17 @@ export function divideByRows(base: Body, wanted: Body, renames: Verdicts = {}): 
     .flatMap((group) => (group.length > 1 && joined(base, group)) || group)
     .map((change) => withTasks(change, old, trail.certain))
 }
+
+/** A new item follows its month's items to another month. A single one may as well have left by itself, so it is not followed. */
+function withOwnMonth(change: Change): Change {
+  const places = change.places?.map((place) => (place.month?.length === 1 ? { ...place, month: [] } : place))
+  return places ? { ...change, places } : change
+}
+
+/**
+ * `changesBetween`, except that some changes are one: a task's leaving a cell and joining another, an item's move and its
+ * new date, and edits of a block of which one alone would give a row a value that nobody wrote. `renames` are the
+ * draft's verdicts about the rows that it renamed or deleted.
+ */
+export const divideByRows = (base: Body, wanted: Body, renames: Verdicts = {}): Change[] =>
+  divide(base, wanted, renames).map(withOwnMonth)

@@ -1,7 +1,7 @@
 /** The order that a side gave to the goals, the costs or the items of one month. */
 import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { type Side, SIDES } from '#shared/text/merge/node.ts'
+import type { Side } from '#shared/text/merge/node.ts'
 import type { Reorder } from '../operations.ts'
 import { type PlanRow, rowsIn } from './rows.ts'
 import type { Version } from './version.ts'
@@ -50,26 +50,45 @@ function movesTo(list: readonly Wanted[], found: Found): Move[] {
   })
 }
 
-/**
- * `rows` in an order in which each pair that either side reversed is reversed, and as few others as that allows. Such an
- * order always exists. Undefined if `rows` already has all those pairs so.
- */
-function withBothOrders(rows: readonly Wanted[], name: string | undefined): Wanted[] | undefined {
-  const placeIn = (row: PlanRow | undefined): number => (listOf(row) === name ? placeOf(row) : NaN)
-  const old = rows.toSorted((a, b) => basePlace(a, name) - basePlace(b, name) || 0)
+/** `old` in an order in which each pair that a side reversed is reversed, and as few others as that allows. One always exists. */
+function joinOrders(old: readonly Wanted[], isReversed: (a: Wanted, b: Wanted) => boolean): Wanted[] {
   const passed = new Map<Wanted, Set<Wanted>>()
-  let isMissing = false
   for (const [at, one] of old.entries()) {
-    const own = old
-      .slice(0, at)
-      .filter((other) => SIDES.some((side) => placeIn(one[side]) < placeIn(other[side])))
-    isMissing ||= own.some((other) => rows.indexOf(other) < rows.indexOf(one))
+    const own = old.slice(0, at).filter((other) => isReversed(other, one))
     passed.set(one, new Set(own.flatMap((other) => [other, ...(passed.get(other) ?? [])])))
   }
-  if (!isMissing) return undefined
   const precedes = (a: Wanted, b: Wanted): boolean =>
     old.indexOf(a) < old.indexOf(b) ? !passed.get(b)?.has(a) : !!passed.get(a)?.has(b)
   return old.toSorted((a, b) => (precedes(a, b) ? -1 : 1))
+}
+
+/** The order for a list that both sides reordered. It keeps what it can of the order of `rows`, which is the text's. */
+function withBothOrders(
+  rows: readonly Wanted[],
+  lists: readonly Wanted[][],
+  name: string | undefined,
+): Wanted[] {
+  const isBefore = (list: readonly Wanted[], a: Wanted, b: Wanted): boolean =>
+    list.includes(a) && list.indexOf(a) < list.indexOf(b)
+  const isReversed = (a: Wanted, b: Wanted): boolean => lists.some((list) => isBefore(list, b, a))
+  const kept = rows.filter((one) => basePlace(one, name) < Infinity)
+  const old = kept.toSorted((a, b) => basePlace(a, name) - basePlace(b, name))
+  const lacksPair = old.some((a, at) =>
+    old.slice(at + 1).some((b) => isReversed(a, b) && isBefore(rows, a, b)),
+  )
+  const order = lacksPair ? joinOrders(old, isReversed) : kept
+  // A new row stays between its neighbours, unless those have changed places.
+  for (const list of lists)
+    for (const [at, one] of list.entries()) {
+      if (order.includes(one) || !rows.includes(one)) continue
+      const from =
+        order.findIndex((row) => row === list.slice(0, at).findLast((other) => order.includes(other))) + 1
+      const next = order.findIndex((row) => row === list.slice(at).find((other) => order.includes(other)))
+      const between = order.slice(from, next < 0 ? undefined : next)
+      if (next < 0 || next >= from)
+        order.splice(from + between.filter((row) => isBefore(rows, row, one)).length, 0, one)
+    }
+  return order
 }
 
 /** What a text lacks of the sides' orders. */
@@ -82,6 +101,6 @@ export function missingMoves(all: readonly Wanted[], found: Found): Move[] {
     )
     if (!own || !others) return movesTo(rows, found)
     rows.sort((a, b) => placeOf(found.get(a)) - placeOf(found.get(b)))
-    return movesTo(withBothOrders(rows, name) ?? [], found)
+    return movesTo(withBothOrders(rows, [others, own], name), found)
   })
 }

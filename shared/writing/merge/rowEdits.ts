@@ -5,7 +5,7 @@ import { bareWords, similarity } from '#shared/plan/similarity.ts'
 import { PHRASES } from '#shared/reading/reader/fields/spans.ts'
 import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
-import { editsBetween } from '#shared/text/suggestion.ts'
+import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
 import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsOfLine } from './rows.ts'
 
 export const isTouched = (base: PlanRow | undefined, row: PlanRow | undefined): boolean =>
@@ -76,7 +76,9 @@ function haveRivalWords(old: string, ours: string, theirs: string): boolean {
       ({ from, insert }) => /^[\p{L} ]+$/u.test(insert) && !/\p{P}\s*$/u.test(old.slice(0, from)),
     ),
   )
-  return own.some((a) => others.some((b) => a.from <= b.to && b.from <= a.to && a.insert !== b.insert))
+  const adjoin = (a: Edit, b: Edit): boolean =>
+    old.slice(Math.min(a.to, b.to), Math.max(a.from, b.from)).trim() === ''
+  return own.some((a) => others.some((b) => adjoin(a, b) && a.insert !== b.insert))
 }
 
 /** The sentence with both sides' words; null if they changed the same ones, and undefined if neither reworded it. */

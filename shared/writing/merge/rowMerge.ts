@@ -161,7 +161,9 @@ export class RowMerge {
     }
     for (const { start, rows } of starts) {
       const scope = new Set(rows.map((row) => (row === wanted ? flipped : row)))
-      const result = replay(this.versioner, start, all, scope, { keepsOrder: start === version && contested !== 'due' })
+      const result = replay(this.versioner, start, all, scope, {
+        keepsOrder: start === version && contested !== 'due',
+      })
       const known = [...scope, ...findDeviations(this.all, version).map((one) => one.wanted)]
       if (this.isRight(result, all, scope) && !hasOtherFaults(all, result, known)) return result
     }

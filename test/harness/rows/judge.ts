@@ -144,7 +144,8 @@ export function judgeSuggestions(base: Base, draft: Version, theirs: Version): J
       const [id = '', field] = key.split(': ')
       return field === 'time' && !draft.view.has(id) && lineOf(theirs, id) === lineOf(result, id)
     }
-    const isWrong = (key: string): boolean => changed.has(key) && !key.endsWith(': title') && !isInherited(key)
+    const isWrong = (key: string): boolean =>
+      changed.has(key) && !key.endsWith(': title') && !isInherited(key)
     faults.push(
       ...faultsOf(
         'wrong',

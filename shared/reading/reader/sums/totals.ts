@@ -121,6 +121,7 @@ function partsOf(scope: readonly Account[], index: number, isPart: (one: Account
 }
 
 const isCounted = ({ role }: Account): boolean => role === 'counted'
+const isDismissed = ({ role, isDecided }: Account): boolean => role === 'leftOut' && isDecided
 const mayCount = (one: Account): boolean =>
   isCounted(one) ||
   (one.role === 'leftOut' &&
@@ -159,6 +160,8 @@ export function checkTotals(scope: readonly Account[], all: readonly Account[]):
         likeliest.map(({ amount }) => amount),
         account.amount.unit,
       )
+    // Otherwise it could be counted in place of the lines that a member left out.
+    else if (partsOf(scope, index, isDismissed).length > 0) continue
     else if (!all.some((one) => one.role === 'stated' && valueOf(one) === valueOf(account)))
       leaveOut(account, account.found.shape === 'total' ? 'overall' : 'unclear')
   }

@@ -1,12 +1,20 @@
 /** Keeps a schedule's months whole when a change adds, moves or deletes items. */
 import { liftMonthHeading } from '../merging/arrange.ts'
 import { copyValues } from '../attributes.ts'
-import { idsOf, type Node } from '../node.ts'
+import { at, idsOf, type Node } from '../node.ts'
 import { type Body, hasId, monthsOf } from '../outline.ts'
 import type { Place } from '../storedChange.ts'
 
 /** The attributes that say which month an item is in. */
 export const MONTH = ['months', 'monthHeading']
+
+/** Whether an item has passed a neighbour of its month. It was then moved itself, and its heading not just retyped. */
+function hasLeft(item: Node, { above, below, month = [], unsettled = [] }: Place, body: Body): boolean {
+  const others = (ids: readonly string[]): string[] =>
+    ids.filter((id) => ![...month, ...unsettled].includes(id))
+  const position = body.indexOf(item)
+  return body.some((node, index) => hasId(node, others(index < position ? below : above)))
+}
 
 /** A new or moved item goes with the other items of its month, if all of those were moved to another. */
 export function followMonth(node: Node, places: readonly Place[], from: Body, body: Body): Node {
@@ -15,8 +23,7 @@ export function followMonth(node: Node, places: readonly Place[], from: Body, bo
   const mates = place?.month ?? []
   const found = body.filter((one) => mates.includes(idsOf(one)[0] ?? ''))
   const [months, ...others] = new Set(found.map(monthsOf))
-  // A single item may as well have left the month by itself.
-  if (found.length < 2) return node
+  if (place && found.length === 1 && hasLeft(at(found, 0), place, body)) return node
   const former = monthsOf(from.find((one) => idsOf(one)[0] === id))
   if (!months || others.length > 0 || !monthsOf(node) || months === monthsOf(node)) return node
   // An item that is to leave that month does not follow back into it, and one that keeps its month stays.

@@ -159,7 +159,9 @@ class Aligner {
         if (!isBreak(token)) found.push(token)
       }
     }
-    const anchors = this.side.map((token) => this.indexOf.get(token.base))
+    const anchors = this.side.map(({ base }, index) =>
+      this.side[index + step]?.base === null ? this.indexOf.get(base) : undefined,
+    )
     for (const [index, anchor] of [...anchors, this.base.length].entries()) {
       if (anchor === undefined || this.side[index + step]?.base !== null) continue
       // Looking back from a break leads into other blocks, which a move may have changed.

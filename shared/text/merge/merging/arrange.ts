@@ -2,7 +2,17 @@
 import { NODES } from '../../schema.ts'
 import { copyValues } from '../attributes.ts'
 import { type Cluster, isNew, type Merged } from '../matching/clusters.ts'
-import { at, deriveId, idsOf, mapVersions, type Node, sameNode, type Side, SIDES, type Versions } from '../node.ts'
+import {
+  at,
+  deriveId,
+  idsOf,
+  mapVersions,
+  type Node,
+  sameNode,
+  type Side,
+  SIDES,
+  type Versions,
+} from '../node.ts'
 import { mergeOrder, type Order } from './order.ts'
 import type { Line } from '../tokens.ts'
 

@@ -12,9 +12,8 @@ import { replacedBy, survivorsOf } from '../matching/transfers.ts'
 import { valuesIn } from '../matching/values.ts'
 
 const wordsIn = memoizeWeak((node: Node): string[] =>
-  wordsOf(splitNode(node).map((text) => ({ text }))).map((word) =>
-    word.map(({ text }) => text).join(''),
-  ))
+  wordsOf(splitNode(node).map((text) => ({ text }))).map((word) => word.map(({ text }) => text).join('')),
+)
 
 function countWords(nodes: readonly Node[]): Map<string, number> {
   const counts = new Map<string, number>()
