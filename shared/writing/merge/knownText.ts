@@ -47,19 +47,21 @@ function asKnownTo({ cell, from }: Pick<Change, 'cell' | 'from'>, body: Body): B
 }
 
 /** Today's text without a section that a colleague began meanwhile under the very heading that the change adds. */
-function withoutTwinSection({ from, to: [heading], places = [] }: Change, body: Body): Body {
-  if (from.length > 0 || heading === undefined || !isHeading(heading)) return body
-  const neighbours = places.flatMap(({ above, below }) => [...above, ...below])
-  const isTwin = (node: Node): boolean =>
-    levelOf(node) === levelOf(heading) &&
-    textOf(node) === textOf(heading) &&
-    !hasId(node, [...neighbours, ...idsOf(heading)])
-  const start = body.findIndex(isTwin)
-  const own = until(
-    body.slice(start + 1),
-    (node) => levelOf(node) <= levelOf(heading) || hasId(node, neighbours),
+function withoutTwinSection({ from, to, places = [], before = [] }: Change, body: Body): Body {
+  const old = from.flatMap(idsOf)
+  const heading = to.find((node) => !hasId(node, old))
+  if (heading === undefined || !isHeading(heading)) return body
+  const neighbours = [...before, ...places.flatMap(({ above, below }) => [...above, ...below])]
+  const isKnown = (node: Node): boolean => hasId(node, [...neighbours, ...idsOf(heading)])
+  // A change that also edits blocks knows only those next to them.
+  const last = body.findLastIndex((node) => hasId(node, old))
+  const twin = (old.length === 0 ? body : until(body.slice(last + 1), isKnown)).find(
+    (node) => levelOf(node) === levelOf(heading) && textOf(node) === textOf(heading) && !isKnown(node),
   )
-  return start < 0 ? body : body.toSpliced(start, own.length + 1)
+  if (twin === undefined) return body
+  const start = body.indexOf(twin)
+  const own = until(body.slice(start + 1), (node) => levelOf(node) <= levelOf(heading) || isKnown(node))
+  return body.toSpliced(start, own.length + 1)
 }
 
 export const knownText = (change: Change, body: Body): Body =>
