@@ -10,9 +10,10 @@ import { type Body, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
-import { knownText } from './knownText.ts'
+import { knownText, withoutEntryMarks } from './knownText.ts'
 import { isSameTree, versionerFor } from './mergePlans.ts'
 import { RowMerge } from './rowMerge.ts'
+import { rowsIn } from './rows.ts'
 import { inTodaysCell, overriddenTime, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
 import type { Version, Versioner } from './version.ts'
 
@@ -36,7 +37,13 @@ function versionsOf(
   const { body } = today.tree
   const known = changes.reduce((text, change) => knownText(change, text), body)
   if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
-  const base = withoutMovedTasks(changes, versioner.withBody(today, known), today, versioner)
+  // A colleague's rename may have marked the words since. Where the rules find as many rows, those are what the change saw.
+  const [marked, plain] = [
+    versioner.withBody(today, known),
+    versioner.withBody(today, withoutEntryMarks(known, body)),
+  ]
+  const seen = rowsIn(plain).length < rowsIn(marked).length ? marked : plain
+  const base = withoutMovedTasks(changes, seen, today, versioner)
   const wanted = applyChanges(
     changes.map((change) => ({ ...change, isContested: false })),
     base.tree.body,
