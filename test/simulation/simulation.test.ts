@@ -51,6 +51,15 @@ scenario({
   },
 })
 
+/** Seeds of the soak that found a fault. A change of the schedule makes them other cases. */
+test.for([
+  [20261663, 'set-aside work stays stored while the store cannot hold its merge'],
+  [20262156, 'a dropped task’s sum does not take a neighbour’s new budget out of the total'],
+  [20262439, 'a comment that a restore undid is kept if the store is read only afterwards'],
+] as const)('seed %i: %s', { timeout: 120_000 }, async ([seed]) => {
+  expect((await run(await prepare(), scheduleOf(seed))).violation).toBeNull()
+})
+
 const traceOf = async (seed: number): Promise<string> =>
   storyOf((await run(await prepare(), scheduleOf(seed))).trace, true)
 

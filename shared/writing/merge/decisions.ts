@@ -124,10 +124,12 @@ function rolesIn(
     if (from && to && before.length + after.length === 2) pairs.set(to, from)
   }
   const settled = new Set([...gone, ...pairs.values()])
-  const mayBeOne = (old: PlacedSum, now: PlacedSum): boolean =>
-    !settled.has(old) &&
-    !pairs.has(now) &&
-    (owners.get(old)?.some((one) => owners.get(now)?.includes(one) ?? true) ?? true)
+  // A sum's title may have the words of the rows before it, so a like title does not outweigh the rows.
+  const mayBeOne = (old: PlacedSum, now: PlacedSum): boolean => {
+    const [before, after] = [owners.get(old), owners.get(now)]
+    const isOtherRow = before && after && !before.some((one) => after.includes(one))
+    return !settled.has(old) && !pairs.has(now) && !isOtherRow
+  }
   for (const [now, { old, by }] of matchRowsWithEvidence(sumRows(version), sumRows(merged)))
     if (by === 'title' || mayBeOne(old.sum, now.sum)) pairs.set(now.sum, old.sum)
   const decided = [...pairs].filter(([, { sum }]) =>

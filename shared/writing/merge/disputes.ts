@@ -107,7 +107,7 @@ function hasTwoValues({ base, ours, theirs, contested }: Wanted, isReworded: boo
 const losesTime = ({ wanted: { ours, theirs }, row, what }: Deviation): boolean =>
   what === 'due' && row?.cells.time === '' && [ours, theirs].every((one) => !!one?.cells.time)
 
-/** False if a side may have split or joined a block, so that it cannot be taken back alone: a neighbour came or went, and is no row. */
+/** False if a neighbour that is no row came or went. The block may then be split or joined, and cannot be taken back alone. */
 function isWhole({ versions, all }: Merge, id: string): boolean {
   const texts = Object.values(versions)
   const around = texts.map(({ text: { blocks } }) => {

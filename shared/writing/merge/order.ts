@@ -50,43 +50,45 @@ function movesTo(list: readonly Wanted[], found: Found): Move[] {
   })
 }
 
-/** `old` in an order in which each pair that a side reversed is reversed, and as few others as that allows. One always exists. */
-function joinOrders(old: readonly Wanted[], isReversed: (a: Wanted, b: Wanted) => boolean): Wanted[] {
+type Precedes = (a: Wanted, b: Wanted) => boolean
+
+/** False if the list lacks either row. */
+function orderOf(list: readonly Wanted[]): Precedes {
+  const places = new Map(list.map((one, at) => [one, at]))
+  return (a, b) => (places.get(a) ?? NaN) < (places.get(b) ?? NaN)
+}
+
+/** `old` with each pair reversed that a side reversed, and as few others as that allows. Such an order always exists. */
+function joinOrders(old: readonly Wanted[], isReversed: Precedes): Wanted[] {
   const passed = new Map<Wanted, Set<Wanted>>()
   for (const [at, one] of old.entries()) {
     const own = old.slice(0, at).filter((other) => isReversed(other, one))
     passed.set(one, new Set(own.flatMap((other) => [other, ...(passed.get(other) ?? [])])))
   }
-  const precedes = (a: Wanted, b: Wanted): boolean =>
-    old.indexOf(a) < old.indexOf(b) ? !passed.get(b)?.has(a) : !!passed.get(a)?.has(b)
+  const wasBefore = orderOf(old)
+  const precedes: Precedes = (a, b) => (wasBefore(a, b) ? !passed.get(b)?.has(a) : !!passed.get(a)?.has(b))
   return old.toSorted((a, b) => (precedes(a, b) ? -1 : 1))
 }
 
 /** The order for a list that both sides reordered. It keeps what it can of the order of `rows`, which is the text's. */
-function withBothOrders(
-  rows: readonly Wanted[],
-  lists: readonly Wanted[][],
-  name: string | undefined,
-): Wanted[] {
-  const isBefore = (list: readonly Wanted[], a: Wanted, b: Wanted): boolean =>
-    list.includes(a) && list.indexOf(a) < list.indexOf(b)
-  const isReversed = (a: Wanted, b: Wanted): boolean => lists.some((list) => isBefore(list, b, a))
+function withBothOrders(rows: readonly Wanted[], lists: readonly Wanted[][], name?: string): Wanted[] {
+  const [isBefore, sides] = [orderOf(rows), lists.map(orderOf)]
+  const isReversed: Precedes = (a, b) => sides.some((precedes) => precedes(b, a))
   const kept = rows.filter((one) => basePlace(one, name) < Infinity)
   const old = kept.toSorted((a, b) => basePlace(a, name) - basePlace(b, name))
-  const lacksPair = old.some((a, at) =>
-    old.slice(at + 1).some((b) => isReversed(a, b) && isBefore(rows, a, b)),
-  )
+  const lacksPair = old.some((a, at) => old.slice(at + 1).some((b) => isReversed(a, b) && isBefore(a, b)))
   const order = lacksPair ? joinOrders(old, isReversed) : kept
+  const nearest = (others: readonly Wanted[]): number => {
+    const row = others.find((one) => order.includes(one))
+    return row ? order.indexOf(row) : -1
+  }
   // A new row stays between its neighbours, unless those have changed places.
   for (const list of lists)
     for (const [at, one] of list.entries()) {
       if (order.includes(one) || !rows.includes(one)) continue
-      const from =
-        order.findIndex((row) => row === list.slice(0, at).findLast((other) => order.includes(other))) + 1
-      const next = order.findIndex((row) => row === list.slice(at).find((other) => order.includes(other)))
-      const between = order.slice(from, next < 0 ? undefined : next)
-      if (next < 0 || next >= from)
-        order.splice(from + between.filter((row) => isBefore(rows, row, one)).length, 0, one)
+      const [from, to] = [nearest(list.slice(0, at).reverse()) + 1, nearest(list.slice(at))]
+      const above = order.slice(from, to < 0 ? undefined : to).filter((row) => isBefore(row, one))
+      if (to < 0 || to >= from) order.splice(from + above.length, 0, one)
     }
   return order
 }

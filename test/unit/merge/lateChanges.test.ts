@@ -304,3 +304,86 @@ test.for(CHOICES)(
     }
   },
 )
+
+test('a suggested new task stays in its month when that month’s only task has moved', () => {
+  const base = planWith('## 一、月程安排\n五月份：\n1、举办合唱比赛\n十月份：\n1、看望退休教师', '合唱比赛')
+  const added: Edit = {
+    id: '义卖',
+    type: 'add',
+    kind: 'monthlyItem',
+    words: '举办义卖',
+    near: '合唱比赛',
+    month: 5,
+  }
+  const doc = after(base, 2, [move('合唱比赛', 7)])
+  acceptLate(base.doc, after(base, 3, [added], true), doc)
+  const { monthly } = base.read(doc).plan
+  expect(monthly.map(({ task, months }) => `${task} ${months.join()}`).toSorted()).toEqual(['举办义卖 5', '举办合唱比赛 7', '看望退休教师 10'])
+})
+
+test('a suggested new task of a month does not join the end of that month', () => {
+  const base = planWith(
+    '## 一、月程安排\n三月份：\n1、召开职代会\n五月下旬：\n1、举办合唱比赛\n十月份：\n1、看望退休教师',
+    '合唱比赛',
+  )
+  const added: Edit = {
+    id: '义卖',
+    type: 'add',
+    kind: 'monthlyItem',
+    words: '举办义卖',
+    near: '合唱比赛',
+    month: 5,
+  }
+  const doc = fork(2, base.doc)
+  acceptLate(base.doc, after(base, 3, [added], true), doc)
+  const ofMay = base.read(doc).plan.monthly.filter(({ months }) => months.includes(5))
+  expect(ofMay.map(({ task, part }) => [task, part !== null])).toEqual([
+    ['举办义卖', false],
+    ['举办合唱比赛', true],
+  ])
+})
+
+test('a suggestion that clears a time in the task’s cell does not override a colleague’s new month', () => {
+  const table = tableOf(
+    '序号|时间|工作内容',
+    '1|5月|评选先进班组',
+    '2|5月|举办合唱比赛',
+    '3|9月|看望退休教师',
+  )
+  const base = planWith(`## 一、月程安排${table}`, '合唱比赛')
+  const { outcomes, lines } = accepted(base, [move('合唱比赛', 11)], [set('合唱比赛', 'time', '')])
+  expect(outcomes).toEqual(['changed'])
+  expect(lines).toContain('3|11月|举办合唱比赛')
+})
+
+test('a draft that adds, renames and deletes in one cell keeps a colleague’s value on the renamed task', () => {
+  const base = planWith(
+    schedule('5月|1.举办书画展览；2.检查食堂卫生', '9月|1.看望退休教师'),
+    '书画展览',
+    '食堂卫生',
+  )
+  const added: Edit = {
+    id: '义卖',
+    type: 'add',
+    kind: 'monthlyItem',
+    words: '举办义卖',
+    near: '书画展览',
+    month: 5,
+  }
+  const suggested = [added, rename('食堂卫生', '棋类比赛'), remove('书画展览')]
+  expect(accepted(base, [set('食堂卫生', 'owners', '马超')], suggested)).toEqual({
+    outcomes: ['applied'],
+    lines: [HEADER, '5月|1.举办棋类比赛（负责人：马超）；2.举办义卖', '9月|1.看望退休教师'],
+  })
+})
+
+test('our decision about a sum can still be chosen after the choice of our budget', () => {
+  const table = tableOf('时间|工作内容|经费（元）', '5月|举办合唱比赛|800', '9月|看望退休教师|500')
+  const base = planWith(`## 一、月程安排${table}`, '合唱比赛')
+  const dropped = after(base, 2, [{ id: '合唱比赛', type: 'drop' }])
+  const theirs = mergeOnReturn(base.doc, after(base, 3, [set('合唱比赛', 'budget', '900元')]), dropped).doc
+  const ours = after(base, 4, [{ id: '合唱比赛', type: 'makeCost' }, set('合唱比赛', 'budget', '1100元')])
+  const { doc, conflicts } = mergeOnReturn(base.doc, ours, theirs)
+  expect(conflicts.map((conflict) => chooseMine(doc, conflict))).toEqual(['applied', 'applied'])
+  expect(base.read(doc).plan.costs?.map(({ amount }) => amount.value)).toEqual([1100])
+})

@@ -52,7 +52,87 @@ const schedule = (...rows: string[]): string => `## 一、月程安排${tableOf(
 const LINES = schedule('5月|1、评选先进班组¶2、举办合唱比赛¶3、检查食堂卫生', '9月|1、看望退休教师')
 const JOINED = schedule('3月|1.换届选举；2.妇科普查；3.植树活动', '10月|1.登高比赛；2.财务检查')
 
+const COSTS =
+  '## 一、经费预算\n全年总预算30000元。\n1、茶点：600元\n2、奖杯：1300元\n3、租车：2100元\n4、摄影：800元\n合计：4800元'
+const reorder = (id: string, place: 'before' | 'after', other: string): Edit => ({
+  id,
+  type: 'reorder',
+  place,
+  other,
+})
+const addCost = (id: string, near: string, budget: string): Edit => ({
+  id,
+  type: 'add',
+  kind: 'cost',
+  words: id,
+  near,
+  budget,
+})
+
 const VARIANTS: Variant[] = [
+  {
+    title: 'two moves in one list of costs',
+    text: COSTS,
+    theirs: [reorder('租车', 'before', '奖杯')],
+    ours: [reorder('茶点', 'after', '奖杯')],
+    rows: { 茶点: { budget: '600' }, 奖杯: { budget: '1300' }, 租车: { budget: '2100' } },
+    lines: ['1、租车：2100元', '2、奖杯：1300元', '3、茶点：600元', '合计：4800元'],
+  },
+  {
+    title: 'a numbered cost that both deleted, and a new one of each',
+    text: COSTS,
+    theirs: [{ id: '茶点', type: 'delete' }, addCost('音响', '摄影', '400元')],
+    ours: [addCost('鲜花', '摄影', '150元'), { id: '茶点', type: 'delete' }],
+    rows: { 茶点: null, 摄影: { budget: '800' }, 音响: { budget: '400' }, 鲜花: { budget: '150' } },
+    lines: ['4、音响：400元', '5、鲜花：150元', '合计：4750元'],
+  },
+  {
+    title: 'a table’s last cost dropped, and the others deleted',
+    text: `## 一、经费预算${tableOf('项目|金额（元）', '茶点|600', '奖杯|1300', '小计|1900', '租车|2100', '小计|2100', '合计|4000')}`,
+    theirs: [{ id: '奖杯', type: 'drop' }],
+    ours: [
+      { id: '茶点', type: 'delete' },
+      { id: '租车', type: 'delete' },
+    ],
+    rows: { 茶点: null, 租车: null, 奖杯: { kind: 'dismissed' }, 'cost “小计”': null },
+  },
+  {
+    title: 'a dropped task’s sum, and a new budget for the task before it',
+    text: '## 一、主要工作\n4月组织植树活动，8月看望退休教师。',
+    theirs: [set('植树活动', 'budget', '2300元')],
+    ours: [set('退休教师', 'budget', '450元'), { id: '退休教师', type: 'drop' }],
+    rows: { 植树活动: { budget: '2300', counted: 'yes' }, 退休教师: { kind: 'dropped' } },
+  },
+  {
+    title: 'an item made a cost, and its new name',
+    text: '## 一、主要工作\n4月组织植树活动，由马超负责，预算1200元\n8月看望退休教师',
+    theirs: [rename('植树活动', '组织登高比赛', '登高比赛')],
+    ours: [{ id: '植树活动', type: 'makeCost' }],
+    rows: { 植树活动: { kind: 'cost', budget: '1200', name: '登高比赛' } },
+  },
+  {
+    title: 'a new name that keeps the owner’s clause, and another owner and month',
+    text: '## 一、主要工作\n4月组织植树活动，由马超负责，预算1200元\n8月看望退休教师',
+    theirs: [rename('植树活动', '组织登高比赛，由马超负责', '登高比赛')],
+    ours: [set('植树活动', 'time', '3月'), set('植树活动', 'owners', '林娟')],
+    rows: { 植树活动: { name: '登高比赛', time: '3月', owners: '林娟', budget: '1200' } },
+  },
+  {
+    title: 'a first cost, and a total budget with a first schedule below it',
+    text: '## 一、工作目标\n建成母婴室2间。\n培训班组长60人。',
+    theirs: [addCost('音响', '母婴室', '400元')],
+    ours: [total('26000元'), addItem('义卖', '母婴室', 6)],
+    rows: { 音响: { kind: 'cost', budget: '400' }, 义卖: { time: '6月' }, [TOTAL]: { budget: '26000' } },
+    isAlsoSuggested: true,
+  },
+  {
+    title: 'two names for an item whose neighbour moves away',
+    text: '## 一、月程安排\n十月份：\n1、举办书画展览\n2、检查食堂卫生',
+    theirs: [rename('书画展览', '举办棋类比赛', '棋类比赛')],
+    ours: [{ id: '食堂卫生', type: 'move', month: 6 }, rename('书画展览', '举办书画展览和义卖', '义卖')],
+    rows: { 书画展览: { name: '棋类比赛' }, 食堂卫生: { time: '6月' } },
+    mine: { 书画展览: { name: '书画展览+义卖' } },
+  },
   {
     title: 'a deleted last task, and its budget',
     text: '## 一、主要工作\n3月召开职代会；5月举办合唱比赛；9月看望退休教师。',
