@@ -5,7 +5,6 @@ import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { itemsSince, type Written } from '../yjs/structStore.ts'
-import { docOf } from '../yjs/updates.ts'
 import { lastReading } from './lastReading.ts'
 
 export type MergedBacklog = {
@@ -25,21 +24,17 @@ export function mergeBacklog(
 ): MergedBacklog {
   const baseTree = readTree(base)
   const baseClocks = Y.decodeStateVector(Y.encodeStateVector(base))
-  const [theirs, union] = [base, docOf(Y.encodeStateAsUpdate(ours))]
-  for (const update of updates) for (const doc of [theirs, union]) Y.applyUpdate(doc, update)
-  const { tree, conflicts, merged } = mergePlans(
-    baseTree,
-    readTree(ours),
-    readTree(theirs),
-    lastReading.get(ours)?.(),
-  )
+  for (const update of updates) Y.applyUpdate(base, update)
+  const known = lastReading.get(ours)?.()
+  const { tree, conflicts, merged } = mergePlans(baseTree, readTree(ours), readTree(base), known)
+  const written = conflicts.length === 0 ? [] : itemsSince(base, baseClocks)
 
+  // With our edits too, the document is what Yjs alone would give.
+  Y.applyUpdate(base, Y.encodeStateAsUpdate(ours, Y.encodeStateVector(base)))
   const repairs: Uint8Array[] = []
-  union.clientID = client
-  union.on('update', (update: Uint8Array) => repairs.push(update))
-  union.transact(() => writeTree(union, tree))
-
-  const written = conflicts.length === 0 ? [] : itemsSince(theirs, baseClocks)
+  base.clientID = client
+  base.on('update', (update: Uint8Array) => repairs.push(update))
+  base.transact(() => writeTree(base, tree))
   return {
     repair: repairs.length === 0 ? null : Y.mergeUpdates(repairs),
     merged,

@@ -2,7 +2,7 @@
 import { hashOf } from '#shared/plan/hash.ts'
 import { bareWords } from '#shared/plan/similarity.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { changedKeys, type Node, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
+import { changedKeys, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import type { ReadText } from '../workingCopy.ts'
@@ -24,17 +24,12 @@ const withReplacedWords = (body: Body, replaced: Body): Body =>
     return old === node || bareWords(textOf(old)) === bareWords(textOf(node)) ? old : node
   })
 
-const hasSameSource = (a: Node, b: Node): boolean =>
-  a.source?.element === b.source?.element &&
-  sameList(a.source?.text ?? [], b.source?.text ?? []) &&
-  sameList(a.children, b.children, hasSameSource)
-
 /** A side's unchanged blocks as the base's objects, so that whatever is memoized for one version serves all three. */
 function withNodesOf(base: Tree, side: Tree): Tree {
   const old = new Map(base.body.map((node) => [node.source?.element, node]))
   const body = side.body.map((node) => {
     const twin = node.source && old.get(node.source.element)
-    return twin && sameNode(twin, node) && hasSameSource(twin, node) ? twin : node
+    return twin && sameNode(twin, node) ? twin : node
   })
   return { ...side, body }
 }

@@ -318,7 +318,11 @@ test('a suggested new task stays in its month when that month’s only task has 
   const doc = after(base, 2, [move('合唱比赛', 7)])
   acceptLate(base.doc, after(base, 3, [added], true), doc)
   const { monthly } = base.read(doc).plan
-  expect(monthly.map(({ task, months }) => `${task} ${months.join()}`).toSorted()).toEqual(['举办义卖 5', '举办合唱比赛 7', '看望退休教师 10'])
+  expect(monthly.map(({ task, months }) => `${task} ${months.join()}`).toSorted()).toEqual([
+    '举办义卖 5',
+    '举办合唱比赛 7',
+    '看望退休教师 10',
+  ])
 })
 
 test('a suggested new task of a month does not join the end of that month', () => {

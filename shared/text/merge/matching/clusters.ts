@@ -40,6 +40,8 @@ export function alignVersions(nodes: Versions<readonly Node[]>): Versions<Line[]
     alignTokens(lines.base, lines[side])
     for (const line of lines[side]) line.key = baseLineOf(line)?.key ?? line.key
   }
+  // A weak match is always about a block that both sides changed.
+  if (!unchangedSides.includes(0)) return lines
   for (const side of SIDES.filter((one) => lines[one].some(hasUnmatched)))
     for (const match of [matchRewrites, matchEdgeWords, matchMovedWords, matchRetyped])
       match(lines.base, lines[side], lines[opposite(side)])

@@ -102,7 +102,10 @@ test('keeps a heading whole when it only contains a standard section name', () =
   ).toEqual(['一、以活动内容为载体,丰富职工生活', '二、工作重点任务是维护权益']))
 
 test('months inside English sentences are no headings', () => {
-  const paragraph = 'Hold a picnic in May (Owner: Ann). Run a raffle in July (Owner: Bob). Hold a dance by October (Owner: Cy).'
-  const months = itemsOf(`Branch Plan 2027\nSchedule\n${paragraph}`).map((item) => item.split(' ').slice(0, 4).join(' '))
+  const paragraph =
+    'Hold a picnic in May (Owner: Ann). Run a raffle in July (Owner: Bob). Hold a dance by October (Owner: Cy).'
+  const months = itemsOf(`Branch Plan 2027\nSchedule\n${paragraph}`).map((item) =>
+    item.split(' ').slice(0, 4).join(' '),
+  )
   expect(months).toEqual(['5 Hold a picnic', '7 Run a raffle', '10 Hold a dance'])
 })
