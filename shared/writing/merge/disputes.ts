@@ -107,17 +107,26 @@ function hasTwoValues({ base, ours, theirs, contested }: Wanted, isReworded: boo
 const losesTime = ({ wanted: { ours, theirs }, row, what }: Deviation): boolean =>
   what === 'due' && row?.cells.time === '' && [ours, theirs].every((one) => !!one?.cells.time)
 
-/** False if a neighbour that is no row came or went. The block may then be split or joined, and cannot be taken back alone. */
+/**
+ * False if a block may have been split or joined, so that it cannot be taken back alone: a neighbour that is no row came
+ * or went, or a new one has its full stop.
+ */
 function isWhole({ versions, all }: Merge, id: string): boolean {
   const texts = Object.values(versions)
   const around = texts.map(({ text: { blocks } }) => {
     const at = blocks.findIndex((block) => block.id === id)
     return at < 0 ? null : [blocks[at - 1]?.id ?? '', blocks[at + 1]?.id ?? '']
   })
+  const endOf = (version: Version, block: string): string | undefined =>
+    blockIn(version).get(block)?.text.at(-1)
+  const end = endOf(versions.base, id)
+  const takesEnd = (other: string): boolean =>
+    !blockIn(versions.base).has(other) &&
+    texts.some((one) => endOf(one, other) === end && endOf(one, id) !== end)
   const isExplained = (other: string): boolean =>
     other === '' ||
     texts.every((one) => blockIn(one).has(other)) ||
-    all.some(({ base, model }) => (base ?? model)?.block === other)
+    (all.some(({ base, model }) => (base ?? model)?.block === other) && !takesEnd(other))
   return around.every((ids) => ids?.every(isExplained))
 }
 
