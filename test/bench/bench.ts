@@ -3,6 +3,7 @@
  * Without names all benches run in turn. Machines are noisy: compare figures of one run.
  * `merge --repo DIR [--repo DIR...] [--out DIR]` replays the merge commits of git repositories.
  * `merge --plans DIR` counts needless questions on the .txt plans in a folder.
+ * `merge --plans DIR --release DIR` times merges of those plans, beside a checkout of an earlier release.
  * `fields --plans DIR [--out DIR]` sets and clears their fields, and saves the changed sentences for reading.
  * `age --sizes 500,5000` measures plans with these numbers of updates.
  * `--quick` runs at toy size with the client in dist/, and judges no limit.
@@ -21,6 +22,7 @@ const { positionals, values } = parseArgs({
   options: {
     repo: { type: 'string', multiple: true },
     plans: { type: 'string' },
+    release: { type: 'string' },
     out: { type: 'string' },
     sizes: { type: 'string' },
     quick: { type: 'boolean' },

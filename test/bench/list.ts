@@ -1,4 +1,4 @@
-type Options = { repo?: string[]; plans?: string; out?: string; sizes?: string }
+type Options = { repo?: string[]; plans?: string; release?: string; out?: string; sizes?: string }
 
 /** Each is imported when it runs: all of them take seconds to load, and `relay` prepares its typing for half a minute. */
 export const BENCHES: Record<string, (options: Options) => Promise<void>> = {

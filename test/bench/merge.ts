@@ -8,6 +8,7 @@ import { Writer } from '../harness/merge/words.ts'
 import { quantile } from './figures.ts'
 import { mergeCost } from './mergeCost.ts'
 import { mergesOf, replay } from './realMerges.ts'
+import { releaseMergeCost } from './releaseMergeCost.ts'
 import { sized } from './quick.ts'
 
 const HISTORIES = sized(1000, 6)
@@ -79,9 +80,13 @@ async function speed(): Promise<void> {
 }
 
 /** `repo`: git repositories to replay instead. `out`: a folder for the results that their authors did not choose. */
-export type MergeOptions = { repo?: string[]; out?: string; plans?: string }
+export type MergeOptions = { repo?: string[]; out?: string; plans?: string; release?: string }
 
-export async function merge({ repo, out, plans }: MergeOptions): Promise<void> {
+export async function merge({ repo, out, plans, release }: MergeOptions): Promise<void> {
+  if (release !== undefined) {
+    if (plans === undefined) throw new Error('--release needs --plans.')
+    return releaseMergeCost(release, plans)
+  }
   if (repo !== undefined)
     return replay(
       repo.flatMap((one) => [...mergesOf(one)]),

@@ -9,6 +9,7 @@ import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { rowsOf } from '#shared/writing/rowValues.ts'
+import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { lastReading } from '../../client/sync/merge/lastReading.ts'
 import { testId } from '../harness/ids.ts'
@@ -66,14 +67,15 @@ function edited(client: number, base: Y.Doc, edits: Edits): Y.Doc {
 
 /** What `mergeBacklog` does, without reading the rows. */
 function mergeWords(base: Y.Doc, ours: Y.Doc, update: Uint8Array): void {
-  const [tree, union] = [readTree(base), fork(9, ours)]
-  for (const doc of [base, union]) Y.applyUpdate(doc, update)
+  const tree = readTree(base)
+  Y.applyUpdate(base, update)
   const merged = mergeTrees(tree, readTree(ours), readTree(base))
-  union.on('update', () => undefined)
-  union.transact(() => writeTree(union, merged.tree))
+  Y.applyUpdate(base, Y.encodeStateAsUpdate(ours, Y.encodeStateVector(base)))
+  base.on('update', () => undefined)
+  base.transact(() => writeTree(base, merged.tree))
 }
 
-/** `full` is on an open page, which has read its own text and nothing else. Before a `cold` merge, nothing was read. */
+/** `full` is on an open page, which has read its own text before and after its edits. Before a `cold` merge, nothing was read. */
 type Cost = { blocks: number; words: number; full: number; cold: number }
 
 /** Linux updates a thread's time only every few milliseconds, or when the process's is asked for. */
@@ -83,6 +85,29 @@ function threadTime(): number {
   return (user + system) / 1000
 }
 
+/** As a page does that has shown the base, and then her edits. It keeps the blocks that they left alone. */
+function readInTurn(base: Y.Doc, ours: Y.Doc): ReadText {
+  const [before, { front, blocks: now }] = [readText(blocksOfDoc(base)), blocksOfDoc(ours)]
+  const old = new Map(before.blocks.map((block) => [JSON.stringify(block), block]))
+  const blocks = now.map((block) => old.get(JSON.stringify(block)) ?? block)
+  return { front, blocks, ...before.reread(front, blocks) }
+}
+
+/** Runs `merge` on copies of the documents. */
+export function timeMerge(
+  base: Y.Doc,
+  ours: Y.Doc,
+  merge: (base: Y.Doc, ours: Y.Doc) => unknown,
+  { isOpen = false } = {},
+): number {
+  const [start, own] = [fork(8, base), fork(ours.clientID, ours)]
+  const read = isOpen ? readInTurn(start, own) : undefined
+  lastReading.set(own, () => read)
+  const before = threadTime()
+  merge(start, own)
+  return threadTime() - before
+}
+
 /** Each run has new block ids, so that no reading of an earlier run can serve it. */
 function runOnce(layout: Layout, rows: number, isClash: boolean): Cost {
   const [{ front, blocks }, base] = [textOf(planOf(layout, rows)), fork(1)]
@@ -90,14 +115,8 @@ function runOnce(layout: Layout, rows: number, isClash: boolean): Cost {
   const [mine, others] = editsOf(layout, isClash)
   const [ours, theirs] = [edited(2, base, mine), edited(3, base, others)]
   const update = Y.encodeStateAsUpdate(theirs, Y.encodeStateVector(base))
-  const time = (merge: typeof mergeWords, { isOpen = false } = {}): number => {
-    const [start, own] = [fork(8, base), fork(2, ours)]
-    const read = isOpen ? readText(blocksOfDoc(own)) : undefined
-    lastReading.set(own, () => read)
-    const before = threadTime()
-    merge(start, own, update)
-    return threadTime() - before
-  }
+  const time = (merge: typeof mergeWords, options?: { isOpen: boolean }): number =>
+    timeMerge(base, ours, (start, own) => merge(start, own, update), options)
   return {
     blocks: blocks.length,
     words: time(mergeWords),

@@ -234,6 +234,8 @@ export type PlanReading = {
   text: PlanText
   /** In text order. A block that only gives the fields of another is left out. */
   sources: () => BlockSource[]
+  /** The readings that the reader keeps, with those of a block's last few versions. */
+  cached: () => BlockSource[]
   /** Null if the block is gone, or is left out of `sources`. */
   sourceOf: (id: BlockId) => BlockSource | null
   /** The run of blocks around one, as it would read if that block were replaced by `edited`. */
@@ -252,8 +254,8 @@ export function makeReader(
   let readings = byBlock(known)
   const readCached = (block: Block, context: BlockContext): BlockSource => {
     const earlier = readings.get(block.id) ?? []
-    const cached = earlier.find((one) => readsAlike(one.block, block) && isSameContext(one.context, context))
-    if (cached) return cached.block === block ? cached : { block, context, reading: cached.reading }
+    const same = earlier.find((one) => readsAlike(one.block, block) && isSameContext(one.context, context))
+    if (same) return same.block === block ? same : { block, context, reading: same.reading }
     const source = { block, context, reading: readBlock(block, context) }
     readings.set(block.id, [source, ...earlier.slice(0, KEPT_READINGS - 1)])
     return source
@@ -282,13 +284,13 @@ export function makeReader(
     const runs = new Map<number, CachedRun>()
     const plan = assemble(front, text, (range, startState) => {
       const [from] = range
-      const cached = previous?.runs.get(from)
+      const old = previous?.runs.get(from)
       const isValid =
         previous !== null &&
-        cached !== undefined &&
-        isSameState(cached.startState, startState) &&
+        old !== undefined &&
+        isSameState(old.startState, startState) &&
         isSameRange(previous.text, text, range)
-      const own = isValid ? cached : readSources(text, range, startState, readCached)
+      const own = isValid ? old : readSources(text, range, startState, readCached)
       runs.set(from, { ...own, startState })
       return own.run
     })
@@ -310,6 +312,7 @@ export function makeReader(
         (block, context) => readCached(block, context).reading,
       )
     }
-    return { plan, labels, text, sources, sourceOf, readAround, reread }
+    const cached = (): BlockSource[] => concat([...readings.values()])
+    return { plan, labels, text, sources, cached, sourceOf, readAround, reread }
   }
 }

@@ -61,6 +61,8 @@ function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version
   if (row === undefined)
     return (model ? !hasWordsOf(version, model) : isLeftBare(wanted, version)) ? ['row'] : []
   if (model === undefined) return isDeleted ? ['row'] : []
+  if (row.entry && [wanted.base, wanted.ours, wanted.theirs].every((one) => one?.entry === row.entry))
+    return []
   const fields = fieldsOf(row).filter((field) => {
     const source = values[field] ?? row
     return !hasSameValue(source, row, field) && !isAmongWords(wanted, row, wordsIn(source, field))

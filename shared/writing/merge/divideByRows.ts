@@ -1,4 +1,5 @@
 /** Divides a draft into suggestions, so that accepting only some of them cannot lose, double or mix up a row. */
+import { fieldsIn } from '#shared/plan/fields.ts'
 import type { Verdicts } from '#shared/plan/verdicts.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
@@ -95,6 +96,11 @@ function redates(draft: Draft, edit: Change, move: Change): boolean {
   )
 }
 
+/** Such a label overrides the time in the row's other cell, so a change of that cell alone gives a time that is not meant. */
+const hasNewTimeLabel = (from: PlanRow, to: PlanRow): boolean =>
+  differInTime(from, to) &&
+  fieldsIn(blockIn(to.version).get(to.block)?.text ?? '').some(({ name }) => name === 'due')
+
 function groupsOf(draft: Draft, { candidates }: Trail, changes: readonly Change[]): Change[][] {
   // A task that may have been renamed on its way counts as moved.
   const pairs = [
@@ -102,7 +108,7 @@ function groupsOf(draft: Draft, { candidates }: Trail, changes: readonly Change[
     ...[...candidates].flatMap(([from, all]) => all.map((to) => [from, to] as const)),
   ]
   const moves = pairs.flatMap(([from, to]) =>
-    from.block === to.block ? [] : [[...cellsOfRow(from), ...cellsOfRow(to)]],
+    from.block === to.block && !hasNewTimeLabel(from, to) ? [] : [[...cellsOfRow(from), ...cellsOfRow(to)]],
   )
   const sets = new DisjointSets<Change | string>()
   const moving = new Set(moves.flat())

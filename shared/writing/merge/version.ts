@@ -55,8 +55,11 @@ export class Versioner {
   /** New block ids follow from `seed`, so it must differ between merges of one plan. What the page has `read` is not read again. */
   constructor(seed: string, read?: ReadText) {
     this.seed = seed
-    this.reader = makeReader(read?.sources())
-    this.blocks = new SharedBlocks(read?.blocks ?? [])
+    const sources = read?.cached() ?? []
+    this.reader = makeReader(sources)
+    this.blocks = new SharedBlocks([
+      ...new Set([...(read?.blocks ?? []), ...sources.map(({ block }) => block)]),
+    ])
     this.texts = read ? [{ ...read, isWordsOnly: false, reread: this.reader }] : []
   }
 

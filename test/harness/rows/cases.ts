@@ -52,12 +52,21 @@ function judged(
   return { steps, faults: steps.flatMap(({ faults }) => faults) }
 }
 
-export function runCase(mode: Mode, seed: number, layout = LAYOUTS[seed % LAYOUTS.length] ?? ''): Case {
-  const random = new Random(seed)
-  const base = anyBase(layout, random)
+/** Each makes one to five random edits. Without a `focus`, most cases get one, so that the edits meet. */
+export function membersOf(
+  mode: Mode,
+  base: Base,
+  random: Random,
+  focus?: string[],
+): Pick<Case, 'members' | 'miswritten'> {
   const words = base.text.plan.lang === 'en' ? EN : ZH
   const unused = words.newNames.filter((name) => !base.text.blocks.some(({ text }) => text.includes(name)))
-  const draw: Draw = { random, words, newNames: shuffled(random, unused), focus: anyFocus(random, base) }
+  const draw: Draw = {
+    random,
+    words,
+    newNames: shuffled(random, unused),
+    focus: focus ?? anyFocus(random, base),
+  }
   let miswritten = 0
   // Yjs orders concurrent insertions by client id, so each order occurs.
   const members = shuffled(random, mode === 'triple' ? [2, 3, 4] : [2, 3]).map((client, at) => {
@@ -71,6 +80,13 @@ export function runCase(mode: Mode, seed: number, layout = LAYOUTS[seed % LAYOUT
     }
     return version
   })
+  return { members, miswritten }
+}
+
+export function runCase(mode: Mode, seed: number, layout = LAYOUTS[seed % LAYOUTS.length] ?? ''): Case {
+  const random = new Random(seed)
+  const base = anyBase(layout, random)
+  const { members, miswritten } = membersOf(mode, base, random)
   return { mode, layout, seed, base, members, miswritten, ...judged(mode, base, members) }
 }
 

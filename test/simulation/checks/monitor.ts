@@ -106,7 +106,7 @@ export class Monitor {
       const isGone = entry.kind === 'word' && isShownIn(entry, before) && !isShownIn(entry, after)
       if (!isGone || !entry.wasOffered || deviceOf(entry).tabs.length < 2) continue
       this.ledger.history.delete(entry.mark)
-      this.present.delete(entry)
+      this.ledger.release([entry.mark])
     }
   }
 
