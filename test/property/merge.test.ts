@@ -21,6 +21,11 @@ scenario({
   run: (seed) => expect(runEncounters(seed, threeWay).faults).toEqual([]),
 })
 
+// Prose in which the reader finds rows: converted punctuation, a cut beside a sum, and a line that becomes a cost.
+test.each([83, 149, 269])('the rows leave history %i to the merge of words', (seed) => {
+  expect(runHistory(seed, threeWay, true).failure).toBeNull()
+})
+
 // Coincidental matches across blocks, a split inside deleted text, and month changes against joins and splits.
 test.each([
   209, 452, 590, 695, 761, 872, 1236, 2189, 2232, 3832, 4324, 100325, 100958, 101450, 103792, 104417, 104657,

@@ -12,7 +12,16 @@ import { type Deviation, findDeviations, hasOtherFaults } from './deviations.ts'
 import { reshapedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells } from './revert.ts'
 import { rewordersOf } from './rowEdits.ts'
-import { fieldsOf, hasSameValue, lineOf, type PlanRow, sentenceIn, serialsIn, wordsIn } from './rows.ts'
+import {
+  fieldsOf,
+  hasSameValue,
+  lineOf,
+  type PlanRow,
+  sentenceIn,
+  serialsIn,
+  wordsIn,
+  wordsOfLine,
+} from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 import { isTotal, type Wanted, withOurs } from './wanted.ts'
 
@@ -171,6 +180,13 @@ function isListedSum(wanted: Wanted): boolean {
   return isTotal(wanted) || sum.role === 'stated' || (sum.role === 'cost' && fillsLine(version.text, sum))
 }
 
+/** Whether the other side's edits reached a new row's line, which is then made of words that the base had. */
+const hasOldWords = ({ base, model }: Wanted, version: Version): boolean =>
+  !base &&
+  !!model &&
+  blockIn(version).has(model.block) &&
+  wordsOfLine({ ...model, version }) !== wordsOfLine(model)
+
 const ABOUT_WORDS: ReadonlySet<Conflict['kind']> = new Set(['text', 'row', 'table'])
 
 export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Dispute[] {
@@ -221,7 +237,9 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
   return [...groups].flatMap((group): Dispute[] => {
     const [own = [], faults = [], questions = []] = [rows.get(group), wrong.get(group), cards.get(group)]
     const blocks = members.get(group) ?? []
-    const mayBeProse = !blocks.some((id) => showsTable(versions, id)) && !own.some(isListedSum)
+    const isFromTable = blocks.some((id) => showsTable(versions, id))
+    const mayBeProse =
+      !isFromTable && !own.some((wanted) => isListedSum(wanted) && !hasOldWords(wanted, merged))
     const dispute = (...ways: Way[]): Dispute[] => [{ ids: new Set(blocks), rows: own, mayBeProse, ways }]
     if (own.length === 0 && !blocks.some(isSerial)) return []
     const contests = own.flatMap((wanted) => wanted.contested).length
@@ -232,7 +250,8 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
     if (isExact && !own.some((wanted) => relisted.includes(wanted))) return []
     // A deleted row beside a new one can look like words that were cut and pasted.
     if (blocks.some(isReshaped)) {
-      const isWrong = !mayBeProse && (contests > 0 || (questions.length === 0 && faults.length > 0))
+      const isWrong =
+        (isFromTable && contests > 0) || (!mayBeProse && questions.length === 0 && faults.length > 0)
       return isWrong && !blocks.some((id) => blockIn(versions.base).get(id)?.cell)
         ? dispute('ours', 'theirs', 'words')
         : []

@@ -17,11 +17,17 @@ export const versionerFor = (...trees: Tree[]): Versioner => new Versioner(seedO
 export const isSameTree = (a: Tree, b: Tree): boolean =>
   changedKeys(a.front, b.front).length === 0 && sameList(a.body, b.body, sameNode)
 
-/** A year that one side replaced throughout is no edit of a row. Replaced punctuation may only be that of moved fields. */
+/**
+ * A year that one side replaced throughout is no edit of a row, nor is punctuation in another width. Other replaced
+ * punctuation may only be that of moved fields.
+ */
 const withReplacedWords = (body: Body, replaced: Body): Body =>
   replaced.map((node, index) => {
     const old = body[index] ?? node
-    return old === node || bareWords(textOf(old)) === bareWords(textOf(node)) ? old : node
+    if (old === node) return old
+    const [before, after] = [textOf(old), textOf(node)]
+    const isConverted = before !== after && before.normalize('NFKC') === after.normalize('NFKC')
+    return bareWords(before) === bareWords(after) && !isConverted ? old : node
   })
 
 /** A side's unchanged blocks as the base's objects, so that whatever is memoized for one version serves all three. */
