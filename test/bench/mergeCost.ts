@@ -20,7 +20,8 @@ import { quantile } from './figures.ts'
 import { hasCosts, type Layout, planOf } from './page/tablePlans.ts'
 import { breaksLimit, sized } from './quick.ts'
 
-const MAX_RATIO = 2
+/** Every block of these plans is a row, which is the worst case. `releaseMergeCost.ts` has the limit for real plans. */
+const MAX_RATIO = 5
 const MAX_GROWTH = 12
 const [WARM_UP, RUNS] = [sized(8, 0), sized(9, 1)]
 

@@ -5,6 +5,9 @@ import { cutDown, type Mode, runCase } from '../harness/rows/cases.ts'
 import { storyOf, Tally } from '../harness/rows/report.ts'
 
 const MAX_NEEDLESS = 0.01
+/** A question that covers more than its own field is a known limit (merging.md), so the soak bounds its share. */
+const COARSE = ['lossy', 'joined', 'stuck'] as const
+const MAX_COARSE = sampled(0, 0.03)
 
 const SCENARIOS: [Mode, title: string, cases: number][] = [
   ['pair', 'each field of two members’ table edits reaches its own row, or is one conflict', 90],
@@ -14,7 +17,7 @@ const SCENARIOS: [Mode, title: string, cases: number][] = [
 
 for (const [mode, title, cases] of SCENARIOS) {
   const tally = new Tally()
-  const needless: number[] = []
+  const [needless, coarse]: [number[], number[]] = [[], []]
   scenario({
     title,
     test: cases,
@@ -22,14 +25,20 @@ for (const [mode, title, cases] of SCENARIOS) {
     run: (seed) => {
       const one = runCase(mode, seed)
       tally.add(one)
-      const fault = one.faults.find(({ kind }) => kind !== 'needless')
+      const fault = one.faults.find(
+        ({ kind }) => kind !== 'needless' && !COARSE.some((other) => other === kind),
+      )
       if (fault) throw new Error(storyOf(cutDown(one, fault.kind)))
-      if (one.faults.length > 0) needless.push(seed)
+      if (one.faults.some(({ kind }) => kind === 'needless')) needless.push(seed)
+      if (one.faults.some(({ kind }) => kind !== 'needless')) coarse.push(seed)
     },
     checkTotals: () => {
       const { all } = tally
       if (sampled(0, 1) > 0) console.log(`${title}\n${tally.toString()}`)
       expect(all.clashing).toBeGreaterThan(all.cases / 10)
+      expect(coarse.length, `coarse questions in seeds ${coarse.join(', ')}`).toBeLessThanOrEqual(
+        all.cases * MAX_COARSE,
+      )
       expect(all.edits).toBeGreaterThan(all.cases * 4)
       expect(all.needless, `needless questions in seeds ${needless.join(', ')}`).toBeLessThanOrEqual(
         Math.ceil(all.cases * MAX_NEEDLESS),
