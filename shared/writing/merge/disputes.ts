@@ -116,6 +116,9 @@ function hasTwoValues({ base, ours, theirs, contested }: Wanted, isReworded: boo
 const losesTime = ({ wanted: { ours, theirs }, row, what }: Deviation): boolean =>
   what === 'due' && row?.cells.time === '' && [ours, theirs].every((one) => !!one?.cells.time)
 
+const endOf = (version: Version, block: string): string | undefined =>
+  blockIn(version).get(block)?.text.at(-1)
+
 /**
  * False if a block may have been split or joined, so that it cannot be taken back alone: a neighbour that is no row came
  * or went, or a new one has its full stop.
@@ -126,8 +129,6 @@ function isWhole({ versions, all }: Merge, id: string): boolean {
     const at = blocks.findIndex((block) => block.id === id)
     return at < 0 ? null : [blocks[at - 1]?.id ?? '', blocks[at + 1]?.id ?? '']
   })
-  const endOf = (version: Version, block: string): string | undefined =>
-    blockIn(version).get(block)?.text.at(-1)
   const end = endOf(versions.base, id)
   const takesEnd = (other: string): boolean =>
     !blockIn(versions.base).has(other) &&
