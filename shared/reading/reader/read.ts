@@ -234,7 +234,7 @@ export type PlanReading = {
   text: PlanText
   /** In text order. A block that only gives the fields of another is left out. */
   sources: () => BlockSource[]
-  /** The readings that the reader keeps, with those of a block's last few versions. */
+  /** The `sources`, and then the readings that the reader keeps of each block's last few versions. */
   cached: () => BlockSource[]
   /** Null if the block is gone, or is left out of `sources`. */
   sourceOf: (id: BlockId) => BlockSource | null
@@ -312,7 +312,7 @@ export function makeReader(
         (block, context) => readCached(block, context).reading,
       )
     }
-    const cached = (): BlockSource[] => concat([...readings.values()])
+    const cached = (): BlockSource[] => [...new Set(concat([sources(), ...readings.values()]))]
     return { plan, labels, text, sources, cached, sourceOf, readAround, reread }
   }
 }
