@@ -39,6 +39,8 @@ test('keys, pastes and a composition from before the reader and the record stay 
   await laptop.type('。')
   await editor.selectAfter('会员', '30')
   await editor.paste({ text: '45' })
+  // A changed figure that crossed the colleague's edit would need the merge, whose script is held back.
+  await expect.poll(() => textFor(chair, plan)).toContain('会员45人')
   await colleague.append('工作计划', '（草案）')
   await editor.text('（草案）').waitFor()
   await editor.clickEnd('发展会员')

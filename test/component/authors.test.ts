@@ -127,7 +127,8 @@ test('[L7] a conflict names its table row and both authors, also one who deleted
   await chair.replace('', '8000', '9000')
   await chair.editor.clickEnd('职工书屋')
   await chair.pressTimes('Backspace', 8)
-  await expect.poll(() => storedText(chair.id)).not.toContain('办好')
+  await chair.status('saved').waitFor()
+  expect(await storedText(chair.id)).not.toContain('办')
   await member.tab.setOffline(false)
 
   const { conflicts } = member

@@ -198,7 +198,8 @@ test('a conflict about a deleted row has a row of its own, and not its neighbour
   await plan.table.showText()
   await plan.editor.clickEnd('志愿服务')
   await plan.pressTimes('Backspace', 6)
-  await expect.poll(() => storedText(plan.id)).not.toContain('志愿服务')
+  await plan.status('saved').waitFor()
+  expect(await storedText(plan.id)).not.toContain('志')
   await colleague.tab.setOffline(false)
   const { table } = colleague
   const badge = table.group('已删除').row('志愿服务').button('同时修改')
