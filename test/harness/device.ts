@@ -60,6 +60,17 @@ export class Device extends PlanPage {
     if (needsEvent) await this.reconnect()
   }
 
+  /**
+   * Fails the requests that match `pattern` until the returned function is called. Unlike `route`, it leaves the HTTP
+   * cache on, from which an offline page is still loading its scripts.
+   */
+  async blockRequests(pattern: string): Promise<() => Promise<void>> {
+    const cdp = await this.page.context().newCDPSession(this.page)
+    await cdp.send('Network.enable')
+    await cdp.send('Network.setBlockedURLs', { urls: [pattern] })
+    return () => cdp.detach()
+  }
+
   /** Ends the page's wait for its next attempt to connect. */
   async reconnect(): Promise<void> {
     await this.page.evaluate(() => dispatchEvent(new Event('online')))
