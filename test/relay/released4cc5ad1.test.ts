@@ -5,10 +5,12 @@ import { verifyBundle } from '#shared/documents/bundle/verify.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { freeze } from '#shared/record/adoption/freeze.ts'
 import { READING } from '#shared/record/progress/baseline.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { FROM_HEADER } from '#shared/wire/api.ts'
 import { basisFrame, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import { TypedPlan } from '#shared/wire/routes/typedPlan.ts'
+import { readText } from '#shared/writing/write.ts'
 import { readReviewedFile } from '#shared/documents/review/reviewedFile.ts'
 import { reviewItems } from '#shared/documents/review/review.ts'
 import { readRecordState } from '../../server/store/record/recordState.ts'
@@ -98,6 +100,28 @@ test('[O5] the drafts of 4cc5ad1 keep their decisions, scoped labels and open co
   })
   const { conflicts } = expected.responses[`/plans/${plans.conflicts}/plan`].plan
   expect((await typed(plans.conflicts)).conflicts).toMatchObject(conflicts)
+})
+
+test('[O5] a plan that 4cc5ad1 adopted keeps a cost’s title and a 小计 that a draft now reads differently', async () => {
+  const { plan, chair: session, responses, csv, progress } = releasedJson('4cc5ad1', 'corrected.json')
+  const chair = new Person(await startOnReleased('4cc5ad1', 'corrected.sqlite'), session.cookie, session.me)
+  const sumsOf = ({ costs = [], budget }: Plan) =>
+    [costs, budget?.leftOut ?? []].map((sums) => sums.map(({ title }) => title))
+  const asDraft = readText(blocksOfDoc(await storedDoc(chair.server, plan))).plan
+  expect(sumsOf(asDraft)).toEqual([['看望退休教师，预算300元'], ['看望退休教师', '茶点', '奖杯']])
+
+  const adopted = TypedPlan.parse(await getJson(chair, `/plans/${plan}/plan`)).plan
+  expect(sumsOf(adopted)).toEqual([['经费'], ['看望退休教师', '茶点', '奖杯', '小计']])
+  for (const [path, response] of Object.entries<object>(responses))
+    expect(await getJson(chair, path), path).toMatchObject(
+      path.endsWith('/baseline') ? { ...response, reading: READING } : response,
+    )
+  const exported = await chair.request('GET', `/plans/${plan}/export/csv?total=true`)
+  expect(await exported.text()).toBe(csv)
+  expect(await withStore(chair.server, (store) => loadProgress(store, plan))).toMatchObject({
+    ...progress,
+    baseline: { ...progress.baseline, reading: READING },
+  })
 })
 
 test('[O5] a round that 4cc5ad1 opened adopts the text as that release read it', async () => {
