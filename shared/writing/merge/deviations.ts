@@ -95,7 +95,7 @@ function compare(all: readonly Wanted[], version: Version): Deviation[] {
     // Both sides may add one row in two places, and a block may hold a row that no version had.
     const isDouble = wanted && (wanted.base ?? wanted.model?.sum?.role === 'stated') && title !== ''
     // The fields that one side gave to a row which the other deleted can make a row of the words before them.
-    const owner = isDouble ? wanted : row.entry && all.find((one) => isGoneFrom(one, row.block))
+    const owner = isDouble ? wanted : row.index >= 0 && all.find((one) => isGoneFrom(one, row.block))
     return owner ? [{ wanted: owner, row, what: 'row' as const }] : []
   })
   const misplaced = missingMoves(all, found).flatMap(({ wanted, other }): Deviation[] => [

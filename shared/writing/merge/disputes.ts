@@ -11,7 +11,7 @@ import { fillsLine } from '../costs/costWords.ts'
 import { type Deviation, findDeviations, hasOtherFaults } from './deviations.ts'
 import { reshapedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells } from './revert.ts'
-import { rewordersOf } from './rowEdits.ts'
+import { hasTwoNames, rewordersOf } from './rowEdits.ts'
 import {
   fieldsOf,
   hasSameValue,
@@ -85,9 +85,10 @@ function areAsked(
   )
 }
 
-/** Whether choosing our version in all these conflicts gives each withheld field our value. */
+/** Whether choosing our version in all these conflicts gives each withheld field and each contested row our values. */
 function offersOurs(
   { versioner, all, merged }: Merge,
+  rows: readonly Wanted[],
   faults: readonly Deviation[],
   questions: readonly Conflict[],
 ): boolean {
@@ -96,10 +97,11 @@ function offersOurs(
     merged.tree.body,
   )
   if (questions.length === 0 || !('body' in result)) return questions.length > 0
-  const left = findDeviations(all, versioner.withBody(merged, result.body))
-  return !faults.some(
+  const flipped = all.map((one) => (rows.includes(one) ? one.contested.reduce(withOurs, one) : one))
+  return !findDeviations(flipped, versioner.withBody(merged, result.body)).some(
     ({ wanted, what }) =>
-      what !== 'wording' && left.some((one) => one.wanted === wanted && one.what === what),
+      what !== 'wording' &&
+      (!all.includes(wanted) || faults.some((one) => one.wanted === wanted && one.what === what)),
   )
 }
 
@@ -188,6 +190,12 @@ const hasOldWords = ({ base, model }: Wanted, version: Version): boolean =>
   blockIn(version).has(model.block) &&
   wordsOfLine({ ...model, version }) !== wordsOfLine(model)
 
+/** Whether a side added one of these rows and lost none, so that the new one is no rewrite of another. */
+const onlyAdds = (rows: readonly Wanted[]): boolean =>
+  SIDES.some(
+    (side) => rows.some((one) => !one.base && one[side]) && rows.every((one) => !one.base || one[side]),
+  )
+
 const ABOUT_WORDS: ReadonlySet<Conflict['kind']> = new Set(['text', 'row', 'table'])
 
 export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Dispute[] {
@@ -252,7 +260,8 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
     // A deleted row beside a new one can look like words that were cut and pasted.
     if (blocks.some(isReshaped)) {
       const isWrong =
-        (isFromTable && contests > 0) || (!mayBeProse && questions.length === 0 && faults.length > 0)
+        (isFromTable && contests + faults.length > 0) ||
+        (!mayBeProse && questions.length === 0 && faults.length > 0)
       return isWrong && !blocks.some((id) => blockIn(versions.base).get(id)?.cell)
         ? dispute('ours', 'theirs', 'words')
         : []
@@ -263,10 +272,12 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
         questions.length === 0 &&
         (own.some((wanted) => hasTwoValues(wanted, isReworded)) || faults.some(losesTime))
       const last = isUnasked && blocks.every((id) => isWhole(merge, id)) ? 'conflict' : 'words'
-      return isReworded && !isUnasked ? dispute(last) : dispute('ours', last)
+      // The words' conflict about one row may take in a new line beside it, or leave out a part of a name.
+      const isMisfit = contests > 0 && (onlyAdds(own) || own.some(hasTwoNames))
+      return isReworded && !isUnasked && !isMisfit ? dispute(last) : dispute('ours', last)
     }
     if (isExact) return dispute('ours', 'theirs', 'words')
-    const isAsked = (): boolean => faults.every(isTheirs) && offersOurs(merge, faults, questions)
+    const isAsked = (): boolean => faults.every(isTheirs) && offersOurs(merge, own, faults, questions)
     return dispute('ours', 'theirs', 'conflict').map((one) => ({ ...one, isAsked }))
   })
 }

@@ -43,6 +43,8 @@ export type Merged = Report & {
 
 type Cover = { ids: Set<string>; rows: Wanted[] }
 
+type Start = { start: Version; rows: Wanted[] }
+
 const isReplayed = ({ ways }: Dispute): boolean => ways.length > 1
 
 export class RowMerge {
@@ -139,27 +141,43 @@ export class RowMerge {
     return { ...report, version: replay(this.versioner, this.readMerged(tree), this.all, scope) }
   }
 
+  /** A text with our words in a row's lines, and the rows to write again there. */
+  private withOurLines(version: Version, wanted: Wanted): Start & { ids: Set<string> } {
+    const own = this.coverOf({ ids: new Set(idsOfRow(wanted)) }, 'ours').ids
+    const { ids, rows } = this.coverOf(
+      { ids: revertedIds(version.tree.body, this.versions.ours.tree.body, own) },
+      'ours',
+    )
+    // The base has the rows that only we deleted, which would otherwise be added somewhere else.
+    const lacksRow = wanted.base && rows.some((row) => row !== wanted && row.base && row.model && !row.ours)
+    const body = revert(version.tree.body, this.versions[lacksRow ? 'base' : 'ours'].tree.body, ids)
+    return { start: this.versioner.withBody(version, body), rows, ids }
+  }
+
+  /** The texts in which our version of a contest may be written, the best first. */
+  private *startsOf(version: Version, wanted: Wanted, contested: Contested): Generator<Start> {
+    const line = { ids: new Set(idsOfRow(wanted)) }
+    const ourLines = (): ReturnType<typeof this.withOurLines>[] =>
+      this.canReplay(line, 'theirs') ? [this.withOurLines(version, wanted)] : []
+    const inPlace = { start: version, rows: [wanted] }
+    if (contested !== 'row' || !wanted.ours) {
+      yield inPlace
+      // Deleting a row that they gave a label would take the words before that label along.
+      yield* ourLines()
+      return
+    }
+    // A row comes back in the words and the place that it has in our text. Among merged cells that would
+    // rewrite the whole table, which the next choice there could not follow.
+    const own = ourLines()
+    const isAddable = own.some(({ ids }) => ids.size > line.ids.size) && hasOnlyFields(wanted.ours)
+    yield* isAddable ? [inPlace, ...own] : [...own, inPlace]
+  }
+
   /** The text if our version wins one contest; undefined if that cannot be written. */
   private chosen(version: Version, wanted: Wanted, contested: Contested): Version | undefined {
     const flipped = withOurs(wanted, contested)
     const all = this.all.with(this.all.indexOf(wanted), flipped)
-    const line = { ids: new Set(idsOfRow(wanted)) }
-    const starts = [{ start: version, rows: [wanted] }]
-    if (contested === 'row' && wanted.ours && this.canReplay(line, 'theirs')) {
-      // A row comes back in the words and the place that it has in our text.
-      const own = this.coverOf(line, 'ours').ids
-      const { ids, rows } = this.coverOf(
-        { ids: revertedIds(version.tree.body, this.versions.ours.tree.body, own) },
-        'ours',
-      )
-      // The base has the rows that only we deleted, which would otherwise be added somewhere else.
-      const lacksRow = wanted.base && rows.some(({ base, model, ours }) => base && model && !ours)
-      const body = revert(version.tree.body, this.versions[lacksRow ? 'base' : 'ours'].tree.body, ids)
-      // Among merged cells that would rewrite the whole table, which the next choice there could not follow.
-      const isAddable = ids.size > line.ids.size && hasOnlyFields(wanted.ours)
-      starts.splice(isAddable ? 1 : 0, 0, { start: this.versioner.withBody(version, body), rows })
-    }
-    for (const { start, rows } of starts) {
+    for (const { start, rows } of this.startsOf(version, wanted, contested)) {
       const scope = new Set(rows.map((row) => (row === wanted ? flipped : row)))
       const result = replay(this.versioner, start, all, scope, {
         keepsOrder: start === version && contested !== 'due',

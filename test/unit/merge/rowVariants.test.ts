@@ -71,6 +71,62 @@ const addCost = (id: string, near: string, budget: string): Edit => ({
 
 const VARIANTS: Variant[] = [
   {
+    title: 'a deleted line, its new name, and a new line below it',
+    text: '## Schedule\nMay\n• Visit the mill\n• Hold a jumble sale\nJuly\n• Paint the hut',
+    theirs: [{ id: 'jumble', type: 'delete' }],
+    ours: [
+      { id: 'disco', type: 'add', kind: 'monthlyItem', words: 'Hold a disco', near: 'jumble', month: 5 },
+      rename('jumble', 'Hold a tombola night', 'tombola'),
+    ],
+    rows: { jumble: null, disco: { time: 'May' } },
+    mine: { jumble: { name: 'tombola' }, disco: { time: 'May' } },
+  },
+  {
+    title: 'a deleted task’s budget behind a clause of its sentence, and its neighbour’s new name',
+    text: '## 一、主要工作\n每周公布卫生检查情况。每月召开一次班组长例会，通报各组进度，交流好的做法。',
+    theirs: [set('班组长', 'budget', '650元')],
+    ours: [rename('卫生', '每周公布卫生和考勤情况', '考勤'), { id: '班组长', type: 'delete' }],
+    rows: { 卫生: { name: '卫生+考勤', budget: '' }, 班组长: { budget: '650' } },
+    mine: { 卫生: { name: '卫生+考勤', budget: '' }, 班组长: null },
+  },
+  {
+    title: 'a deleted task of a cell, and its move to a month that has no row',
+    text: schedule(
+      '3月|1.换届选举（负责人：马超）；2.妇科普查（负责人：林娟）',
+      '5月|1.植树活动',
+      '6月|1.财务检查',
+    ),
+    theirs: [{ id: '妇科普查', type: 'delete' }],
+    ours: [{ id: '妇科普查', type: 'move', month: 11 }],
+    rows: { 妇科普查: null },
+    mine: { 妇科普查: { time: '11月', owners: '林娟' } },
+  },
+  {
+    title: 'a whole new sentence, and edits at both ends of the old one',
+    text: '## 一、月程安排\n六月份：\n继续办好职工夜校，邀请退休教师授课，帮助青年职工提高业务水平。',
+    theirs: [rename('夜校', '继续办好职工夜校，邀请骨干教师授课，帮助青年职工提高业务水平和学历', '学历')],
+    ours: [rename('夜校', '举办歌会', '歌会')],
+    rows: { 夜校: { name: '夜校+学历' } },
+    mine: { 夜校: { title: '举办歌会' } },
+  },
+  {
+    title: 'each member deletes one of two sentences, and one adds a month',
+    text: '## Schedule\nHost a book fair in October. Hold a tombola in October (Budget: £250).',
+    theirs: [{ id: 'tombola', type: 'delete' }],
+    ours: [
+      { id: 'disco', type: 'add', kind: 'monthlyItem', words: 'Hold a disco', near: 'book', month: 3 },
+      { id: 'book', type: 'delete' },
+    ],
+    rows: { book: null, tombola: null, disco: { time: 'March' } },
+  },
+  {
+    title: 'a task that became a cost, and its month, in front of another task',
+    text: '## 一、主要工作\n办好兴趣小组，要求各小组每月一次小比赛，一个季度一次大联欢，切实发挥小组的作用。',
+    theirs: [set('小比赛', 'budget', '700元'), { id: '小比赛', type: 'makeCost' }],
+    ours: [set('小比赛', 'time', '11月')],
+    rows: { 小比赛: { kind: 'cost', name: '小比赛', budget: '700' }, 大联欢: { budget: '' } },
+  },
+  {
     title: 'two moves in one list of costs',
     text: COSTS,
     theirs: [reorder('租车', 'before', '奖杯')],

@@ -2,7 +2,7 @@
  * Gives every sum of the text one role: it is counted, the stated budget, a subtotal, or left out. The rules only
  * propose one, and a member's decision replaces it (RULES R14).
  */
-import { endOfWords, withoutLabelled } from '#shared/plan/fields.ts'
+import { endOfWords, tailsIn, withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Budget, Goal, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
@@ -89,7 +89,10 @@ const totalSumOf = (account: Account): TotalSum =>
 function costWithTitle(account: Account, { dropped = [] }: Plan): Sum {
   const sum = sumOf(account)
   const [entry, other] = dropped.filter(({ block }) => block === sum.block)
-  const words = entry && !other && account.found.isLabelled ? withoutLabelled(entry.quote) : ''
+  const quote = entry && !other && account.found.isLabelled ? entry.quote : ''
+  // What follows the budget's label may be the next row.
+  const tail = tailsIn(quote).find(({ fields }) => fields.some(({ name }) => name === 'budget'))
+  const words = withoutLabelled(quote.slice(0, tail?.isBracketed ? tail.end : undefined))
   const isNamed = words === '' || sum.title.includes(words) || (words.includes(sum.title) && sum.title !== '')
   return isNamed ? sum : { ...sum, title: words.slice(0, endOfWords(words)) }
 }

@@ -1,19 +1,31 @@
 /** Guards on the merge of a change with its own blocks. */
 import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { NODES } from '../../schema.ts'
 import { describe } from '../merging/conflict.ts'
 import { idsOf } from '../node.ts'
-import { firstIds, hasId } from '../outline.ts'
+import { type Body, firstIds, hasId } from '../outline.ts'
+import type { Change } from '../storedChange.ts'
 import { rewritesBlocks } from './changeKind.ts'
 import type { Guard } from './guard.ts'
 import type { Trial } from './trial.ts'
 
 type Texts = Record<'was' | 'wanted' | 'now' | 'merged', string>
 
+/** A change stores only some rows of a table. The rows above and below those say nothing about its words. */
+function withinStoredRows(nodes: Body, { from, to }: Change): Body {
+  const stored = firstIds([...from, ...to].flatMap(({ children }) => children))
+  return nodes.map((node) => {
+    const isStored = node.children.map((row) => node.type === NODES.table && hasId(row, stored))
+    const [first, last] = [isStored.indexOf(true), isStored.lastIndexOf(true)]
+    return first < 0 ? node : { ...node, children: node.children.slice(first, last + 1) }
+  })
+}
+
 const textsOf = ({ context, change, to, blocks, merged }: Trial): Texts => ({
   was: describe([...context, ...change.from]),
   wanted: describe([...context, ...to]),
-  now: describe(blocks),
-  merged: describe(merged),
+  now: describe(withinStoredRows(blocks, change)),
+  merged: describe(withinStoredRows(merged, change)),
 })
 
 function hasNewBlockAlready(trial: Trial): boolean {
