@@ -231,21 +231,6 @@ test('two goals that change places in a sentence are one suggestion', () => {
   expect(accepted(base, [set('班组长', 'owners', '马超')], [swapped]).outcomes).toEqual(['applied'])
 })
 
-test('a new item keeps its month when the only other item has left that', () => {
-  const base = planWith('## 一、月程安排\n3月：\n1、召开职代会\n5月：\n1、检查食堂卫生', '职代会')
-  const added: Edit = {
-    id: '棋赛',
-    type: 'add',
-    kind: 'monthlyItem',
-    words: '举办棋赛',
-    near: '职代会',
-    month: 3,
-  }
-  const doc = after(base, 2, [move('职代会', 9)])
-  expect(acceptLate(base.doc, after(base, 3, [added], true), doc)).toEqual([{ outcome: 'applied' }])
-  expect(base.read(doc).plan.monthly.find(({ title }) => title === '举办棋赛')?.months).toEqual([3])
-})
-
 test('of two neighbours that change places, the one that was moved is suggested', () => {
   const base = planWith(
     '## 一、主要工作\n9月召开职代会\n9月检查食堂卫生\n9月举办合唱比赛',
@@ -316,7 +301,7 @@ test('a suggested new task stays in its month when that month’s only task has 
     month: 5,
   }
   const doc = after(base, 2, [move('合唱比赛', 7)])
-  acceptLate(base.doc, after(base, 3, [added], true), doc)
+  expect(acceptLate(base.doc, after(base, 3, [added], true), doc)).toEqual([{ outcome: 'applied' }])
   const { monthly } = base.read(doc).plan
   expect(monthly.map(({ task, months }) => `${task} ${months.join()}`).toSorted()).toEqual([
     '举办义卖 5',
