@@ -38,7 +38,7 @@ function carriedOver(copy: WorkingCopy): Answer[] {
     )
 }
 
-/** What tells a merge that a row in a cell, or among others in a paragraph, was renamed or deleted. */
+/** What tells a merge that a row was renamed, or was deleted from a cell or from among others in a paragraph. */
 export function renameVerdicts(text: ReadText, operation: Operation): Verdicts {
   if (operation.type !== 'set' && operation.type !== 'delete') return {}
   const now = operation.type === 'delete' ? '' : operation.changes.what
@@ -46,7 +46,8 @@ export function renameVerdicts(text: ReadText, operation: Operation): Verdicts {
   const old = entry && readingOf(entry)?.title
   if (!entry || !old || now === undefined) return {}
   const alike = entriesOf(entry).filter(({ reading }) => kindOf(reading) === entry.kind)
-  return entry.block.cell || alike.length > 1 ? { [renamedKey(old, withoutLabelled(now))]: 'right' } : {}
+  const isTelling = now !== '' || entry.block.cell !== undefined || alike.length > 1
+  return isTelling ? { [renamedKey(old, withoutLabelled(now))]: 'right' } : {}
 }
 
 /** The former owners whom the text still names. */

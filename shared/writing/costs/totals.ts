@@ -79,8 +79,9 @@ export function rightTotals(text: ReadText): { totals: Sums['totals']; right: Ri
   const all = text.plan.budget === undefined ? [] : sumsIn(text)
   const sums: Sums = { all, totals: new Set(all.filter(isTotal)) }
   const right = [...sums.totals].flatMap((total) => {
-    const ways = [isCounted, isListed].flatMap((isPart) =>
-      rangesFor(total).map((range) => ({ total, range, isPart })),
+    // The likeliest range comes first in both ways, since other lines may have the same sum by chance.
+    const ways = rangesFor(total).flatMap((range) =>
+      [isCounted, isListed].map((isPart) => ({ total, range, isPart })),
     )
     return (
       ways.find(({ range, isPart }) => sumOver(range, total, sums, isPart) === total.sum.amount.value) ?? []

@@ -63,14 +63,20 @@ function ownSums(row: PlanRow): PlacedSum[] {
   return counted.length > 0 ? counted : sums
 }
 
-/** A row that was dropped while the other side gave it a budget must not leave that sum behind as a cost. */
+/**
+ * A row that was dropped while the other side gave it a budget must not leave that sum behind as a cost. Nor must a
+ * label that repeats the sentence's sum leave the repeated one.
+ */
 function sumsLeftOut({ base, ours, theirs }: Wanted, row: PlanRow): Verdicts {
   const dropped = [ours, theirs, base].find(drops)
-  if (dropped === undefined || wordsIn(dropped, 'budget') !== '') return {}
-  const own = sumsOf(row).find(
-    ({ role, sum }) => role === 'entry' && sum.amount.value === row.entry?.amount?.value,
-  )
-  return own ? sumVerdicts(own.sum, 'leftOut') : {}
+  if (dropped === undefined) return {}
+  const sums = sumsOf(row).filter(({ sum }) => sum.amount.value === row.entry?.amount?.value)
+  const own = sums.find(({ role }) => role === 'entry')
+  const repeated = own
+    ? sums.filter(({ role, words }) => role === 'leftOut' && words.block === row.block)
+    : []
+  const left = own && wordsIn(dropped, 'budget') === '' ? [own, ...repeated] : repeated
+  return Object.fromEntries(left.flatMap(({ sum }) => Object.entries(sumVerdicts(sum, 'leftOut'))))
 }
 
 /** No verdict is ever deleted, so a side that lacks one has only changed the words. */

@@ -38,6 +38,8 @@ function totalSteps(merged: Version, models: readonly Version[]): Step[] {
     if (row.sum?.line.isRow && isListed(row.sum) && !known.has(row)) costs.add(row.sum)
   const right = models
     .flatMap((model) => totalsIn(model).right)
+    // Only a side that has a left-out row shows whether the total includes such rows.
+    .sort((a, b) => Number(b.isPart === isListed) - Number(a.isPart === isListed))
     .flatMap((way) => nowOf([way.total]).map((total) => ({ ...way, total })))
     .filter(({ total }, at, all) => !wrong.has(total) && all.findIndex((one) => one.total === total) === at)
   return totalEdits(merged.text, right, totals, costs)
@@ -55,7 +57,10 @@ const isNumbered = ({ text }: Block): boolean => /\d/u.test(text)
 function serialSteps(merged: Version, models: readonly Version[]): Step[] {
   return serialTables(merged).flatMap((cells) => {
     const ids = new Set(cells.map(({ id }) => id))
-    const tables = models.flatMap(serialTables).filter((table) => table.some(({ id }) => ids.has(id)))
+    const twins = models.flatMap(serialTables).filter((table) => table.some(({ id }) => ids.has(id)))
+    const numbered = new Set(twins.flat().flatMap((cell) => (isNumbered(cell) ? cell.id : [])))
+    // A side that deleted all numbered rows says nothing about the numbers.
+    const tables = twins.filter((table) => table.some(({ id }) => numbered.has(id)))
     const sequences = tables.map((table) => sequencesOf(table.filter(isNumbered)))
     const counts = new Set(sequences.map((runs) => new Set(runs?.values()).size))
     const sample = cells.find(isNumbered)

@@ -1,4 +1,5 @@
 /** Compares a merged text with the rows that it is to have. */
+import { withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords, similarity } from '#shared/plan/similarity.ts'
 import { locate } from './locate.ts'
@@ -49,11 +50,11 @@ function isAmongWords({ base, ours, theirs, contested }: Wanted, row: PlanRow, w
   )
 }
 
-/** Whether a deleted row's block has only punctuation left, since the other side deleted the rest. */
+/** Whether a deleted row's block has only punctuation and labelled fields left, since the other side deleted the rest. */
 function isLeftBare({ base, ours, theirs }: Wanted, version: Version): boolean {
   const block = base && blockIn(version).get(base.block)
   const kept = block && (ours ?? theirs) && block.text !== '' && block.cell === undefined
-  return !!kept && !/\p{L}/u.test(block.text) && /\p{L}/u.test(base.cells.title)
+  return !!kept && !/\p{L}/u.test(withoutLabelled(block.text)) && /\p{L}/u.test(base.cells.title)
 }
 
 function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version): Deviation['what'][] {

@@ -9,6 +9,7 @@ import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import { fillsLine } from '../costs/costWords.ts'
 import { type Deviation, findDeviations, hasOtherFaults } from './deviations.ts'
+import { isRenamedTo } from './follow.ts'
 import { reshapedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells } from './revert.ts'
 import { hasTwoNames, rewordersOf } from './rowEdits.ts'
@@ -176,6 +177,9 @@ function showsTable({ base, ours, theirs }: Versions<Version>, id: string): bool
   )
 }
 
+const isRenamedInTable = ({ base, ours, theirs }: Wanted): boolean =>
+  [ours, theirs].some((row) => base && row && isRenamedTo(base, row))
+
 /** A total, the total budget, or a cost that has a line to itself. */
 function isListedSum(wanted: Wanted): boolean {
   const { sum, version } = wanted.model ?? wanted.base ?? {}
@@ -246,7 +250,7 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
   return [...groups].flatMap((group): Dispute[] => {
     const [own = [], faults = [], questions = []] = [rows.get(group), wrong.get(group), cards.get(group)]
     const blocks = members.get(group) ?? []
-    const isFromTable = blocks.some((id) => showsTable(versions, id))
+    const isFromTable = blocks.some((id) => showsTable(versions, id)) || own.some(isRenamedInTable)
     const mayBeProse =
       !isFromTable && !own.some((wanted) => isListedSum(wanted) && !hasOldWords(wanted, merged))
     const dispute = (...ways: Way[]): Dispute[] => [{ ids: new Set(blocks), rows: own, mayBeProse, ways }]

@@ -120,7 +120,7 @@ function isRenamed({ entry, version }: PlanRow, side: Version, title: string): b
   return leadsTo(keys, entry?.title ?? '', title)
 }
 
-const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
+export const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
   [row.entry?.title ?? '', withoutLabelled(sentenceIn(row).words)].some(
     (title) => title !== '' && isRenamed(old, row.version, title),
   )

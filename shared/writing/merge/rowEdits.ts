@@ -75,10 +75,23 @@ export const hasTwoNames = ({ base, ours, theirs }: Versions<PlanRow | undefined
   !!theirs &&
   areTwoNames(sentenceIn(base).gist, sentenceIn(ours).gist, sentenceIn(theirs).gist)
 
+/** 联席会议 becomes 联谊会 by one replacement, although the two share a character. */
+function replacementsBetween(old: string, now: string): Edit[] {
+  const edits: Edit[] = []
+  for (const edit of editsBetween(old, now)) {
+    const last = edits.at(-1)
+    const between = last ? old.slice(last.to, edit.from) : ''
+    if (last && /^\p{L}$/u.test(between))
+      edits.splice(-1, 1, { from: last.from, to: edit.to, insert: last.insert + between + edit.insert })
+    else edits.push(edit)
+  }
+  return edits
+}
+
 /** Whether both sides put new words at one place of a clause. Two new clauses or notes in brackets can both hold. */
 function haveRivalWords(old: string, ours: string, theirs: string): boolean {
   const [own = [], others = []] = [ours, theirs].map((words) =>
-    editsBetween(old, words).filter(
+    replacementsBetween(old, words).filter(
       ({ from, insert }) => /^[\p{L} ]+$/u.test(insert) && !/\p{P}\s*$/u.test(old.slice(0, from)),
     ),
   )

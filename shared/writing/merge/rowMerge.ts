@@ -26,7 +26,7 @@ import { locate } from './locate.ts'
 import { replay } from './replay.ts'
 import { revert, revertedIds } from './revert.ts'
 import { patchBetween, rowConflict } from './rowConflicts.ts'
-import { hasOnlyFields } from './rows.ts'
+import { hasOnlyFields, hasSentence, sentenceIn } from './rows.ts'
 import { isSettled, withoutSettled } from './settled.ts'
 import { areTableEdits } from './tableEdits.ts'
 import { joinTwinSections } from './twinSections.ts'
@@ -160,7 +160,11 @@ export class RowMerge {
     const ourLines = (): ReturnType<typeof this.withOurLines>[] =>
       this.canReplay(line, 'theirs') ? [this.withOurLines(version, wanted)] : []
     const inPlace = { start: version, rows: [wanted] }
-    if (contested !== 'row' || !wanted.ours) {
+    const { base, ours } = wanted
+    // Our value may have replaced one in the sentence, which their label only overrides.
+    const isInOurWords =
+      contested === 'row' || (!!base && !!ours && sentenceIn(ours).words !== sentenceIn(base).words)
+    if (!ours || contested === 'what' || !isInOurWords) {
       yield inPlace
       // Deleting a row that they gave a label would take the words before that label along.
       yield* ourLines()
@@ -169,7 +173,7 @@ export class RowMerge {
     // A row comes back in the words and the place that it has in our text. Among merged cells that would
     // rewrite the whole table, which the next choice there could not follow.
     const own = ourLines()
-    const isAddable = own.some(({ ids }) => ids.size > line.ids.size) && hasOnlyFields(wanted.ours)
+    const isAddable = own.some(({ ids }) => ids.size > line.ids.size) && hasOnlyFields(ours)
     yield* isAddable ? [inPlace, ...own] : [...own, inPlace]
   }
 
@@ -199,17 +203,24 @@ export class RowMerge {
   /** The conflicts of these rows; undefined if one of them cannot be offered. */
   private contests(version: Version, rows: readonly Wanted[]): [Conflict, Contested][] | undefined {
     const contests: [Conflict, Contested][] = []
-    for (const wanted of rows)
-      for (const contested of wanted.contested) {
-        const row = locate(this.all, version).get(wanted)
-        // The writer would add their row anew, outside the paragraph in which they kept it.
-        const home = wanted.model && blockIn(wanted.model.version).get(wanted.model.block)
-        if (contested === 'row' && home && !home.cell && home.id !== row?.block) return undefined
-        const chosen = this.chosen(version, wanted, contested)
-        const patch = chosen && patchBetween(version.tree.body, chosen.tree.body)
-        if (!patch) return undefined
-        contests.push([rowConflict(wanted, contested, row, patch), contested])
-      }
+    const choices: Version[] = []
+    // An item's words may be contested only because a goal among them is, so they come last.
+    const open = rows
+      .flatMap((wanted) => wanted.contested.map((contested) => ({ wanted, contested })))
+      .sort((a, b) => Number(a.contested === 'what') - Number(b.contested === 'what'))
+    for (const { wanted, contested } of open) {
+      const hasOurWords = (text: Version): boolean => !!wanted.ours && hasSentence(text, wanted.ours)
+      if (contested === 'what' && !hasOurWords(version) && choices.some(hasOurWords)) continue
+      const row = locate(this.all, version).get(wanted)
+      // The writer would add their row anew, outside the paragraph in which they kept it.
+      const home = wanted.model && blockIn(wanted.model.version).get(wanted.model.block)
+      if (contested === 'row' && home && !home.cell && home.id !== row?.block) return undefined
+      const chosen = this.chosen(version, wanted, contested)
+      const patch = chosen && patchBetween(version.tree.body, chosen.tree.body)
+      if (!patch) return undefined
+      if (contested === 'row') choices.push(chosen)
+      contests.push([rowConflict(wanted, contested, row, patch), contested])
+    }
     return contests
   }
 

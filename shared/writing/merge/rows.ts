@@ -95,6 +95,12 @@ export const sentenceIn = memoizeWeak(
   },
 )
 
+/** Whether a text has the sentence of another version's row in that row's block, wherever its labels stand. */
+export function hasSentence({ text }: Version, row: PlanRow): boolean {
+  const block = text.blocks.find(({ id }) => id === row.block)?.text ?? ''
+  return withoutLabelled(block).includes(withoutLabelled(sentenceIn(row).words))
+}
+
 /** A short word before a value goes with it, since "in July" may become "on 17 July". */
 function withoutValue(text: string, value: string): string {
   const at = text.indexOf(value)

@@ -113,6 +113,16 @@ function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs
 const moves = (version: Version, id: string, fields: readonly Field[]): boolean =>
   editsOf(version, id).some((edit) => fieldsOf(edit).some((field) => fields.includes(field)))
 
+/** Whether a new row's neighbours changed places in `other`. Its text cannot show to which of them the row was moved. */
+function isTorn(id: string, side: Version, other: Version): boolean {
+  if (!editsOf(side, id).some(({ type }) => type === 'add')) return false
+  const listOf = ({ view }: Version, one: string): string =>
+    `${view.get(one)?.values.kind} ${view.get(one)?.months?.join()}`
+  const ids = [...side.view.keys()].filter((one) => one === id || listOf(other, one) === listOf(side, id))
+  const [above, below] = [ids[ids.indexOf(id) - 1], ids[ids.indexOf(id) + 1]]
+  return above !== undefined && below !== undefined && comesBefore(other.view, below, above)
+}
+
 /** The order of two rows is known if one member set it, and the other moved neither. */
 function ordersOf(side: Version, other: Version): Expected['order'] {
   return side.edits.flatMap((edit): Expected['order'] => {
@@ -122,6 +132,7 @@ function ordersOf(side: Version, other: Version): Expected['order'] {
       (id) =>
         !side.view.has(id) ||
         reorders(other, id) ||
+        isTorn(id, side, other) ||
         [side, other].some((one) => moves(one, id, ['time', 'kind'])),
     )
     return isOpen ? [] : [comesBefore(side.view, ...pair) ? pair : [edit.other, edit.id]]
