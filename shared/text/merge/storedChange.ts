@@ -24,6 +24,10 @@ const Place = z.object({
 })
 export type Place = z.infer<typeof Place>
 
+/** A task's time before and after the edits that a change is one of. It is null where there is no such task. */
+const TaskTime = z.object({ title: z.string(), from: z.string().nullable(), to: z.string().nullable() })
+export type TaskTime = z.infer<typeof TaskTime>
+
 /** What only the whole table or its Yjs ids showed about the tasks in a change's cells (tasksInCells.ts). */
 const Tasks = z.object({
   /** Their titles that another cell had too. A task with any other title can be followed into another cell. */
@@ -31,9 +35,10 @@ const Tasks = z.object({
   /** The titles that the change replaces. By its words alone, such a task may have been deleted and another added. */
   renamed: z.array(z.object({ from: z.string(), to: z.string() })),
   /** The one task in the row of its `cell`, if no other had that title. Among merged cells, a row that moves gets others. */
-  row: z
-    .object({ title: z.string(), time: z.string().optional(), column: z.int().nonnegative(), header: Id })
-    .optional(),
+  row: z.object({ title: z.string(), column: z.int().nonnegative(), header: Id }).optional(),
+  /** The tasks that are in its `cell` or, with `isTimeCell`, take their time from it (taskTimes.ts). */
+  times: z.array(TaskTime).optional(),
+  isTimeCell: z.boolean().optional(),
 })
 
 /**

@@ -14,7 +14,8 @@ import { knownText, withoutEntryMarks } from './knownText.ts'
 import { isSameTree, versionerFor } from './mergePlans.ts'
 import { RowMerge } from './rowMerge.ts'
 import { rowsIn } from './rows.ts'
-import { inTodaysCell, overriddenTime, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
+import { inTodaysCell, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
+import { clashingTime } from './taskTimes.ts'
 import type { Version, Versioner } from './version.ts'
 
 export type PlanChange =
@@ -38,17 +39,21 @@ function versionsOf(
   const known = changes.reduce((text, change) => knownText(change, text), body)
   if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
   // A colleague's rename may have marked the words since. Where the rules find as many rows, those are what the change saw.
-  const [marked, plain] = [
-    versioner.withBody(today, known),
-    versioner.withBody(today, withoutEntryMarks(known, body)),
-  ]
-  const seen = rowsIn(plain).length < rowsIn(marked).length ? marked : plain
+  const asSeen = (text: Body): Version => {
+    const marked = versioner.withBody(today, text)
+    const plain = versioner.withBody(today, withoutEntryMarks(text, body))
+    return rowsIn(plain).length < rowsIn(marked).length ? marked : plain
+  }
+  const seen = asSeen(known)
   const base = withoutMovedTasks(changes, seen, today, versioner)
   const wanted = applyChanges(
     changes.map((change) => ({ ...change, isContested: false })),
     base.tree.body,
   )
-  return 'body' in wanted ? { base, ours: versioner.withBody(today, wanted.body) } : undefined
+  if (!('body' in wanted)) return undefined
+  // A wording brings those marks along, and its edit can move one onto other words.
+  const isUnmarked = !sameList(seen.tree.body, known)
+  return { base, ours: isUnmarked ? asSeen(wanted.body) : versioner.withBody(today, wanted.body) }
 }
 
 /** Verdicts have no date, so each row that was dropped or renamed counts as a colleague's doing, apart from `own`. */
@@ -102,7 +107,7 @@ export function applyToPlan(stored: readonly Change[], current: Tree): PlanChang
   const stated = today.text.plan.budget?.stated
   if (stated && changes.every(({ from }) => from.length === 0) && displaces(versioner.read(tree), stated))
     return { outcome: 'changed', current: stated.quote, forced: tree }
-  const [time] = changes.flatMap((change) => overriddenTime(change, today, versioner.read(tree)) ?? [])
+  const [time] = changes.flatMap((change) => clashingTime(change, today, versioner.read(tree)) ?? [])
   if (time !== undefined) return { outcome: 'changed', current: time, forced: tree }
   if (conflicts.length === 0 && ('body' in words || isReplayed))
     return isSameTree(tree, current)

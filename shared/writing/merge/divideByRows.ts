@@ -14,6 +14,7 @@ import { differingCells, isTable } from './revert.ts'
 import { patchBetween } from './rowConflicts.ts'
 import { fieldsOf, hasSameValue, lineOf, type PlanRow, rowsIn, serialsIn } from './rows.ts'
 import { withTasks } from './tasksInCells.ts'
+import { withTimes } from './taskTimes.ts'
 import { blockIn, type Version, Versioner } from './version.ts'
 
 /** A draft's base, its text, and what each row of the one is in the other. */
@@ -164,7 +165,7 @@ function divide(base: Body, wanted: Body, renames: Verdicts): Change[] {
   const trail = trailOf(old, now)
   return groupsOf(draft, trail, withoutDerived(draft, changes))
     .flatMap((group) => (group.length > 1 && joined(base, group)) || group)
-    .map((change) => withTasks(change, old, trail.certain))
+    .map((change) => withTimes(withTasks(change, old, trail.certain), old, now, () => draft.followed))
 }
 
 /** A new item follows its month's items to another month. A single one may as well have left by itself, so it is not followed. */

@@ -59,6 +59,15 @@ export const isEdited = (base: PlanRow, row: PlanRow, isDerived: boolean): boole
 export const rewordersOf = ({ base, ...sides }: Versions<PlanRow | undefined>): Side[] =>
   SIDES.filter((side) => base && sides[side] && isReworded(base, sides[side]))
 
+/** Whether we replaced a value in the row's sentence. Writing it into their label would leave the old one there. */
+export function hasValueInSentence(
+  { base, ours }: Versions<PlanRow | undefined>,
+  field: FieldName | 'what',
+): boolean {
+  if (!base || !ours || field === 'what' || field === 'due') return false
+  return sentenceIn(ours).words !== sentenceIn(base).words && !isReworded(base, ours)
+}
+
 /** A sentence that is less like its earlier self is another name for the row. */
 const MIN_REWORDED = 0.5
 

@@ -20,15 +20,18 @@ import { mergeDecisions } from './decisions.ts'
 import { isDerived, withDerived } from './derived.ts'
 import { findDeviations, hasOtherFaults } from './deviations.ts'
 import { type Dispute, findDisputes, idsOfRow } from './disputes.ts'
+import { follow } from './follow.ts'
 import { keepsProse } from './keepsProse.ts'
 import { lineagesOf } from './lineages.ts'
 import { locate } from './locate.ts'
 import { replay } from './replay.ts'
 import { revert, revertedIds } from './revert.ts'
 import { patchBetween, rowConflict } from './rowConflicts.ts'
-import { hasOnlyFields, hasSentence, sentenceIn } from './rows.ts'
+import { hasValueInSentence } from './rowEdits.ts'
+import { hasOnlyFields, hasSentence } from './rows.ts'
 import { isSettled, withoutSettled } from './settled.ts'
 import { areTableEdits } from './tableEdits.ts'
+import { withTimes } from './taskTimes.ts'
 import { joinTwinSections } from './twinSections.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 import { type Contested, resolve, type Wanted, withOurs } from './wanted.ts'
@@ -160,17 +163,14 @@ export class RowMerge {
     const ourLines = (): ReturnType<typeof this.withOurLines>[] =>
       this.canReplay(line, 'theirs') ? [this.withOurLines(version, wanted)] : []
     const inPlace = { start: version, rows: [wanted] }
-    const { base, ours } = wanted
-    // Our value may have replaced one in the sentence, which their label only overrides.
-    const isInOurWords =
-      contested === 'row' || (!!base && !!ours && sentenceIn(ours).words !== sentenceIn(base).words)
-    if (!ours || contested === 'what' || !isInOurWords) {
+    const { ours } = wanted
+    if (!ours || !(contested === 'row' || hasValueInSentence(wanted, contested))) {
       yield inPlace
       // Deleting a row that they gave a label would take the words before that label along.
       yield* ourLines()
       return
     }
-    // A row comes back in the words and the place that it has in our text. Among merged cells that would
+    // A row or a value comes back in the words and the place that it has in our text. Among merged cells that would
     // rewrite the whole table, which the next choice there could not follow.
     const own = ourLines()
     const isAddable = own.some(({ ids }) => ids.size > line.ids.size) && hasOnlyFields(ours)
@@ -218,8 +218,9 @@ export class RowMerge {
       const chosen = this.chosen(version, wanted, contested)
       const patch = chosen && patchBetween(version.tree.body, chosen.tree.body)
       if (!patch) return undefined
+      const timed = withTimes(patch, version, chosen, () => follow(version, chosen))
       if (contested === 'row') choices.push(chosen)
-      contests.push([rowConflict(wanted, contested, row, patch), contested])
+      contests.push([rowConflict(wanted, contested, row, timed), contested])
     }
     return contests
   }

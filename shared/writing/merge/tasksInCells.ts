@@ -59,7 +59,7 @@ function rowOf(cell: string, base: Version): NonNullable<Change['tasks']>['row']
   const [task, other] = tasks.filter(({ block }) => line.includes(block))
   const rest = tasks.filter((one) => one !== task)
   if (!task || other || matchRows(rest, [task], 'title').size > 0) return undefined
-  return { title: task.cells.title, time: task.cells.time, column: place.column, header }
+  return { title: task.cells.title, column: place.column, header }
 }
 
 /** The change for the cell that its task has today. */
@@ -72,18 +72,6 @@ export function inTodaysCell(change: Change, today: Version): Change {
   return own ? { ...change, cell: own.id } : change
 }
 
-/**
- * The time that a colleague gave a change's task in another cell, if `result` overrides it. A label in the task's own cell
- * does that without a clash of words.
- */
-export function overriddenTime({ cell, tasks }: Change, today: Version, result: Version): string | undefined {
-  if (cell === null || tasks?.row?.time === undefined) return undefined
-  const [before, after] = [today, result].map(
-    (version) => rowsIn(version).find(({ block }) => block === cell)?.cells.time,
-  )
-  return before !== tasks.row.time && after !== undefined && after !== before ? before : undefined
-}
-
 /** `base` is the text that the change was made for, and `followed` says what its rows certainly become. */
 export function withTasks(change: Change, base: Version, followed?: ReadonlyMap<PlanRow, PlanRow>): Change {
   const { own, others } = tasksOf(change, base)
@@ -93,7 +81,7 @@ export function withTasks(change: Change, base: Version, followed?: ReadonlyMap<
   const renamed = own
     .map((task) => ({ from: titleOf(task), to: titleOf(followed?.get(task) ?? task) }))
     .filter(({ from, to }) => from !== to)
-  return { ...change, tasks: { repeated, renamed, ...(row && { row }) } }
+  return { ...change, tasks: { ...change.tasks, repeated, renamed, ...(row && { row }) } }
 }
 
 /** `known` is today's text with the changes' cells as they were, so it has a task twice if that has left them since. */

@@ -5,7 +5,7 @@ import { applyChanges, guardsAgainst } from '#shared/text/merge/applying/change.
 import { CLASHES } from '#shared/text/merge/applying/clashes.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { createChange } from '#shared/text/merge/applying/divideEdits.ts'
-import { MISPLACEMENTS, ORDER } from '#shared/text/merge/applying/misplacement.ts'
+import { MISPLACEMENTS, ORDER, PASSING } from '#shared/text/merge/applying/misplacement.ts'
 import { OBSTACLES } from '#shared/text/merge/applying/obstacles.ts'
 import { RELOCATIONS } from '#shared/text/merge/applying/relocation.ts'
 import { restoringChanges } from '#shared/text/merge/applying/restore.ts'
@@ -25,7 +25,7 @@ const bodyOf = (text: string): Node[] =>
       : { type: NODES.paragraph, attrs: { id }, ...content }
   })
 
-test.each([...CLASHES, ...OBSTACLES, ORDER, ...MISPLACEMENTS, ...RELOCATIONS])(
+test.each([...CLASHES, ...OBSTACLES, ORDER, PASSING, ...MISPLACEMENTS, ...RELOCATIONS])(
   'a change is stopped because $name',
   ({ name, example, outcome = 'changed' }) => {
     const [base, wanted, current] = [bodyOf(example.base), bodyOf(example.wanted), bodyOf(example.current)]

@@ -376,3 +376,71 @@ test('our decision about a sum can still be chosen after the choice of our budge
   expect(conflicts.map((conflict) => chooseMine(doc, conflict))).toEqual(['applied', 'applied'])
   expect(base.read(doc).plan.costs?.map(({ amount }) => amount.value)).toEqual([1100])
 })
+
+const addItem = (id: string, near: string, month: number): Edit => ({
+  id,
+  type: 'add',
+  kind: 'monthlyItem',
+  words: `举办${id}`,
+  near,
+  month,
+})
+const TASK_LINES = planWith(
+  schedule('5月|1.评选先进班组¶2.举办合唱比赛', '9月|1.看望退休教师'),
+  '先进班组',
+  '合唱比赛',
+  '退休教师',
+)
+const NUMBERED = planWith(
+  `## 一、月程安排${tableOf('序号|时间|工作内容', '1|5月|评选先进班组', '2|5月|举办合唱比赛', '3|9月|看望退休教师')}`,
+  '合唱比赛',
+)
+
+test.for<[string, Base, theirs: Edit[], suggested: Edit[]]>([
+  [
+    'a day for a task that has left its month',
+    TASK_LINES,
+    [move('先进班组', 11)],
+    [remove('合唱比赛'), set('先进班组', 'time', '5月12日')],
+  ],
+  [
+    'a month for a task whose time was cleared',
+    NUMBERED,
+    [set('合唱比赛', 'time', '')],
+    [move('合唱比赛', 12)],
+  ],
+  [
+    'a new task of a month whose cell now has another task’s day',
+    TASK_LINES,
+    [set('退休教师', 'time', '9月10日')],
+    [addItem('义卖', '退休教师', 9)],
+  ],
+  [
+    'a day for a month’s cell that now has a second task',
+    TASK_LINES,
+    [addItem('义卖', '退休教师', 9)],
+    [set('退休教师', 'time', '9月10日')],
+  ],
+])('a suggestion asks first if a time would not be as meant: %s', ([, base, theirs, suggested]) => {
+  expect(accepted(base, theirs, suggested).outcomes).toContain('changed')
+  expect(new Set(accepted(base, [], suggested).outcomes)).toEqual(new Set(['applied']))
+})
+
+test('a suggested move and date keep each sum on its row after a colleague renamed a task of the sentence', () => {
+  const base = planWith(
+    '## 一、主要工作\n2月召开职代会（负责人：马超；预算：200元），6月检查食堂卫生（负责人：林娟；预算：900元），7月看望退休教师。',
+    '食堂卫生',
+    '退休教师',
+  )
+  const moved: Edit = { id: '食堂卫生', type: 'reorder', place: 'after', other: '退休教师' }
+  const doc = after(base, 2, [rename('退休教师', '棋赛')])
+  acceptLate(base.doc, after(base, 3, [set('食堂卫生', 'time', '7月'), moved], true), doc)
+  const rows = base
+    .read(doc)
+    .plan.monthly.map(({ title, months, amount }) => [title, [months, amount?.value]])
+  expect(Object.fromEntries(rows)).toEqual({
+    召开职代会: [[2], 200],
+    举办棋赛: [[7], undefined],
+    检查食堂卫生: [[7], 900],
+  })
+})

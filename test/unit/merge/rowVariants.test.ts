@@ -69,7 +69,81 @@ const addCost = (id: string, near: string, budget: string): Edit => ({
   budget,
 })
 
+const ledger = (...rows: string[]): string => `## 一、经费预算${tableOf('序号|项目|金额（元）', ...rows)}`
+
 const VARIANTS: Variant[] = [
+  {
+    title: 'a 小计 with a left-out row, whose sum the rows below it also have',
+    text: ledger(
+      '1|茶点|600',
+      '2|奖杯|400',
+      '|小计|1000',
+      '3|租车|700',
+      '4|摄影|300',
+      '|小计|1000',
+      '|合计|2000',
+    ),
+    theirs: [{ id: '茶点', type: 'drop' }],
+    ours: [addCost('音响', '摄影', '250元')],
+    rows: { 茶点: { kind: 'dismissed' }, 音响: { budget: '250' } },
+    lines: ['|小计|1000', '|小计|1250', '|合计|2250'],
+  },
+  {
+    title: 'a new cost that is left out, and a changed one',
+    text: ledger('1|茶点|600', '2|奖杯|400', '|合计|1000'),
+    theirs: [set('茶点', 'budget', '650元')],
+    ours: [addCost('音响', '奖杯', '250元'), { id: '音响', type: 'drop' }],
+    rows: { 茶点: { budget: '650' }, 音响: { kind: 'dismissed' } },
+    lines: ['|合计|1300'],
+  },
+  {
+    title: 'all numbered costs deleted, and a new one',
+    text: ledger('1|茶点|600', '2|奖杯|400', '|合计|1000'),
+    theirs: [
+      { id: '茶点', type: 'delete' },
+      { id: '奖杯', type: 'delete' },
+    ],
+    ours: [addCost('音响', '奖杯', '250元')],
+    rows: { 茶点: null, 奖杯: null, 音响: { budget: '250' } },
+    lines: ['1|音响|250'],
+  },
+  {
+    title: 'a dropped task, and a new name that repeats its budget in a label',
+    text: `## 一、主要工作\n4月召开茶话会，由马超负责，预算1200元\n4月开展安全宣传，由林娟负责\n${COSTS}`,
+    theirs: [{ id: '茶话会', type: 'drop' }],
+    ours: [rename('茶话会', '召开围棋赛，由马超负责', '围棋赛')],
+    rows: { 茶话会: { kind: 'dropped' } },
+  },
+  {
+    title: 'each member deletes one of two goals that share an owner',
+    text: '## 一、工作目标\n建成母婴室2间，培训班组长60人（负责人：马超）。\n发展志愿者15名。',
+    theirs: [{ id: '母婴室', type: 'delete' }],
+    ours: [{ id: '班组长', type: 'delete' }],
+    rows: { 母婴室: null, 班组长: null, 志愿者: { owners: '' } },
+  },
+  {
+    title: 'a new last word that shares a character with the old one, and words behind that',
+    text: '## 一、主要工作\n每季度组织一次理论学习班，交流心得。',
+    theirs: [rename('理论', '每季度组织一次理论学习班和参观', '参观')],
+    ours: [rename('理论', '每季度组织一次理论研习', '研习')],
+    rows: { 理论: { name: '理论+参观' } },
+    mine: { 理论: { name: '理论+研习' } },
+  },
+  {
+    title: 'a deleted line, its new name, and a new line that is like the old one',
+    text: '## 一、月程安排\n5月：\n看望退休教师\n6月：\n举办青年歌会\n7月：\n检查食堂卫生',
+    theirs: [{ id: '青年', type: 'delete' }],
+    ours: [rename('青年', '举办夏日游园活动', '游园'), addItem('老年歌会', '青年', 6)],
+    rows: { 青年: null, 老年歌会: { time: '6月' } },
+    mine: { 青年: { name: '游园' }, 老年歌会: { time: '6月' } },
+  },
+  {
+    title: 'a task that became a cost, and its move behind another task',
+    text: '## 一、主要工作\n6月检查食堂卫生（负责人：林娟；预算：900元），6月看望退休教师。',
+    theirs: [{ id: '食堂卫生', type: 'makeCost' }],
+    ours: [reorder('食堂卫生', 'after', '退休教师')],
+    rows: { 食堂卫生: { kind: 'cost', name: '食堂卫生', budget: '900' }, 退休教师: { budget: '' } },
+  },
   {
     title: 'a deleted line, its new name, and a new line below it',
     text: '## Schedule\nMay\n• Visit the mill\n• Hold a jumble sale\nJuly\n• Paint the hut',

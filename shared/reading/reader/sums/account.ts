@@ -86,15 +86,20 @@ const totalSumOf = (account: Account): TotalSum =>
  * An entry that a member made a cost gives it its words, which other labels or sums may part from its budget. The found
  * title stays in the account, because verdicts are stored under it.
  */
-function costWithTitle(account: Account, { dropped = [] }: Plan): Sum {
+function costWithTitle(account: Account, { dropped = [], goals, monthly }: Plan): Sum {
   const sum = sumOf(account)
   const [entry, other] = dropped.filter(({ block }) => block === sum.block)
   const quote = entry && !other && account.found.isLabelled ? entry.quote : ''
   // What follows the budget's label may be the next row.
   const tail = tailsIn(quote).find(({ fields }) => fields.some(({ name }) => name === 'budget'))
   const words = withoutLabelled(quote.slice(0, tail?.isBracketed ? tail.end : undefined))
-  const isNamed = words === '' || sum.title.includes(words) || (words.includes(sum.title) && sum.title !== '')
-  return isNamed ? sum : { ...sum, title: words.slice(0, endOfWords(words)) }
+  if (words === '') return sum
+  const hasNeighbour = [...goals, ...monthly].some(
+    ({ block, title = '' }) =>
+      block === sum.block && title !== '' && sum.title.includes(title) && !words.includes(title),
+  )
+  const isNamed = sum.title.includes(words) || (words.includes(sum.title) && sum.title !== '')
+  return isNamed && !hasNeighbour ? sum : { ...sum, title: words.slice(0, endOfWords(words)) }
 }
 
 function budgetOf(accounts: readonly Account[], verdicts: Verdicts): Budget {

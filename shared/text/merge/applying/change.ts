@@ -6,7 +6,7 @@ import type { Body } from '../outline.ts'
 import type { Change } from '../storedChange.ts'
 import { CLASHES } from './clashes.ts'
 import type { Guard } from './guard.ts'
-import { MISPLACEMENTS, ORDER } from './misplacement.ts'
+import { MISPLACEMENTS, ORDER, PASSING } from './misplacement.ts'
 import { keepMonthHeadings } from './months.ts'
 import { blocksInTheWay, OBSTACLES } from './obstacles.ts'
 import { RELOCATIONS } from './relocation.ts'
@@ -26,7 +26,7 @@ const changed = (nodes: Body): Obstacle => ({ outcome: 'changed', current: descr
 
 /** The guards that stop a change, in order. The first decides the outcome. */
 export function* guardsAgainst(trial: Trial): Generator<Guard<never>> {
-  for (const guard of [...CLASHES, ...OBSTACLES, ORDER]) if (guard.stops(trial)) yield guard
+  for (const guard of [...CLASHES, ...OBSTACLES, ORDER, PASSING]) if (guard.stops(trial)) yield guard
   for (const placement of trial.placements)
     yield* MISPLACEMENTS.filter(({ stops }) => stops({ ...placement, body: trial.body }))
   yield* RELOCATIONS.filter(({ stops }) => stops(trial))

@@ -1,6 +1,6 @@
 /** Guards on where a change's blocks have landed. */
 import { idsOf, sameList } from '../node.ts'
-import { type Body, hasId, isHeading, sectionOf } from '../outline.ts'
+import { type Body, hasId, isHeading, monthsOf, sectionOf, sectionsOf } from '../outline.ts'
 import type { Place } from '../storedChange.ts'
 import type { Guard } from './guard.ts'
 import type { Placement, Trial } from './trial.ts'
@@ -21,6 +21,30 @@ function leavesNeighbours(before: Body, after: Body, place: Place): boolean {
     .filter((node) => !isHeading(node) && beside.includes(idsOf(node)[0]))
     .map((node) => sectionOf(after, idsOf(node)[0] ?? ''))
   return !place.isSection && sections.length > 0 && sections.every((section) => section === was)
+}
+
+/** Whether moved blocks are still on the same side of the neighbour that they were to pass, although that is near. */
+function failsToPass({ change, result }: Trial, { place, run }: Placement): boolean {
+  const [first] = run
+  if (first === undefined || !hasId(first, change.move) || place.isSection) return false
+  const offsetOf = (id: string | undefined, former: readonly string[] = []): number => {
+    if (id === undefined || !former.includes(id) || place.unsettled?.includes(id)) return 0
+    const node = result.find((one) => hasId(one, [id]))
+    const isNear =
+      node && monthsOf(node) === monthsOf(first) && sectionsOf(result, [node, first]).length === 1
+    return isNear ? result.indexOf(node) - result.indexOf(first) : 0
+  }
+  return offsetOf(place.below[0], change.after) < 0 || offsetOf(place.above[0], change.before) > 0
+}
+
+export const PASSING: Guard<Trial> = {
+  name: 'a block that it moves would not pass its neighbour',
+  example: {
+    base: 'a: Paint walls. | b: Buy chairs. | c: Sell cakes.',
+    wanted: 'a: Paint walls. | c: Sell cakes. | b: Buy chairs.',
+    current: 'b: Buy chairs. | a: Paint walls. | c: Sell cakes.',
+  },
+  stops: (trial) => trial.placements.some((placement) => failsToPass(trial, placement)),
 }
 
 /** For a change that names no places. */
