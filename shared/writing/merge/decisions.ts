@@ -130,14 +130,15 @@ function rolesIn(
     if (from && to && before.length + after.length === 2) pairs.set(to, from)
   }
   const settled = new Set([...gone, ...pairs.values()])
-  // A sum's title may have the words of the rows before it, so a like title does not outweigh the rows.
+  // A sum's title may have the words of the rows before it, or be only a label, so alone it does not outweigh the rows.
   const mayBeOne = (old: PlacedSum, now: PlacedSum): boolean => {
     const [before, after] = [owners.get(old), owners.get(now)]
     const isOtherRow = before && after && !before.some((one) => after.includes(one))
     return !settled.has(old) && !pairs.has(now) && !isOtherRow
   }
   for (const [now, { old, by }] of matchRowsWithEvidence(sumRows(version), sumRows(merged)))
-    if (by === 'title' || mayBeOne(old.sum, now.sum)) pairs.set(now.sum, old.sum)
+    if ((by === 'title' && old.cells.budget === now.cells.budget) || mayBeOne(old.sum, now.sum))
+      pairs.set(now.sum, old.sum)
   const decided = [...pairs].filter(([, { sum }]) =>
     Object.keys(sumVerdicts(sum, null)).some((key) => key in verdicts),
   )

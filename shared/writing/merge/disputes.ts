@@ -194,6 +194,15 @@ const hasOldWords = ({ base, model }: Wanted, version: Version): boolean =>
   blockIn(version).has(model.block) &&
   wordsOfLine({ ...model, version }) !== wordsOfLine(model)
 
+/** Whether one side deleted a row with its block, and the other changed a value there. */
+const isEditedAndDeleted = (
+  { base, ours, theirs, contested }: Wanted,
+  versions: Versions<Version>,
+): boolean =>
+  contested.includes('row') &&
+  base?.block === (ours ?? theirs)?.block &&
+  !blockIn(ours ? versions.theirs : versions.ours).has(base?.block ?? '')
+
 /** Whether a side added one of these rows and lost none, so that the new one is no rewrite of another. */
 const onlyAdds = (rows: readonly Wanted[]): boolean =>
   SIDES.some(
@@ -275,7 +284,13 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
       const isUnasked =
         questions.length === 0 &&
         (own.some((wanted) => hasTwoValues(wanted, isReworded)) || faults.some(losesTime))
-      const last = isUnasked && blocks.every((id) => isWhole(merge, id)) ? 'conflict' : 'words'
+      // The words let a deletion override the removal of a value.
+      const losesEdit =
+        questions.length === 0 &&
+        !isReworded &&
+        own.length === 1 &&
+        own.every((one) => isEditedAndDeleted(one, versions))
+      const last = losesEdit || (isUnasked && blocks.every((id) => isWhole(merge, id))) ? 'conflict' : 'words'
       // The words' conflict about one row may take in a new line beside it, or leave out a part of a name.
       const isMisfit = contests > 0 && (onlyAdds(own) || own.some(hasTwoNames))
       return isReworded && !isUnasked && !isMisfit ? dispute(last) : dispute('ours', last)

@@ -2,11 +2,12 @@
 import { hashOf } from '#shared/plan/hash.ts'
 import { bareWords } from '#shared/plan/similarity.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { changedKeys, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
+import { changedKeys, mapVersions, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import type { ReadText } from '../workingCopy.ts'
 import { type Merged, RowMerge } from './rowMerge.ts'
+import { rowsIn } from './rows.ts'
 import { type Version, Versioner } from './version.ts'
 
 const seedOf = (trees: readonly Tree[]): string =>
@@ -30,6 +31,12 @@ const withReplacedWords = (body: Body, replaced: Body): Body =>
     return bareWords(before) === bareWords(after) && !isConverted ? old : node
   })
 
+/** Giving two rows the same new month or owner looks like a replacement throughout, but edits those rows. */
+const valuesIn = (version: Version): string =>
+  rowsIn(version)
+    .map(({ cells }) => `${cells.time.replace(/\d{4}/gu, '')} ${cells.owners}`)
+    .join()
+
 /** A side's unchanged blocks as the base's objects, so that whatever is memoized for one version serves all three. */
 function withNodesOf(base: Tree, side: Tree): Tree {
   const old = new Map(base.body.map((node) => [node.source?.element, node]))
@@ -47,8 +54,13 @@ export function mergePlans(base: Tree, own: Tree, others: Tree, known?: ReadText
   if (isSameTree(base, ours) || isSameTree(base, theirs))
     return { ...words, subjects: new Map(), isReplayed: false }
   const versioner = new Versioner(seedOf([ours, theirs]), known)
-  const read = (name: keyof typeof bodies, { front, body }: Tree): Version =>
-    versioner.read({ front, body: withReplacedWords(body, bodies[name]) })
-  const versions = { base: read('base', base), ours: read('ours', ours), theirs: read('theirs', theirs) }
+  const trees = { base, ours, theirs }
+  const read = (name: keyof typeof trees): Version =>
+    versioner.read({ ...trees[name], body: withReplacedWords(trees[name].body, bodies[name]) })
+  const replaced = { base: read('base'), ours: read('ours'), theirs: read('theirs') }
+  const isEdit =
+    !sameList(replaced.base.tree.body, base.body) &&
+    valuesIn(replaced.base) !== valuesIn(versioner.read(base))
+  const versions = isEdit ? mapVersions(trees, versioner.read) : replaced
   return new RowMerge(versioner, versions).run(words)
 }

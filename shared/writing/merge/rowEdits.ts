@@ -6,6 +6,7 @@ import { PHRASES } from '#shared/reading/reader/fields/spans.ts'
 import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
 import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
+import { isRenamedTo } from './follow.ts'
 import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsOfLine } from './rows.ts'
 
 export const isTouched = (base: PlanRow | undefined, row: PlanRow | undefined): boolean =>
@@ -50,9 +51,9 @@ export const isReworded = (base: PlanRow, row: PlanRow): boolean =>
 export const hasOtherValue = (base: PlanRow | undefined, row: PlanRow, field: FieldName): boolean =>
   base === undefined || !hasSameValue(base, row, field)
 
-/** A month's heading changes the rows below it, but that is no edit of theirs. */
+/** A month's heading changes the rows below it, but that is no edit of theirs. A move below another merged cell is one. */
 export const isEdited = (base: PlanRow, row: PlanRow, isDerived: boolean): boolean =>
-  isTouched(base, row) &&
+  (isTouched(base, row) || base.block !== row.block) &&
   (isReworded(base, row) || (!isDerived && fieldsOf(row).some((field) => hasOtherValue(base, row, field))))
 
 /** The sides that reworded a row. */
@@ -84,23 +85,10 @@ export const hasTwoNames = ({ base, ours, theirs }: Versions<PlanRow | undefined
   !!theirs &&
   areTwoNames(sentenceIn(base).gist, sentenceIn(ours).gist, sentenceIn(theirs).gist)
 
-/** 联席会议 becomes 联谊会 by one replacement, although the two share a character. */
-function replacementsBetween(old: string, now: string): Edit[] {
-  const edits: Edit[] = []
-  for (const edit of editsBetween(old, now)) {
-    const last = edits.at(-1)
-    const between = last ? old.slice(last.to, edit.from) : ''
-    if (last && /^\p{L}$/u.test(between))
-      edits.splice(-1, 1, { from: last.from, to: edit.to, insert: last.insert + between + edit.insert })
-    else edits.push(edit)
-  }
-  return edits
-}
-
 /** Whether both sides put new words at one place of a clause. Two new clauses or notes in brackets can both hold. */
 function haveRivalWords(old: string, ours: string, theirs: string): boolean {
   const [own = [], others = []] = [ours, theirs].map((words) =>
-    replacementsBetween(old, words).filter(
+    editsBetween(old, words).filter(
       ({ from, insert }) => /^[\p{L} ]+$/u.test(insert) && !/\p{P}\s*$/u.test(old.slice(0, from)),
     ),
   )
@@ -109,12 +97,24 @@ function haveRivalWords(old: string, ours: string, theirs: string): boolean {
   return own.some((a) => others.some((b) => adjoin(a, b) && a.insert !== b.insert))
 }
 
+/** In the table a title is one field, whichever of its words each side changed. That also holds for a goal inside an item. */
+function isRenamedTwice({ base, ours, theirs }: Versions<PlanRow>): boolean {
+  const within = (row: PlanRow): PlanRow[] =>
+    rowsIn(row.version).filter(
+      (one) => one === row || (one.block === row.block && sentenceIn(row).words.includes(one.cells.title)),
+    )
+  return within(base).some((old) =>
+    [ours, theirs].every((side) => within(side).some((row) => isRenamedTo(old, row))),
+  )
+}
+
 /** The sentence with both sides' words; null if they changed the same ones, and undefined if neither reworded it. */
 export function mergedSentence(rows: Versions<PlanRow>): string | null | undefined {
   const [side, second] = SIDES.filter((one) => isReworded(rows.base, rows[one]))
   if (side === undefined) return undefined
   const [old, own, other] = [sentenceIn(rows.base), sentenceIn(rows[side]), sentenceIn(rows[opposite(side)])]
   if (other.words === old.words || other.gist === own.gist) return own.words
+  if (isRenamedTwice(rows)) return null
   if (areTwoNames(old.name, own.name, other.name) || haveRivalWords(old.name, own.name, other.name))
     return null
   if (second !== undefined && haveRivalWords(old.words, own.words, other.words)) return null

@@ -74,7 +74,11 @@ function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs
   const decides = (side: Version): boolean =>
     editsOf(side, id).some(({ type }) => type === 'count' || type === 'dismiss' || type === 'makeCost')
   // A decision about a sum has nothing to follow once the other member has cleared that sum.
-  const isSumGone = (decides(ours) && other.budget === '') || (decides(theirs) && mine.budget === '')
+  const clears = (side: Version, changes: Values): boolean =>
+    changes.budget === '' ||
+    (side.view.get(id)?.values.kind === 'dropped' &&
+      editsOf(side, id).some((edit) => edit.type === 'set' && edit.field === 'budget' && edit.words === ''))
+  const isSumGone = (decides(ours) && clears(theirs, other)) || (decides(theirs) && clears(ours, mine))
   // Typing a budget counts it, which may go against the other member's decision.
   const isRecounted =
     differ.includes('counted') && !differ.includes('budget') && !(decides(ours) && decides(theirs))

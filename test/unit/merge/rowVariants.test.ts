@@ -73,6 +73,44 @@ const ledger = (...rows: string[]): string => `## 一、经费预算${tableOf('�
 
 const VARIANTS: Variant[] = [
   {
+    title: 'one new month for two tasks, of which one is deleted',
+    text: '## Schedule\nHold a disco in May (Owner: Ann). Visit the mill in May (Owner: Bob). Paint the hut in May.',
+    theirs: [{ id: 'mill', type: 'delete' }],
+    ours: [set('disco', 'time', 'October'), { id: 'mill', type: 'move', month: 10 }],
+    rows: { disco: { time: 'October' }, mill: null, hut: { time: 'May' } },
+    mine: { disco: { time: 'October' }, mill: { time: 'October', owners: 'Bob' }, hut: { time: 'May' } },
+  },
+  {
+    title: 'a deleted task, and its move below another merged cell',
+    text: `## 一、月程安排${tableOf('序号|月份|工作内容', '1|3月|换届选举', '2|^|妇科普查', '3|4月|植树活动', '4|^|财务检查', '5|9月|登高比赛')}`,
+    theirs: [{ id: '妇科普查', type: 'delete' }],
+    ours: [{ id: '妇科普查', type: 'move', month: 4 }],
+    rows: { 妇科普查: null },
+    mine: { 妇科普查: { time: '4月' } },
+  },
+  {
+    title: 'a deleted line, and its month set and then cleared',
+    text: '## 一、主要工作\n1、3月举办合唱比赛（预算：500元）\n2、3月检查食堂卫生\n3、8月看望退休教师',
+    theirs: [set('合唱比赛', 'time', '11月8日'), set('合唱比赛', 'time', '')],
+    ours: [{ id: '合唱比赛', type: 'delete' }],
+    rows: { 合唱比赛: { time: '', budget: '500' } },
+    mine: { 合唱比赛: null },
+  },
+  {
+    title: 'two goals of a paragraph: one made a cost, and one dropped',
+    text: '## 一、工作目标\n建成母婴室2间。培训班组长60人。发展志愿者15名（预算：900元）。',
+    theirs: [set('志愿者', 'budget', '400元'), { id: '志愿者', type: 'makeCost' }],
+    ours: [{ id: '班组长', type: 'drop' }],
+    rows: { 志愿者: { kind: 'cost', budget: '400' }, 班组长: { kind: 'dropped' } },
+  },
+  {
+    title: 'a left-out sum, and another goal’s with the same label',
+    text: '## 一、工作目标\n建成母婴室2间（负责人：马超）。培训班组长60人（预算：1500元）。发展志愿者15名（预算：900元）。',
+    theirs: [reorder('志愿者', 'before', '班组长')],
+    ours: [set('志愿者', 'budget', '120元'), { id: '志愿者', type: 'drop' }],
+    rows: { 班组长: { budget: '1500', counted: 'yes' }, 志愿者: { kind: 'dropped' } },
+  },
+  {
     title: 'a 小计 with a left-out row, whose sum the rows below it also have',
     text: ledger(
       '1|茶点|600',
@@ -109,7 +147,7 @@ const VARIANTS: Variant[] = [
   },
   {
     title: 'a dropped task, and a new name that repeats its budget in a label',
-    text: `## 一、主要工作\n4月召开茶话会，由马超负责，预算1200元\n4月开展安全宣传，由林娟负责\n${COSTS}`,
+    text: `## 一、主要工作\n4月召开茶话会，由马超负责，预算1200元\n4月开展安全宣传，由林娟负责\n## 二、经费预算\n1、茶点：600元\n2、奖杯：1300元\n合计：1900元`,
     theirs: [{ id: '茶话会', type: 'drop' }],
     ours: [rename('茶话会', '召开围棋赛，由马超负责', '围棋赛')],
     rows: { 茶话会: { kind: 'dropped' } },

@@ -88,8 +88,10 @@ const totalSumOf = (account: Account): TotalSum =>
  */
 function costWithTitle(account: Account, { dropped = [], goals, monthly }: Plan): Sum {
   const sum = sumOf(account)
-  const [entry, other] = dropped.filter(({ block }) => block === sum.block)
-  const quote = entry && !other && account.found.isLabelled ? entry.quote : ''
+  const before = account.line.blocks.find(({ id }) => id === sum.block)?.text.slice(0, sum.start) ?? ''
+  const own = account.found.isLabelled ? dropped.filter(({ block }) => block === sum.block) : []
+  const nearest = own.findLast((one) => before.includes(withoutLabelled(one.quote)))
+  const quote = (own.length === 1 ? own[0] : nearest)?.quote ?? ''
   // What follows the budget's label may be the next row.
   const tail = tailsIn(quote).find(({ fields }) => fields.some(({ name }) => name === 'budget'))
   const words = withoutLabelled(quote.slice(0, tail?.isBracketed ? tail.end : undefined))
