@@ -82,7 +82,7 @@ const VARIANTS: Variant[] = [
   },
   {
     title: 'a deleted task, and its move below another merged cell',
-    text: `## 一、月程安排${tableOf('序号|月份|工作内容', '1|3月|换届选举', '2|^|妇科普查', '3|4月|植树活动', '4|^|财务检查', '5|9月|登高比赛')}`,
+    text: `## 一、月程安排${tableOf('序号|月份|工作内容|负责人', '1|3月|开展换届选举|马超', '2|^|组织妇科普查|林娟', '3|4月|组织植树活动|', '4|^|开展财务检查|', '5|9月|举办登高比赛|')}`,
     theirs: [{ id: '妇科普查', type: 'delete' }],
     ours: [{ id: '妇科普查', type: 'move', month: 4 }],
     rows: { 妇科普查: null },
@@ -147,7 +147,7 @@ const VARIANTS: Variant[] = [
   },
   {
     title: 'a dropped task, and a new name that repeats its budget in a label',
-    text: `## 一、主要工作\n4月召开茶话会，由马超负责，预算1200元\n4月开展安全宣传，由林娟负责\n## 二、经费预算\n1、茶点：600元\n2、奖杯：1300元\n合计：1900元`,
+    text: '## 一、主要工作\n• 4月召开茶话会，由马超负责，预算1200元\n• 4月开展安全宣传，由林娟负责\n## 二、经费预算\n1、茶点：600元\n2、奖杯：1300元\n合计：1900元',
     theirs: [{ id: '茶话会', type: 'drop' }],
     ours: [rename('茶话会', '召开围棋赛，由马超负责', '围棋赛')],
     rows: { 茶话会: { kind: 'dropped' } },
