@@ -38,16 +38,13 @@ function carriedOver(copy: WorkingCopy): Answer[] {
     )
 }
 
-/** What tells a merge that a row was renamed, or was deleted from a cell or from among others in a paragraph. */
+/** What tells a merge that a row was renamed or deleted. */
 export function renameVerdicts(text: ReadText, operation: Operation): Verdicts {
   if (operation.type !== 'set' && operation.type !== 'delete') return {}
   const now = operation.type === 'delete' ? '' : operation.changes.what
   const entry = now === undefined || operation.entry.kind === 'cost' ? null : entryIn(text, operation.entry)
   const old = entry && readingOf(entry)?.title
-  if (!entry || !old || now === undefined) return {}
-  const alike = entriesOf(entry).filter(({ reading }) => kindOf(reading) === entry.kind)
-  const isTelling = now !== '' || entry.block.cell !== undefined || alike.length > 1
-  return isTelling ? { [renamedKey(old, withoutLabelled(now))]: 'right' } : {}
+  return old && now !== undefined ? { [renamedKey(old, withoutLabelled(now))]: 'right' } : {}
 }
 
 /** The former owners whom the text still names. */

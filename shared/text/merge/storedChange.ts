@@ -28,11 +28,11 @@ export type Place = z.infer<typeof Place>
 const TaskTime = z.object({ title: z.string(), from: z.string().nullable(), to: z.string().nullable() })
 export type TaskTime = z.infer<typeof TaskTime>
 
-/** What only the whole table or its Yjs ids showed about the tasks in a change's cells (tasksInCells.ts). */
+/** What only the whole table, Yjs ids or verdicts showed about the tasks in a change's cells or blocks (tasksInCells.ts). */
 const Tasks = z.object({
   /** Their titles that another cell had too. A task with any other title can be followed into another cell. */
   repeated: z.array(z.string()),
-  /** The titles that the change replaces. By its words alone, such a task may have been deleted and another added. */
+  /** The titles that the change replaces, or deletes (`to` is ''). Its words alone may not show which it does. */
   renamed: z.array(z.object({ from: z.string(), to: z.string() })),
   /** The one task in the row of its `cell`, if no other had that title. Among merged cells, a row that moves gets others. */
   row: z.object({ title: z.string(), column: z.int().nonnegative(), header: Id }).optional(),

@@ -14,7 +14,7 @@ import { knownText, withoutEntryMarks } from './knownText.ts'
 import { isSameTree, versionerFor } from './mergePlans.ts'
 import { RowMerge } from './rowMerge.ts'
 import { rowsIn } from './rows.ts'
-import { inTodaysCell, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
+import { canFollowTasks, inTodaysCell, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
 import { clashingTime } from './taskTimes.ts'
 import type { Version, Versioner } from './version.ts'
 
@@ -99,8 +99,7 @@ export function applyToPlan(stored: readonly Change[], current: Tree): PlanChang
   }
 
   const isContested = changes.some((change) => change.isContested)
-  // Words that are gone from a cell may be in another.
-  const isGone = words.outcome === 'missing' && changes.every(({ tasks }) => tasks === undefined)
+  const isGone = words.outcome === 'missing' && !changes.some(canFollowTasks)
   if (!('body' in words) && (!known || isContested || isGone)) return { ...words, forced: force() }
   const merge = new RowMerge(versioner, { base, ours, theirs: today }, [today])
   const { tree, conflicts, subjects, isReplayed } = merge.run(mergeWords())

@@ -4,16 +4,16 @@ import type { Verdicts } from '#shared/plan/verdicts.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
-import { idsOf, sameList, withoutSource } from '#shared/text/merge/node.ts'
+import { idsOf, ownText, sameList, withoutSource } from '#shared/text/merge/node.ts'
 import { type Body, firstIds, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { rightTotals } from '../costs/totals.ts'
 import { withDerived } from './derived.ts'
-import { follow, type Trail, trailOf } from './follow.ts'
+import { follow, isRenamedTo, type Trail, trailOf } from './follow.ts'
 import { differingCells, isTable } from './revert.ts'
 import { patchBetween } from './rowConflicts.ts'
 import { fieldsOf, hasSameValue, lineOf, type PlanRow, rowsIn, serialsIn } from './rows.ts'
-import { withTasks } from './tasksInCells.ts'
+import { withRenames, withTasks } from './tasksInCells.ts'
 import { withTimes } from './taskTimes.ts'
 import { blockIn, type Version, Versioner } from './version.ts'
 
@@ -102,6 +102,21 @@ const hasNewTimeLabel = (from: PlanRow, to: PlanRow): boolean =>
   differInTime(from, to) &&
   fieldsIn(blockIn(to.version).get(to.block)?.text ?? '').some(({ name }) => name === 'due')
 
+/** By their words, a new line that is like a renamed row's old title passes for that row, and the row for a new line. */
+function mistakenChanges({ followed }: Draft, changes: readonly Change[]): [edit: Change, added: Change][] {
+  return [...followed].flatMap(([old, row]) => {
+    const edit = changes.find(
+      ({ cell, from }) => cell === null && from.some((node) => hasId(node, [old.block])),
+    )
+    if (edit === undefined || !isRenamedTo(old, row)) return []
+    const words = blockIn(row.version).get(row.block)?.text
+    const added = changes.find(
+      ({ from, to }) => from.length === 0 && to.some((node) => ownText(node) === words),
+    )
+    return added ? [[edit, added]] : []
+  })
+}
+
 function groupsOf(draft: Draft, { candidates }: Trail, changes: readonly Change[]): Change[][] {
   // A task that may have been renamed on its way counts as moved.
   const pairs = [
@@ -115,6 +130,7 @@ function groupsOf(draft: Draft, { candidates }: Trail, changes: readonly Change[
   const moving = new Set(moves.flat())
   for (const ids of moves) for (const id of ids) sets.union(id, ids[0] ?? id)
   for (const change of changes) for (const id of cellsOf(change)) if (moving.has(id)) sets.union(change, id)
+  for (const [edit, added] of mistakenChanges(draft, changes)) sets.union(edit, added)
   for (const [id, own] of Map.groupBy(changes, blockOf)) {
     if (id === undefined) continue
     const isOne = own.length > 1 && (isRelisted(draft, id) || own.some((one) => misleads(draft, one)))
@@ -155,7 +171,8 @@ function joined(base: Body, group: readonly Change[]): Change | null {
 function divide(base: Body, wanted: Body, renames: Verdicts): Change[] {
   const first = changesBetween(base, wanted)
   const hasMoves = first.some(({ move }) => move.length > 0)
-  if (first.length < 2 && !hasMoves && first.every((change) => cellsOf(change).length === 0)) return first
+  const isProse = Object.keys(renames).length === 0 && first.every((change) => cellsOf(change).length === 0)
+  if (first.length < 2 && !hasMoves && isProse) return first
   const versioner = new Versioner('')
   const old = versioner.read({ front: {}, body: base })
   const now = { ...versioner.withBody(old, wanted), verdicts: renames }
@@ -165,7 +182,9 @@ function divide(base: Body, wanted: Body, renames: Verdicts): Change[] {
   const trail = trailOf(old, now)
   return groupsOf(draft, trail, withoutDerived(draft, changes))
     .flatMap((group) => (group.length > 1 && joined(base, group)) || group)
-    .map((change) => withTimes(withTasks(change, old, trail.certain), old, now, () => draft.followed))
+    .map((change) => withTasks(change, old, trail.certain))
+    .map((change) => withRenames(change, old, now, draft.followed))
+    .map((change) => withTimes(change, old, now, () => draft.followed))
 }
 
 /** A new item follows its month's items to another month. A single one may as well have left by itself, so it is not followed. */

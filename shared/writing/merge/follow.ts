@@ -117,13 +117,21 @@ const renamesIn = memoizeWeak(({ verdicts }: Version) => Object.keys(verdicts).f
 /** Whether the table gave a row this title in `side`. The title '' means that it deleted the row. */
 function isRenamed({ entry, version }: PlanRow, side: Version, title: string): boolean {
   const keys = renamesIn(side).filter((key) => !(key in version.verdicts))
-  return leadsTo(keys, entry?.title ?? '', title)
+  return keys.length > 0 && leadsTo(keys, entry?.title ?? '', title)
 }
 
+export const isDeleted = (old: PlanRow, side: Version): boolean => isRenamed(old, side, '')
+
 export const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
+  renamesIn(row.version).length > 0 &&
   [row.entry?.title ?? '', withoutLabelled(sentenceIn(row).words)].some(
     (title) => title !== '' && isRenamed(old, row.version, title),
   )
+
+/** Whether the table deleted `old`, or gave it the title of another row than this one. */
+const isOtherByVerdict = (old: PlanRow, row: PlanRow): boolean =>
+  isDeleted(old, row.version) ||
+  (!isRenamedTo(old, row) && rowsIn(row.version).some((other) => isRenamedTo(old, other)))
 
 type Evidence = (old: PlanRow, row: PlanRow, certain: Pairs) => boolean
 
@@ -131,7 +139,7 @@ type Evidence = (old: PlanRow, row: PlanRow, certain: Pairs) => boolean
 const ifNear =
   (shows: Evidence): Evidence =>
   (old, row, certain) =>
-    mayBecome(old, row) && !isRenamed(old, row.version, '') && shows(old, row, certain)
+    mayBecome(old, row) && !isDeleted(old, row.version) && shows(old, row, certain)
 
 const lettersOf = ({ cells }: PlanRow): string => cells.title.replace(/\P{L}/gu, '')
 
@@ -154,8 +162,9 @@ export function trailOf(base: Version, side: Version): Trail {
   const certain: Pairs = new Map()
   const guesses: Pairs = new Map()
   for (const [row, { old, by }] of matchRowsWithEvidence(rowsIn(base), rowsIn(side))) {
-    const isGuess = by !== 'title' && by !== 'order' && (by !== 'likeness' || isRenamed(old, side, ''))
-    const isDoubtful = old.kind !== row.kind || (isGuess && old.entry && [old, row].some(isShared))
+    const isLike = by !== 'title' && by !== 'order' && old.entry !== undefined
+    const isGuess = isLike && (isOtherByVerdict(old, row) || (by !== 'likeness' && [old, row].some(isShared)))
+    const isDoubtful = old.kind !== row.kind || isGuess
     ;(isDoubtful ? guesses : certain).set(old, row)
   }
   const taken = new Set(certain.values())
@@ -181,7 +190,7 @@ export function trailOf(base: Version, side: Version): Trail {
     2 * Number(guesses.get(old) === row) + Number(old.block === row.block)
   const candidatesOf = (old: PlanRow): PlanRow[] =>
     [...fresh].filter((row) => mayBecome(old, row)).sort((a, b) => rank(old, b) - rank(old, a))
-  const open = [...lost].filter((old) => old.entry && !isRenamed(old, side, ''))
+  const open = [...lost].filter((old) => old.entry && !isDeleted(old, side))
   return { certain, candidates: new Map(open.map((old) => [old, candidatesOf(old)])) }
 }
 

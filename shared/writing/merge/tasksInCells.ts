@@ -9,6 +9,7 @@ import { monthCellsOf } from '../monthRows.ts'
 import type { Operation } from '../operations.ts'
 import { WorkingCopy } from '../workingCopy.ts'
 import { write } from '../write.ts'
+import { isDeleted, isRenamedTo } from './follow.ts'
 import { blockIdsOf, isTable } from './revert.ts'
 import { lineOf, type PlanRow, rowsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
@@ -83,6 +84,28 @@ export function withTasks(change: Change, base: Version, followed?: ReadonlyMap<
     .filter(({ from, to }) => from !== to)
   return { ...change, tasks: { ...change.tasks, repeated, renamed, ...(row && { row }) } }
 }
+
+/** Outside a table, a change stores only what the task table says of the rows in its blocks. `wanted` has those verdicts. */
+export function withRenames(
+  change: Change,
+  base: Version,
+  wanted: Version,
+  followed: ReadonlyMap<PlanRow, PlanRow>,
+): Change {
+  if (storedCells(change).length > 0 || change.to.length === 0) return change
+  const blocks = new Set(change.from.flatMap(blockIdsOf))
+  const renamed = rowsIn(base).flatMap((old) => {
+    if (!blocks.has(old.block)) return []
+    const row = followed.get(old)
+    const isStored = row ? isRenamedTo(old, row) : isDeleted(old, wanted)
+    return isStored ? { from: titleOf(old), to: row ? titleOf(row) : '' } : []
+  })
+  return renamed.length > 0 ? { ...change, tasks: { repeated: [], renamed } } : change
+}
+
+/** Whether a change's words may be in another cell if they are gone from its own. */
+export const canFollowTasks = (change: Change): boolean =>
+  change.tasks !== undefined && storedCells(change).length > 0
 
 /** `known` is today's text with the changes' cells as they were, so it has a task twice if that has left them since. */
 export function withoutMovedTasks(

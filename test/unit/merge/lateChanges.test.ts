@@ -444,3 +444,39 @@ test('a suggested move and date keep each sum on its row after a colleague renam
     检查食堂卫生: [[7], 900],
   })
 })
+
+test('a suggested deletion and a new task in its place do not take over a colleague’s owner', () => {
+  const base = planWith(
+    '## 一、月程安排\n5月：\n举办茶艺课（预算：300元）；\n举办书画展；\n检查食堂卫生。\n9月：\n看望退休教师。',
+    '书画展',
+    '食堂卫生',
+  )
+  const suggested = [addItem('义卖', '书画展', 5), remove('书画展'), move('食堂卫生', 11)]
+  const { outcomes, lines } = accepted(base, [set('书画展', 'owners', '马超')], suggested)
+  expect(outcomes).toContain('changed')
+  expect(lines).toContain('举办书画展（负责人：马超）；')
+})
+
+test('a suggested name and a new line like the old name leave a colleague’s budget on the renamed task', () => {
+  const base = planWith(
+    '## Schedule\nMay\n• Paint the hut\n• Hold a fire drill\nJuly\n• Visit the mill',
+    'fire',
+  )
+  const suggested: Edit[] = [
+    { id: 'fire', type: 'rename', words: 'Hold the summer picnic', word: 'picnic' },
+    { id: 'rescue', type: 'add', kind: 'monthlyItem', words: 'Hold a rescue drill', near: 'fire', month: 5 },
+  ]
+  expect(accepted(base, [set('fire', 'budget', '£60')], suggested).lines).toEqual(
+    expect.arrayContaining([
+      expect.stringMatching(/picnic \(Budget: £60\)$/u),
+      expect.stringMatching(/rescue drill$/u),
+    ]),
+  )
+})
+
+test('a suggested title asks first after a colleague’s, although they change different words', () => {
+  const base = planWith('## 一、主要工作\n每月召开一次安全例会，通报情况。', '安全')
+  const titled = (words: string, word: string): Edit[] => [{ id: '安全', type: 'rename', words, word }]
+  const theirs = titled('每月召开一次安全交流会', '交流会')
+  expect(accepted(base, theirs, titled('每月召开一次安全例会和演练', '演练')).outcomes).toEqual(['changed'])
+})
