@@ -11,8 +11,8 @@ import {
   verdictKey,
   type Verdicts,
 } from '#shared/plan/verdicts.ts'
-import { kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
-import { entriesOf, entryIn, readingOf } from './fields/entry.ts'
+import type { Reading } from '#shared/reading/reader/fields/spans.ts'
+import { entryIn, readingOf } from './fields/entry.ts'
 import type { Operation } from './operations.ts'
 import type { Answer, ReadText, WorkingCopy } from './workingCopy.ts'
 

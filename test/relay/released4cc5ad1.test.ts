@@ -44,6 +44,9 @@ const releasedChair = async (file?: string): Promise<Person> =>
 const rowsOf = (items: Plan['monthly']) =>
   items.map(({ task, owners, amount }) => [task, owners, amount?.value])
 
+const sumsOf = ({ costs = [], budget }: Plan) =>
+  [costs, budget?.leftOut ?? []].map((sums) => sums.map(({ title }) => title))
+
 async function expectSameContent(chair: Person): Promise<void> {
   for (const [path, response] of Object.entries<object>(expected.responses)) {
     const wanted = path.endsWith('/baseline') ? { ...response, reading: READING } : response
@@ -105,8 +108,6 @@ test('[O5] the drafts of 4cc5ad1 keep their decisions, scoped labels and open co
 test('[O5] a plan that 4cc5ad1 adopted keeps a cost’s title and a 小计 that a draft now reads differently', async () => {
   const { plan, chair: session, responses, csv, progress } = releasedJson('4cc5ad1', 'corrected.json')
   const chair = new Person(await startOnReleased('4cc5ad1', 'corrected.sqlite'), session.cookie, session.me)
-  const sumsOf = ({ costs = [], budget }: Plan) =>
-    [costs, budget?.leftOut ?? []].map((sums) => sums.map(({ title }) => title))
   const asDraft = readText(blocksOfDoc(await storedDoc(chair.server, plan))).plan
   expect(sumsOf(asDraft)).toEqual([['看望退休教师，预算300元'], ['看望退休教师', '茶点', '奖杯']])
 

@@ -97,14 +97,15 @@ function haveRivalWords(old: string, ours: string, theirs: string): boolean {
   return own.some((a) => others.some((b) => adjoin(a, b) && a.insert !== b.insert))
 }
 
+const rowsWithin = (row: PlanRow): PlanRow[] =>
+  rowsIn(row.version).filter(
+    (one) => one === row || (one.block === row.block && sentenceIn(row).words.includes(one.cells.title)),
+  )
+
 /** In the table a title is one field, whichever of its words each side changed. That also holds for a goal inside an item. */
 function isRenamedTwice({ base, ours, theirs }: Versions<PlanRow>): boolean {
-  const within = (row: PlanRow): PlanRow[] =>
-    rowsIn(row.version).filter(
-      (one) => one === row || (one.block === row.block && sentenceIn(row).words.includes(one.cells.title)),
-    )
-  return within(base).some((old) =>
-    [ours, theirs].every((side) => within(side).some((row) => isRenamedTo(old, row))),
+  return rowsWithin(base).some((old) =>
+    [ours, theirs].every((side) => rowsWithin(side).some((row) => isRenamedTo(old, row))),
   )
 }
 

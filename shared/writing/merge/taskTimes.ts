@@ -56,12 +56,13 @@ export function withTimes(
   return { ...change, tasks: { ...tasks, times, isTimeCell } }
 }
 
+const isKnown = (time: string, { from, to }: TaskTime): boolean => time === from || time === to
+
 /** A time that a colleague gave a task, and that the change would override, not reach, or pass on to another task. */
 export function clashingTime({ cell, tasks }: Change, today: Version, result: Version): string | undefined {
   const { times, isTimeCell, repeated = [] } = tasks ?? {}
   if (cell === null || times === undefined) return undefined
   const byTitle = Map.groupBy(rowsIn(today), ({ cells }) => cells.title)
-  const isKnown = (time: string, { from, to }: TaskTime): boolean => time === from || time === to
 
   for (const one of isTimeCell ? times : []) {
     const [task, other] = repeated.includes(one.title) ? [] : (byTitle.get(one.title) ?? [])

@@ -117,11 +117,12 @@ function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs
 const moves = (version: Version, id: string, fields: readonly Field[]): boolean =>
   editsOf(version, id).some((edit) => fieldsOf(edit).some((field) => fields.includes(field)))
 
+const listOf = ({ view }: Version, one: string): string =>
+  `${view.get(one)?.values.kind} ${view.get(one)?.months?.join()}`
+
 /** Whether a new row's neighbours changed places in `other`. Its text cannot show to which of them the row was moved. */
 function isTorn(id: string, side: Version, other: Version): boolean {
   if (!editsOf(side, id).some(({ type }) => type === 'add')) return false
-  const listOf = ({ view }: Version, one: string): string =>
-    `${view.get(one)?.values.kind} ${view.get(one)?.months?.join()}`
   const ids = [...side.view.keys()].filter((one) => one === id || listOf(other, one) === listOf(side, id))
   const [above, below] = [ids[ids.indexOf(id) - 1], ids[ids.indexOf(id) + 1]]
   return above !== undefined && below !== undefined && comesBefore(other.view, below, above)

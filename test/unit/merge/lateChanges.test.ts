@@ -474,9 +474,10 @@ test('a suggested name and a new line like the old name leave a colleague’s bu
   )
 })
 
+const titled = (words: string, word: string): Edit[] => [{ id: '安全', type: 'rename', words, word }]
+
 test('a suggested title asks first after a colleague’s, although they change different words', () => {
   const base = planWith('## 一、主要工作\n每月召开一次安全例会，通报情况。', '安全')
-  const titled = (words: string, word: string): Edit[] => [{ id: '安全', type: 'rename', words, word }]
   const theirs = titled('每月召开一次安全交流会', '交流会')
   expect(accepted(base, theirs, titled('每月召开一次安全例会和演练', '演练')).outcomes).toEqual(['changed'])
 })

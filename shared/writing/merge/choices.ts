@@ -1,0 +1,100 @@
+/** Writes, for each contested row or field, the text that choosing our version is to give. */
+import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
+import { canReplay, coverOf, isRight, type Merge } from './covers.ts'
+import { findDeviations, hasOtherFaults } from './deviations.ts'
+import { idsOfRow } from './disputes.ts'
+import { follow } from './follow.ts'
+import { locate } from './locate.ts'
+import { replay } from './replay.ts'
+import { revert, revertedIds } from './revert.ts'
+import { patchBetween, rowConflict } from './rowConflicts.ts'
+import { hasValueInSentence } from './rowEdits.ts'
+import { hasOnlyFields, hasSentence } from './rows.ts'
+import { withTimes } from './taskTimes.ts'
+import { blockIn, type Version } from './version.ts'
+import { type Contested, type Wanted, withOurs } from './wanted.ts'
+
+type Start = { start: Version; rows: Wanted[] }
+
+/** A text with our words in a row's lines, and the rows to write again there. */
+function withOurLines(merge: Merge, version: Version, wanted: Wanted): Start & { ids: Set<string> } {
+  const own = coverOf(merge, { ids: new Set(idsOfRow(wanted)) }, 'ours').ids
+  const { ids, rows } = coverOf(
+    merge,
+    { ids: revertedIds(version.tree.body, merge.versions.ours.tree.body, own) },
+    'ours',
+  )
+  // The base has the rows that only we deleted, which would otherwise be added somewhere else.
+  const lacksRow = wanted.base && rows.some((row) => row !== wanted && row.base && row.model && !row.ours)
+  const body = revert(version.tree.body, merge.versions[lacksRow ? 'base' : 'ours'].tree.body, ids)
+  return { start: merge.versioner.withBody(version, body), rows, ids }
+}
+
+/** The texts in which our version of a contest may be written, the best first. */
+function* startsOf(merge: Merge, version: Version, wanted: Wanted, contested: Contested): Generator<Start> {
+  const line = { ids: new Set(idsOfRow(wanted)) }
+  const ourLines = (): ReturnType<typeof withOurLines>[] =>
+    canReplay(merge, line, 'theirs') ? [withOurLines(merge, version, wanted)] : []
+  const inPlace = { start: version, rows: [wanted] }
+  const { ours } = wanted
+  if (!ours || !(contested === 'row' || hasValueInSentence(wanted, contested))) {
+    yield inPlace
+    // Deleting a row that they gave a label would take the words before that label along.
+    yield* ourLines()
+    return
+  }
+  // A row or a value comes back in the words and the place that it has in our text. Among merged cells that would
+  // rewrite the whole table, which the next choice there could not follow.
+  const own = ourLines()
+  const isAddable = own.some(({ ids }) => ids.size > line.ids.size) && hasOnlyFields(ours)
+  yield* isAddable ? [inPlace, ...own] : [...own, inPlace]
+}
+
+/** The text if our version wins one contest; undefined if that cannot be written. */
+function chosenText(
+  merge: Merge,
+  version: Version,
+  wanted: Wanted,
+  contested: Contested,
+): Version | undefined {
+  const flipped = withOurs(wanted, contested)
+  const all = merge.all.with(merge.all.indexOf(wanted), flipped)
+  for (const { start, rows } of startsOf(merge, version, wanted, contested)) {
+    const scope = new Set(rows.map((row) => (row === wanted ? flipped : row)))
+    const result = replay(merge.versioner, start, all, scope, {
+      keepsOrder: start === version && contested !== 'due',
+    })
+    const known = [...scope, ...findDeviations(merge.all, version).map((one) => one.wanted)]
+    if (isRight(merge, result, all, scope) && !hasOtherFaults(all, result, known)) return result
+  }
+  return undefined
+}
+
+/** The conflicts of these rows; undefined if one of them cannot be offered. */
+export function contestsOf(
+  merge: Merge,
+  version: Version,
+  rows: readonly Wanted[],
+): [Conflict, Contested][] | undefined {
+  const contests: [Conflict, Contested][] = []
+  const choices: Version[] = []
+  // An item's words may be contested only because a goal among them is, so they come last.
+  const open = rows
+    .flatMap((wanted) => wanted.contested.map((contested) => ({ wanted, contested })))
+    .sort((a, b) => Number(a.contested === 'what') - Number(b.contested === 'what'))
+  for (const { wanted, contested } of open) {
+    const hasOurWords = (text: Version): boolean => !!wanted.ours && hasSentence(text, wanted.ours)
+    if (contested === 'what' && !hasOurWords(version) && choices.some(hasOurWords)) continue
+    const row = locate(merge.all, version).get(wanted)
+    // The writer would add their row anew, outside the paragraph in which they kept it.
+    const home = wanted.model && blockIn(wanted.model.version).get(wanted.model.block)
+    if (contested === 'row' && home && !home.cell && home.id !== row?.block) return undefined
+    const chosen = chosenText(merge, version, wanted, contested)
+    const patch = chosen && patchBetween(version.tree.body, chosen.tree.body)
+    if (!patch) return undefined
+    const timed = withTimes(patch, version, chosen, () => follow(version, chosen))
+    if (contested === 'row') choices.push(chosen)
+    contests.push([rowConflict(wanted, contested, row, timed), contested])
+  }
+  return contests
+}

@@ -1,0 +1,55 @@
+/** What redoing one side's edits of a dispute covers, whether that can be done, and whether it came out right. */
+import { opposite, type Side, type Versions } from '#shared/text/merge/node.ts'
+import { findDeviations } from './deviations.ts'
+import { type Dispute, idsOfRow } from './disputes.ts'
+import { keepsProse } from './keepsProse.ts'
+import { revertedIds } from './revert.ts'
+import { areTableEdits } from './tableEdits.ts'
+import { blockIn, type Version, type Versioner } from './version.ts'
+import type { Wanted } from './wanted.ts'
+
+export type Merge = { versioner: Versioner; versions: Versions<Version>; all: readonly Wanted[] }
+
+type Cover = { ids: Set<string>; rows: Wanted[] }
+
+/** What taking a side's edits of a dispute back covers. That may be a whole table. */
+export function coverOf(merge: Merge, { ids: own }: Pick<Dispute, 'ids'>, side: Side): Cover {
+  const ids = revertedIds(merge.versions[side].tree.body, merge.versions.base.tree.body, own)
+  return { ids, rows: merge.all.filter((wanted) => idsOfRow(wanted).some((id) => ids.has(id))) }
+}
+
+export function hasTableEdits(merge: Merge, cover: Cover, name: Side, exactly = false): boolean {
+  const { base, [name]: side } = merge.versions
+  return areTableEdits(merge.versioner, { base, side, name }, merge.all, cover, { exactly })
+}
+
+/** Deleting a row's line again would take along whatever else the other side wrote there, such as a remark. */
+export function canReplay(merge: Merge, dispute: Pick<Dispute, 'ids'>, name: Side): boolean {
+  const cover = coverOf(merge, dispute, name)
+  const blocks = blockIn(merge.versions[name])
+  const deletesLine = cover.rows.some(
+    ({ base, model, [name]: own }) =>
+      base &&
+      !model &&
+      !own &&
+      !blocks.has(base.block) &&
+      !cover.rows.some((other) => other.model?.block === base.block),
+  )
+  return (
+    hasTableEdits(merge, cover, name) &&
+    (!deletesLine || hasTableEdits(merge, coverOf(merge, dispute, opposite(name)), opposite(name)))
+  )
+}
+
+/** The writer may word a sentence differently, so only the rows and their values count. */
+export function isRight(
+  merge: Merge,
+  version: Version,
+  all: readonly Wanted[],
+  scope: ReadonlySet<Wanted>,
+): boolean {
+  return (
+    !findDeviations(all, version).some(({ wanted, what }) => scope.has(wanted) && what !== 'wording') &&
+    keepsProse(merge.versions, version, new Set([...scope].flatMap(idsOfRow)))
+  )
+}
