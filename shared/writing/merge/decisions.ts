@@ -89,7 +89,10 @@ function entryVerdicts(all: readonly Wanted[], merged: Version): Verdicts {
         verdictOf(one, keyOf),
       )
       // Editing a row confirms it, which counts less than a colleague's dropping it.
-      const isDropped = ours === 'wrong' && ours !== base && isTouched(wanted.base, wanted.theirs)
+      const isDropped =
+        ours === 'wrong' &&
+        ours !== base &&
+        [wanted.ours, wanted.theirs].some((one) => isTouched(wanted.base, one))
       const verdict = isDropped ? ours : changed({ base, ours, theirs })
       if (verdict) verdicts[keyOf(row.entry)] = verdict
     }

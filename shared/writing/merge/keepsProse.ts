@@ -29,6 +29,19 @@ function newLetters(texts: Versions<string>, text: string): number {
   return sum(Array.from(new Set(lettersOf(text)), (letter) => Math.max(0, own(letter) - most(letter))))
 }
 
+/** A shorter figure may be a task's number. */
+const figuresOf = (text: string): string[] => text.match(/\d{3,}/gu) ?? []
+const countIn = (words: string, figure: string): number =>
+  figuresOf(words).filter((one) => one === figure).length
+
+/** Whether a figure is there more often than both sides together have it. */
+function repeatsFigure(texts: Versions<string>, text: string): boolean {
+  return figuresOf(text).some((figure) => {
+    const { base, ours, theirs } = mapVersions(texts, (words) => countIn(words, figure))
+    return countIn(text, figure) > Math.max(1, ours, theirs, ours + theirs - base)
+  })
+}
+
 /** Whether these blocks have no words that neither side wrote, and the text has their clauses that both sides kept. */
 export function keepsProse(versions: Versions<Version>, version: Version, ids: ReadonlySet<string>): boolean {
   const [texts, text] = [
@@ -41,6 +54,7 @@ export function keepsProse(versions: Versions<Version>, version: Version, ids: R
     lettersOf(text).includes(clause) ||
     version.text.blocks.some((block) => lettersOf(withoutLabelled(block.text)).includes(clause))
   return (
+    !repeatsFigure(texts, text) &&
     newLetters(texts, text) <= MAX_NEW_LETTERS &&
     base.every(
       (one) => one.length < MIN_CLAUSE || !ours.includes(one) || !theirs.includes(one) || isKept(one),

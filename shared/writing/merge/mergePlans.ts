@@ -1,14 +1,12 @@
 /** The merge of a plan, for every caller: first its words, and then its rows. See docs/develop/merging.md. */
 import { hashOf } from '#shared/plan/hash.ts'
-import { bareWords } from '#shared/plan/similarity.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { changedKeys, mapVersions, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
-import type { Body } from '#shared/text/merge/outline.ts'
+import { changedKeys, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import type { ReadText } from '../workingCopy.ts'
+import { readVersions } from './replacements.ts'
 import { type Merged, RowMerge } from './rowMerge.ts'
-import { rowsIn } from './rows.ts'
-import { type Version, Versioner } from './version.ts'
+import { Versioner } from './version.ts'
 
 const seedOf = (trees: readonly Tree[]): string =>
   trees.map(({ body }) => hashOf(body.map((node) => String(node.attrs['id']) + textOf(node)).join())).join()
@@ -17,25 +15,6 @@ export const versionerFor = (...trees: Tree[]): Versioner => new Versioner(seedO
 
 export const isSameTree = (a: Tree, b: Tree): boolean =>
   changedKeys(a.front, b.front).length === 0 && sameList(a.body, b.body, sameNode)
-
-/**
- * A year that one side replaced throughout is no edit of a row, nor is punctuation in another width. Other replaced
- * punctuation may only be that of moved fields.
- */
-const withReplacedWords = (body: Body, replaced: Body): Body =>
-  replaced.map((node, index) => {
-    const old = body[index] ?? node
-    if (old === node) return old
-    const [before, after] = [textOf(old), textOf(node)]
-    const isConverted = before !== after && before.normalize('NFKC') === after.normalize('NFKC')
-    return bareWords(before) === bareWords(after) && !isConverted ? old : node
-  })
-
-/** Giving two rows the same new month or owner looks like a replacement throughout, but edits those rows. */
-const valuesIn = (version: Version): string =>
-  rowsIn(version)
-    .map(({ cells }) => `${cells.time.replace(/\d{4}/gu, '')} ${cells.owners}`)
-    .join()
 
 /** A side's unchanged blocks as the base's objects, so that whatever is memoized for one version serves all three. */
 function withNodesOf(base: Tree, side: Tree): Tree {
@@ -54,13 +33,6 @@ export function mergePlans(base: Tree, own: Tree, others: Tree, known?: ReadText
   if (isSameTree(base, ours) || isSameTree(base, theirs))
     return { ...words, subjects: new Map(), isReplayed: false }
   const versioner = new Versioner(seedOf([ours, theirs]), known)
-  const trees = { base, ours, theirs }
-  const read = (name: keyof typeof trees): Version =>
-    versioner.read({ ...trees[name], body: withReplacedWords(trees[name].body, bodies[name]) })
-  const replaced = { base: read('base'), ours: read('ours'), theirs: read('theirs') }
-  const isEdit =
-    !sameList(replaced.base.tree.body, base.body) &&
-    valuesIn(replaced.base) !== valuesIn(versioner.read(base))
-  const versions = isEdit ? mapVersions(trees, versioner.read) : replaced
+  const versions = readVersions(versioner, { base, ours, theirs }, bodies)
   return new RowMerge(versioner, versions).run(words)
 }

@@ -73,6 +73,32 @@ const ledger = (...rows: string[]): string => `## 一、经费预算${tableOf('�
 
 const VARIANTS: Variant[] = [
   {
+    title: 'a dropped task, and two swaps that look like words replaced throughout',
+    text: '## Schedule\nRun a stamp club in May (Owner: Ann Lee; Budget: £26). Organise a tombola in May (Owner: Bob Fox; Budget: £23). Hold a dance in May.\nVisit the mill in June.\nRun a bird count in July (Owner: Ann Lee; Budget: £28). Organise a disco in July (Owner: Ann Lee; Budget: £20).',
+    theirs: [reorder('tombola', 'before', 'stamp'), reorder('bird', 'after', 'disco')],
+    ours: [{ id: 'bird', type: 'drop' }],
+    rows: { bird: { kind: 'dropped' }, disco: { budget: '20' }, tombola: { budget: '23' } },
+  },
+  {
+    title: 'a task that is dated and dropped, and only confirmed by the other member',
+    text: '## 一、主要工作\n3月组织植树活动，由马超负责。4月举办歌会。',
+    theirs: [set('植树活动', 'status', '')],
+    ours: [set('植树活动', 'time', '11月8日'), { id: '植树活动', type: 'drop' }],
+    rows: { 植树活动: { kind: 'dropped' } },
+  },
+  {
+    title: 'a cost’s new name, which must not repeat its sum, and two times',
+    text: '## 一、主要工作\n• 3月开展安全宣传\n• 9月举办合唱比赛，由马超负责，预算700元',
+    theirs: [set('合唱比赛', 'time', '')],
+    ours: [
+      { id: '合唱比赛', type: 'move', month: 6 },
+      { id: '合唱比赛', type: 'makeCost' },
+      rename('合唱比赛', '6月举办合唱比赛和联欢，由马超负责', '联欢'),
+    ],
+    rows: { 合唱比赛: { kind: 'cost', budget: '700' } },
+    mine: { 合唱比赛: { kind: 'cost', budget: '700' } },
+  },
+  {
     title: 'one new month for two tasks, of which one is deleted',
     text: '## Schedule\nHold a disco in May (Owner: Ann). Visit the mill in May (Owner: Bob). Paint the hut in May.',
     theirs: [{ id: 'mill', type: 'delete' }],
