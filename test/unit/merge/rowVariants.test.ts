@@ -74,10 +74,10 @@ const ledger = (...rows: string[]): string => `## 一、经费预算${tableOf('�
 const VARIANTS: Variant[] = [
   {
     title: 'a dropped task, and two swaps that look like words replaced throughout',
-    text: '## Schedule\nRun a stamp club in May (Owner: Ann Lee; Budget: £26). Organise a tombola in May (Owner: Bob Fox; Budget: £23). Hold a dance in May.\nVisit the mill in June.\nRun a bird count in July (Owner: Ann Lee; Budget: £28). Organise a disco in July (Owner: Ann Lee; Budget: £20).',
+    text: '## Schedule\nRun a stamp club in May (Owner: Ann Lee; Budget: £260). Organise a tombola in May (Owner: Bob Fox; Budget: £230).\nRun a bird count in July (Budget: £280). Organise a disco in July (Owner: Ann Lee; Budget: £20).',
     theirs: [reorder('tombola', 'before', 'stamp'), reorder('bird', 'after', 'disco')],
     ours: [{ id: 'bird', type: 'drop' }],
-    rows: { bird: { kind: 'dropped' }, disco: { budget: '20' }, tombola: { budget: '23' } },
+    rows: { bird: { kind: 'dropped' }, disco: { budget: '20' }, tombola: { budget: '230' } },
   },
   {
     title: 'a task that is dated and dropped, and only confirmed by the other member',
