@@ -143,11 +143,15 @@ const ifNear =
 
 const lettersOf = ({ cells }: PlanRow): string => cells.title.replace(/\P{L}/gu, '')
 
+const hasSameGist = (old: PlanRow, row: PlanRow): boolean =>
+  sentenceIn(old).gist !== '' && sentenceIn(old).gist === sentenceIn(row).gist
+
 /** What shows that a row with another title is `old`, from the surest. An owner does not, as she has many tasks. */
 const EVIDENCE: Evidence[] = [
   isRenamedTo,
   sharing(wordsOf),
   (old, row) => lettersOf(old) !== '' && lettersOf(old) === lettersOf(row),
+  (old, row) => old.block === row.block && hasSameGist(old, row),
   ifNear((old, row) => lettersOf(old) !== '' && lettersOf(row).includes(lettersOf(old))),
   ifNear((old, row) => old.cells.budget !== '' && old.cells.budget === row.cells.budget),
   ifNear((old, row) => !layoutOf(old) && old.cells.time !== '' && old.cells.time === row.cells.time),

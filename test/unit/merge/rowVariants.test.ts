@@ -73,6 +73,26 @@ const ledger = (...rows: string[]): string => `## 一、经费预算${tableOf('�
 
 const VARIANTS: Variant[] = [
   {
+    title: 'a deleted goal’s budget, and a first cost under a heading with the word of its label',
+    text: '## 一、工作目标\n1、建成母婴室2间（预算：600元），发展志愿者15名（预算：900元）。\n2、培训班组长60人。\n## 二、工作要求\n认真落实。',
+    theirs: [{ id: '志愿者', type: 'delete' }, set('母婴室', 'budget', '850元')],
+    ours: [
+      { id: '母婴室', type: 'delete' },
+      addCost('音响', '班组长', '250元'),
+      { id: '志愿者', type: 'delete' },
+    ],
+    rows: { 母婴室: { budget: '850' }, 志愿者: null, 音响: { kind: 'cost' } },
+    mine: { 母婴室: null, 志愿者: null, 音响: { kind: 'cost' } },
+  },
+  {
+    title: 'a paragraph’s last task, deleted and changed, and a first cost below it',
+    text: '## 一、主要工作\n4月组织植树活动，8月看望退休教师（负责人：马超）。',
+    theirs: [set('退休教师', 'time', '10月')],
+    ours: [addCost('音响', '植树活动', '250元'), { id: '退休教师', type: 'delete' }],
+    rows: { 退休教师: { time: '10月' }, 音响: { kind: 'cost' } },
+    mine: { 退休教师: null, 音响: { kind: 'cost' } },
+  },
+  {
     title: 'a dropped task, and two swaps that look like words replaced throughout',
     text: '## Schedule\nRun a stamp club in May (Owner: Ann Lee; Budget: £260). Organise a tombola in May (Owner: Bob Fox; Budget: £230).\nRun a bird count in July (Budget: £280). Organise a disco in July (Owner: Ann Lee; Budget: £20).',
     theirs: [reorder('tombola', 'before', 'stamp'), reorder('bird', 'after', 'disco')],

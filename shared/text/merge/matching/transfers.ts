@@ -3,6 +3,7 @@
  * that merely resembles a deleted one, and then a colleague's edit must not follow it.
  */
 import { addTo, at } from '../node.ts'
+import { isHeading } from '../outline.ts'
 import { baseLineOf, isBoundary, type Line, type Token, weightOf } from '../tokens.ts'
 import { areValues, isValue } from './values.ts'
 
@@ -138,13 +139,14 @@ export function pairByText(side: readonly Line[]): void {
   }
 }
 
-/** A new block right behind one that lost its ending is that ending, split off and rewritten. */
+/** A new block right behind one that lost its ending is that ending, split off and rewritten. A heading behind other text is not. */
 export function setOrigins(side: readonly Line[]): void {
   const survivors = survivorsOf(side)
   let lostEnding: Token | undefined
   for (const line of side) {
     const matched = line.tokens.map(({ base }) => base).filter((base) => base !== null)
-    line.origin = matched[0] ?? (line.tokens.length > 1 ? lostEnding : undefined)
+    const isNewSection = isHeading(line.node) && lostEnding?.line.node.type !== line.node.type
+    line.origin = matched[0] ?? (line.tokens.length > 1 && !isNewSection ? lostEnding : undefined)
     const last = matched.length > 1 ? matched.at(-1) : undefined
     const rest = last?.line.tokens.slice(last.line.tokens.indexOf(last) + 1) ?? []
     lostEnding = rest.some((token) => survivors.has(token)) ? undefined : rest.at(-1)

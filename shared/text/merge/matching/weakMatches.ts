@@ -54,6 +54,12 @@ function edgeWordsOf(line: Line): Token[][] {
   return [4, 3, 2, 1].flatMap((length) => [tokens.slice(0, length), tokens.slice(-length)])
 }
 
+/** The 预算 of a deleted 预算：700元 has not moved into a new heading 经费预算. */
+function isLabel(word: readonly Token[]): boolean {
+  const last = at(word, word.length - 1)
+  return /^[:：]/u.test(last.line.tokens[last.line.tokens.indexOf(last) + 1]?.text ?? '')
+}
+
 function linkDoubtful(word: readonly Token[], copy: readonly Token[]): void {
   for (const [index, token] of copy.entries()) {
     token.base = at(word, index)
@@ -69,7 +75,9 @@ function linkDoubtful(word: readonly Token[], copy: readonly Token[]): void {
 export function matchMovedWords(base: readonly Line[], side: readonly Line[], other: readonly Line[]): void {
   const survivors = survivorsOf([...side, ...other])
   const removed = new Map(
-    phrasesOf(base, (token) => !survivors.has(token)).map((word) => [keyOf(word), word]),
+    phrasesOf(base, (token) => !survivors.has(token))
+      .filter((word) => !isLabel(word))
+      .map((word) => [keyOf(word), word]),
   )
   const replaced = replacedBy(side)
   for (const line of side.filter(hasUnmatched)) {
