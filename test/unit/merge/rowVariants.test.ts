@@ -86,7 +86,7 @@ const VARIANTS: Variant[] = [
   },
   {
     title: 'a paragraph’s last task, deleted and changed, and a first cost below it',
-    text: '## 一、主要工作\n4月组织植树活动，8月看望退休教师（负责人：马超）。',
+    text: '## 一、主要工作\n4月组织植树活动。8月看望退休教师。',
     theirs: [set('退休教师', 'time', '10月')],
     ours: [addCost('音响', '植树活动', '250元'), { id: '退休教师', type: 'delete' }],
     rows: { 退休教师: { time: '10月' }, 音响: { kind: 'cost' } },
