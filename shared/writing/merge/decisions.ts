@@ -132,7 +132,8 @@ function rolesIn(
     const [[from], [to]] = [before, after]
     if (from && to && before.length + after.length === 2) pairs.set(to, from)
   }
-  const settled = new Set([...gone, ...pairs.values()])
+  const heirs = new Map(Array.from(pairs, ([now, old]) => [old, now]))
+  const settled = new Set([...gone, ...heirs.keys()])
   // A sum's title may have the words of the rows before it, or be only a label, so alone it does not outweigh the rows.
   const mayBeOne = (old: PlacedSum, now: PlacedSum): boolean => {
     const [before, after] = [owners.get(old), owners.get(now)]
@@ -145,7 +146,13 @@ function rolesIn(
   const decided = [...pairs].filter(([, { sum }]) =>
     Object.keys(sumVerdicts(sum, null)).some((key) => key in verdicts),
   )
-  return new Map(decided.map(([now, { sum }]) => [now, decidedRole(sum, verdicts) ?? null]))
+  // A label's sum takes the decision over. The replaced sum stays in the sentence, and must not count beside it.
+  return new Map(
+    decided.map(([now, old]) => {
+      const role = decidedRole(old.sum, verdicts) ?? null
+      return [now, role === 'counted' && (heirs.get(old) ?? now) !== now ? 'leftOut' : role]
+    }),
+  )
 }
 
 /** One conflict for a sum. It is that of the verdict which gives our role, and choosing it withdraws the others. */

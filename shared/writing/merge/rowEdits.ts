@@ -51,10 +51,15 @@ export const isReworded = (base: PlanRow, row: PlanRow): boolean =>
 export const hasOtherValue = (base: PlanRow | undefined, row: PlanRow, field: FieldName): boolean =>
   base === undefined || !hasSameValue(base, row, field)
 
-/** A month's heading changes the rows below it, but that is no edit of theirs. A move below another merged cell is one. */
+/**
+ * A month's heading changes the rows below it, but that is no edit of theirs. A move below another merged cell is one.
+ * A time is compared by its words, since 5月第二周 and 5月第三周 have one value.
+ */
 export const isEdited = (base: PlanRow, row: PlanRow, isDerived: boolean): boolean =>
   (isTouched(base, row) || base.block !== row.block) &&
-  (isReworded(base, row) || (!isDerived && fieldsOf(row).some((field) => hasOtherValue(base, row, field))))
+  (isReworded(base, row) ||
+    base.cells.time !== row.cells.time ||
+    (!isDerived && fieldsOf(row).some((field) => hasOtherValue(base, row, field))))
 
 /** The sides that reworded a row. */
 export const rewordersOf = ({ base, ...sides }: Versions<PlanRow | undefined>): Side[] =>

@@ -82,13 +82,6 @@ function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs
   // Typing a budget counts it, which may go against the other member's decision.
   const isRecounted =
     differ.includes('counted') && !differ.includes('budget') && !(decides(ours) && decides(theirs))
-  // A rate stays in the sentence beside a new budget, so counting it makes it a cost with the row's name.
-  const keepsRate = (side: Version, changes: Values): boolean =>
-    'budget' in changes &&
-    old.values.counted === 'open' &&
-    side.text.blocks.some(({ text }) => /每人.*\d+元（/u.test(text))
-  if ((decides(ours) && keepsRate(theirs, other)) || (decides(theirs) && keepsRate(ours, mine)))
-    expected.unjudged.add(`${id} #2`)
   // A row that had no sum when it was dropped is no task for either member, and the other one counts its new sum.
   const isDroppedBare = (side: Version): boolean =>
     side.view.get(id)?.values.kind === 'dropped' && old.values.budget === '' && !moves(side, id, ['budget'])

@@ -73,6 +73,21 @@ const ledger = (...rows: string[]): string => `## 一、经费预算${tableOf('�
 
 const VARIANTS: Variant[] = [
   {
+    title: 'a rate that is counted, and replaced by a budget',
+    text: '## 一、主要工作\n11月举办拔河比赛，每人补贴40元。',
+    theirs: [{ id: '拔河', type: 'count' }],
+    ours: [set('拔河', 'budget', '1800元')],
+    rows: { 拔河: { kind: 'monthlyItem', budget: '1800', counted: 'yes' }, '拔河 #2': null },
+  },
+  {
+    title: 'a task that gets another week of its month, and is deleted',
+    text: '## 一、主要工作\n5月第二周举办合唱比赛。\n9月看望退休教师。',
+    theirs: [set('合唱', 'time', '5月第三周')],
+    ours: [{ id: '合唱', type: 'delete' }],
+    rows: { 合唱: { time: '5月第三周' } },
+    mine: { 合唱: null },
+  },
+  {
     title: 'a deleted goal’s budget, and a first cost under a heading with the word of its label',
     text: '## 一、工作目标\n1、建成母婴室2间（预算：600元），发展志愿者15名（预算：900元）。\n2、培训班组长60人。\n## 二、工作要求\n认真落实。',
     theirs: [{ id: '志愿者', type: 'delete' }, set('母婴室', 'budget', '850元')],
