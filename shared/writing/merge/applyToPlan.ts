@@ -10,7 +10,7 @@ import { type Body, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
-import { knownText, withoutEntryMarks } from './knownText.ts'
+import { hasEntryMarks, knownText, withoutEntryMarks } from './knownText.ts'
 import { isSameTree, versionerFor } from './mergePlans.ts'
 import { RowMerge } from './rowMerge.ts'
 import { rowsIn } from './rows.ts'
@@ -34,6 +34,7 @@ function versionsOf(
   changes: readonly Change[],
   today: Version,
   versioner: Versioner,
+  hasOwnMarks: boolean,
 ): { base: Version; ours: Version } | undefined {
   const { body } = today.tree
   const known = changes.reduce((text, change) => knownText(change, text), body)
@@ -41,6 +42,7 @@ function versionsOf(
   // A colleague's rename may have marked the words since. Where the rules find as many rows, those are what the change saw.
   const asSeen = (text: Body): Version => {
     const marked = versioner.withBody(today, text)
+    if (hasOwnMarks) return marked
     const plain = versioner.withBody(today, withoutEntryMarks(text, body))
     return rowsIn(plain).length < rowsIn(marked).length ? marked : plain
   }
@@ -73,8 +75,15 @@ function displaces({ text }: Version, stated: Sum): boolean {
   )
 }
 
-/** The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`. */
-export function applyToPlan(stored: readonly Change[], current: Tree): PlanChange {
+/**
+ * The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`.
+ * With `hasTodaysMarks`, the changes' marks were copied from `current`, and do not show what they saw.
+ */
+export function applyToPlan(
+  stored: readonly Change[],
+  current: Tree,
+  { hasTodaysMarks = false } = {},
+): PlanChange {
   const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
   const today = versioner.read(current)
   const changes = stored.map((change) => inTodaysCell(change, today))
@@ -83,7 +92,8 @@ export function applyToPlan(stored: readonly Change[], current: Tree): PlanChang
   if (body === null) return { outcome: 'missing', current: '', forced: null }
 
   const written = { ...current, body }
-  const known = versionsOf(changes, today, versioner)
+  const hasOwnMarks = !hasTodaysMarks && changes.some(({ from }) => from.some(hasEntryMarks))
+  const known = versionsOf(changes, today, versioner, hasOwnMarks)
   if (words.outcome === 'unchanged' && !known) return { outcome: 'unchanged', tree: current }
   const renames = renamesOf(changes)
   const base = withOwnVerdicts(known?.base ?? today)

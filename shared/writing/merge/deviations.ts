@@ -5,7 +5,16 @@ import { bareWords, similarity } from '#shared/plan/similarity.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { rewordersOf } from './rowEdits.ts'
-import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
+import {
+  fieldsOf,
+  hasSameValue,
+  hasSum,
+  type PlanRow,
+  rowsIn,
+  sentenceIn,
+  wordsIn,
+  wordsOfLine,
+} from './rows.ts'
 import { blockIn, type Version } from './version.ts'
 import type { Contested, Wanted } from './wanted.ts'
 
@@ -14,9 +23,9 @@ export type Deviation = { wanted: Wanted; row: PlanRow | undefined; what: Contes
 
 const versionsOf = ({ base, ours, theirs }: Wanted): PlanRow[] => [base, ours, theirs].filter((row) => !!row)
 
-/** Whether the text has a row's block as a side left it. If that gives no row, the reader has changed its mind. */
+/** Whether the text has a row's block, or its sum, as a side left it. If that gives no row, the reader has changed its mind. */
 const hasWordsOf = (version: Version, row: PlanRow): boolean =>
-  blockIn(version).get(row.block)?.text === blockIn(row.version).get(row.block)?.text
+  blockIn(version).get(row.block)?.text === blockIn(row.version).get(row.block)?.text || hasSum(version, row)
 
 /** A sentence that is less like the wanted one is another row's. */
 const MIN_WORDING = 0.5

@@ -74,12 +74,13 @@ function withoutTwinSection({ from, to, places = [], before = [] }: Change, body
   return body.toSpliced(start, own.length + 1)
 }
 
+export const hasEntryMarks = ({ runs }: Node): boolean => runs.some(({ marks }) => marks.includes(READ_AS))
+
 /** The `known` text without the marks that make words an entry, in the blocks whose words differ `today`. */
 export function withoutEntryMarks(known: Body, today: Body): Body {
   const texts = new Map(today.map((node) => [node.attrs['id'], ownText(node)]))
   return known.map((node) => {
-    const isMarked = node.runs.some(({ marks }) => marks.includes(READ_AS))
-    if (!isMarked || texts.get(node.attrs['id']) === ownText(node)) return node
+    if (!hasEntryMarks(node) || texts.get(node.attrs['id']) === ownText(node)) return node
     const runs: Run[] = []
     for (const { text, marks } of node.runs)
       appendRun(

@@ -4,7 +4,7 @@ import type { Operation, RowRef } from '../operations.ts'
 import { write } from '../write.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
-import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsIn } from './rows.ts'
+import { fieldsOf, hasSameValue, hasSum, type PlanRow, rowsIn, sentenceIn, wordsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 import type { Wanted } from './wanted.ts'
 
@@ -61,8 +61,8 @@ const adding =
     if (model === undefined || found.has(wanted) || (wanted.base && wanted.ours && wanted.theirs)) return []
     if (isStated(model)) return [{ type: 'budget', words: wordsIn(model, 'budget') }]
     const { block, kind, entry, index } = model
-    // A sum that is no cost must not become one.
-    if (index < 0) return []
+    // A sum that is no cost must not become one, and one that the text has must not be doubled.
+    if (index < 0 || hasSum(version, model)) return []
     const blocks = blockIn(version)
     const mates = rowsIn(model.version).filter((row) => row.kind === kind)
     const near = mates.slice(0, mates.indexOf(model) + 1).findLast((row) => blocks.has(row.block))?.block

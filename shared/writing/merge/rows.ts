@@ -10,8 +10,9 @@ import { hasField, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import { FIELDS_OF, valuesIn } from '#shared/reading/reader/fields/values.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
+import { hasSameCells } from '#shared/reading/table/matchRows.ts'
 import { entryRowsOf } from '#shared/reading/table/table.ts'
-import { type PlacedSum, sumsIn } from '../costs/sums.ts'
+import { type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
 import { entryIn, placedOf } from '../fields/entry.ts'
 import { titleWordsOf } from '../fields/event.ts'
 import { UNDECIDED } from '../fields/fieldWords.ts'
@@ -100,6 +101,10 @@ export function hasSentence({ text }: Version, row: PlanRow): boolean {
   const block = text.blocks.find(({ id }) => id === row.block)?.text ?? ''
   return withoutLabelled(block).includes(withoutLabelled(sentenceIn(row).words))
 }
+
+/** Whether a text has another version's cost in that row's block. Beside an entry, such a sum may be no row. */
+export const hasSum = ({ text }: Version, { kind, block, cells }: PlanRow): boolean =>
+  kind === 'cost' && sumsOfBlock(text, block).some(({ sum }) => hasSameCells(cellsOfSum(sum), cells))
 
 /** A short word before a value goes with it, since "in July" may become "on 17 July". */
 function withoutValue(text: string, value: string): string {

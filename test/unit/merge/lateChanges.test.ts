@@ -481,3 +481,34 @@ test('a suggested title asks first after a colleague’s, although they change d
   const theirs = titled('每月召开一次安全交流会', '交流会')
   expect(accepted(base, theirs, titled('每月召开一次安全例会和演练', '演练')).outcomes).toEqual(['changed'])
 })
+
+test('bringing a task back does not make a cost of the sum beside it', () => {
+  const base = planWith(
+    '## 一、主要工作\n4月举办羽毛球赛。5月组织踏青。球馆在校外，场地费约合每人15元。',
+    '羽毛球',
+    '踏青',
+    '场地',
+  )
+  const theirs = after(base, 2, [{ id: '场地', type: 'count' }, remove('羽毛球'), remove('踏青')])
+  const ours = after(base, 3, [{ id: '场地', type: 'dismiss' }, set('羽毛球', 'owners', '马超')])
+  const { doc, conflicts } = mergeOnReturn(base.doc, ours, theirs)
+  expect(conflicts.map((conflict) => chooseMine(doc, conflict))).toEqual(['applied', 'applied'])
+  expect(linesIn(base.read(doc)).slice(1)).toEqual([
+    '4月举办羽毛球赛（负责人：马超）。球馆在校外，场地费约合每人15元。',
+  ])
+  expect(base.read(doc).plan.costs ?? []).toEqual([])
+})
+
+test('our name can be chosen after our owner, where only a mark ends the renamed task', () => {
+  const base = planWith('## 一、主要工作\n办好各类兴趣小组，督促各小组每月活动一次，发挥骨干作用。', '督促')
+  const theirs = after(base, 2, [set('督促', 'owners', '孙敏'), rename('督促', '亲子游')])
+  const ours = after(base, 3, [
+    set('督促', 'owners', '王芳'),
+    { id: '督促', type: 'rename', words: '督促各小组和登山队每月活动一次', word: '登山队' },
+  ])
+  const { doc, conflicts } = mergeOnReturn(base.doc, ours, theirs)
+  expect(conflicts.map((conflict) => chooseMine(doc, conflict))).toEqual(['applied', 'applied'])
+  expect(base.read(doc).plan.monthly).toMatchObject([
+    { title: expect.stringContaining('登山队'), owners: ['王芳'] },
+  ])
+})
