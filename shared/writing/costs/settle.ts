@@ -10,8 +10,9 @@ import {
   sumVerdicts,
   type Verdicts,
 } from '#shared/plan/verdicts.ts'
+import { overlap, quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
-import type { Refusal } from '../operations.ts'
+import type { Passage, Refusal } from '../operations.ts'
 import type { ExpectedSum, WorkingCopy } from '../workingCopy.ts'
 import { type PlacedSum, sumsAt, sumsIn } from './sums.ts'
 
@@ -36,6 +37,21 @@ const newEntriesIn = (before: PlanReading, after: PlanReading, { line }: PlacedS
   line.blocks.flatMap(({ id }) =>
     entriesByBlock(before.plan).has(id) ? [] : (entriesByBlock(after.plan).get(id) ?? []),
   )
+
+/** Whether a sum was the budget of an entry to which a label now gives another. */
+function isReplaced(copy: WorkingCopy, old: Passage, after: PlanReading): boolean {
+  const [{ first }, { block }] = [copy, old]
+  const [own] = sumsAt(first, old)
+  const entriesOf = ({ plan }: PlanReading): Reading[] => entriesByBlock(plan).get(block) ?? []
+  const value = own?.role === 'entry' ? own.sum.amount.value : NaN
+  const entry = entriesOf(first).findLast(
+    ({ amount, start }) => amount?.value === value && start <= old.start,
+  )
+  const words = entry && copy.passageNow({ block, ...quoteSpan(entry) })
+  return entriesOf(after).some(
+    (one) => words && one.amount && one.amount.value !== value && overlap(quoteSpan(one), words),
+  )
+}
 
 /** The sums that are to stay what they were: those that a member has decided, and the costs. */
 function unchanged(copy: WorkingCopy): ExpectedSum[] {
@@ -92,7 +108,10 @@ export function settleSums(
     Object.assign(verdicts, sumVerdicts(other.sum, other.shape === 'plain' ? 'leftOut' : null))
   }
   for (const [now, one] of wanted) {
-    const { role, isDecision, isOptional } = one
+    const { isDecision, isOptional } = one
+    const isOld =
+      one.role === 'entry' && isOptional && now.role !== 'entry' && isReplaced(copy, one.words, text)
+    const role = isOld ? 'leftOut' : one.role
     const rivals = role === 'cost' && !isDecision && !isOptional ? newEntriesIn(first, text, now) : []
     const isRead = isRight(now, role) || (isOptional && now.role === 'entry')
     if (!isDecision && isRead && rivals.length === 0) continue

@@ -155,6 +155,19 @@ function rolesIn(
   )
 }
 
+/** A side may have decided before it changed a sum's words. Under its own words, only a new decision outweighs that. */
+function rolesOfSide(
+  side: Version,
+  base: Version,
+  all: readonly Wanted[],
+  merged: Version,
+): Map<PlacedSum, SumRole | null> {
+  const roles = rolesIn(base, side.verdicts, all, merged)
+  for (const [sum, role] of rolesIn(side, side.verdicts, all, merged))
+    if (!roles.has(sum) || role !== decidedRole(sum.sum, base.verdicts)) roles.set(sum, role)
+  return roles
+}
+
 /** One conflict for a sum. It is that of the verdict which gives our role, and choosing it withdraws the others. */
 function sumConflict({ sum }: PlacedSum, role: SumRole): Conflict {
   const [key = ''] = Object.entries(sumVerdicts(sum, role)).find(([, verdict]) => verdict === 'right') ?? []
@@ -175,14 +188,7 @@ export function mergeDecisions(
   const conflicts: Conflict[] = []
   if (!Object.values(versions).some(hasVerdicts)) return { verdicts: {}, conflicts }
   const verdicts = entryVerdicts(all, merged)
-  // A side may have decided before it changed a sum's words.
-  const roles = mapVersions(
-    versions,
-    (version) =>
-      new Map(
-        [versions.base, version].flatMap((words) => [...rolesIn(words, version.verdicts, all, merged)]),
-      ),
-  )
+  const roles = mapVersions(versions, (version) => rolesOfSide(version, versions.base, all, merged))
   const hasRoles = Object.values(roles).some(({ size }) => size > 0)
   // An entry that became a cost has no decision about its sum if the rules count that anyway.
   for (const [wanted, row] of hasRoles ? locate(all, merged) : [])

@@ -78,6 +78,7 @@ const VARIANTS: Variant[] = [
     theirs: [{ id: '拔河', type: 'count' }],
     ours: [set('拔河', 'budget', '1800元')],
     rows: { 拔河: { kind: 'monthlyItem', budget: '1800', counted: 'yes' }, '拔河 #2': null },
+    isAlsoSuggested: true,
   },
   {
     title: 'a task that gets another week of its month, and is deleted',

@@ -386,3 +386,15 @@ test('a cost in the middle of a sentence is renamed without the clause before it
   const renamed = written(counted, set(counted, '亚军', { what: '纪念品' }))
   expect([bodyOf(renamed), costsOf(renamed)]).toEqual(['冠军奖按300元设立,纪念品200元设立。', ['纪念品 200']])
 })
+
+test.each([
+  ['## 一、主要工作\n1月发放年货，每人200元。', '年货', '9000元', 9000],
+  ['## Schedule\nHold a picnic in June at £12 per person.', 'picnic', '£480', 480],
+])('a budget replaces a rate that was counted: %j', (plan, title, words, value) => {
+  const start = planOf(plan)
+  const counted = written(start, { type: 'sum', sum: leftOut(start, ''), as: 'cost' })
+  const text = written(counted, { type: 'set', entry: entryWith(counted, title), changes: { budget: words } })
+  expect(text.plan.monthly).toMatchObject([{ amount: { value } }])
+  expect(costsOf(text)).toEqual([])
+  expect(undecidedSums(text.plan)).toEqual([])
+})
