@@ -398,3 +398,13 @@ test.each([
   expect(costsOf(text)).toEqual([])
   expect(undecidedSums(text.plan)).toEqual([])
 })
+
+test.each([
+  tableOf('月份|主要工作', '6月|1.组织踏青；2.举办棋赛（预算：1500元）；3.看望退休教师'),
+  '\n6月组织踏青。7月举办棋赛（预算：1500元）。',
+])('a task that became a cost keeps its title when the task before it is dropped: %j', (body) => {
+  const start = planOf(`## 一、主要工作${body}`)
+  const cost = written(start, { type: 'kind', of: entryWith(start, '棋赛'), kind: 'cost' })
+  const text = written(cost, { type: 'drop', entry: entryWith(cost, '踏青') })
+  expect(costsOf(text)).toEqual([expect.stringMatching(/^(?:7月)?举办棋赛 1500$/u)])
+})

@@ -82,6 +82,8 @@ const sumOf = ({ found: { sum }, amount }: Account): Sum => (amount === sum.amou
 const totalSumOf = (account: Account): TotalSum =>
   account.parts ? { ...sumOf(account), parts: account.parts } : sumOf(account)
 
+const withoutEnd = (words: string): string => words.slice(0, endOfWords(words))
+
 /**
  * An entry that a member made a cost gives it its words, which other labels or sums may part from its budget. The found
  * title stays in the account, because verdicts are stored under it.
@@ -90,7 +92,8 @@ function costWithTitle(account: Account, { dropped = [], goals, monthly }: Plan)
   const sum = sumOf(account)
   const before = account.line.blocks.find(({ id }) => id === sum.block)?.text.slice(0, sum.start) ?? ''
   const own = account.found.isLabelled ? dropped.filter(({ block }) => block === sum.block) : []
-  const nearest = own.findLast((one) => before.includes(withoutLabelled(one.quote)))
+  // A quote's closing punctuation follows its labels, and so the sum.
+  const nearest = own.findLast((one) => before.includes(withoutEnd(withoutLabelled(one.quote))))
   const quote = (own.length === 1 ? own[0] : nearest)?.quote ?? ''
   // What follows the budget's label may be the next row.
   const tail = tailsIn(quote).find(({ fields }) => fields.some(({ name }) => name === 'budget'))
@@ -101,7 +104,7 @@ function costWithTitle(account: Account, { dropped = [], goals, monthly }: Plan)
       block === sum.block && title !== '' && sum.title.includes(title) && !words.includes(title),
   )
   const isNamed = sum.title.includes(words) || (words.includes(sum.title) && sum.title !== '')
-  return isNamed && !hasNeighbour ? sum : { ...sum, title: words.slice(0, endOfWords(words)) }
+  return isNamed && !hasNeighbour ? sum : { ...sum, title: withoutEnd(words) }
 }
 
 function budgetOf(accounts: readonly Account[], verdicts: Verdicts): Budget {
