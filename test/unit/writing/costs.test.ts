@@ -408,3 +408,13 @@ test.each([
   const text = written(cost, { type: 'drop', entry: entryWith(cost, '踏青') })
   expect(costsOf(text)).toEqual([expect.stringMatching(/^(?:7月)?举办棋赛 1500$/u)])
 })
+
+test('a cost’s title does not end in the label of its former task', () => {
+  const start = planOf('## 一、主要工作\n下半年,举办一次消防讲座。')
+  const entry = { ...entryWith(start, '讲座'), kind: 'monthlyItem' } as const
+  const paid = written(start, { type: 'set', entry, changes: { budget: '240元' } })
+  expect(bodyOf(paid)).toContain('本事项经费')
+  expect(costsOf(written(paid, { type: 'kind', of: entry, kind: 'cost' }))).toEqual([
+    '下半年,举办一次消防讲座 240',
+  ])
+})

@@ -104,7 +104,8 @@ function costWithTitle(account: Account, { dropped = [], goals, monthly }: Plan)
       block === sum.block && title !== '' && sum.title.includes(title) && !words.includes(title),
   )
   const isNamed = sum.title.includes(words) || (words.includes(sum.title) && sum.title !== '')
-  return isNamed && !hasNeighbour ? sum : { ...sum, title: withoutEnd(words) }
+  const endsInLabel = /[（(][^)）]*$/u.test(sum.title)
+  return isNamed && !hasNeighbour && !endsInLabel ? sum : { ...sum, title: withoutEnd(words) }
 }
 
 function budgetOf(accounts: readonly Account[], verdicts: Verdicts): Budget {
