@@ -12,7 +12,7 @@ import { type Deviation, findDeviations, hasOtherFaults } from './deviations.ts'
 import { isRenamedTo } from './follow.ts'
 import { reshapedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells } from './revert.ts'
-import { hasTwoNames, rewordersOf } from './rowEdits.ts'
+import { rewordersOf } from './rowEdits.ts'
 import {
   fieldsOf,
   hasSameValue,
@@ -203,12 +203,6 @@ const isEditedAndDeleted = (
   base?.block === (ours ?? theirs)?.block &&
   !blockIn(ours ? versions.theirs : versions.ours).has(base?.block ?? '')
 
-/** Whether a side added one of these rows and lost none, so that the new one is no rewrite of another. */
-const onlyAdds = (rows: readonly Wanted[]): boolean =>
-  SIDES.some(
-    (side) => rows.some((one) => !one.base && one[side]) && rows.every((one) => !one.base || one[side]),
-  )
-
 const ABOUT_WORDS: ReadonlySet<Conflict['kind']> = new Set(['text', 'row', 'table'])
 
 export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Dispute[] {
@@ -291,9 +285,7 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
         own.length === 1 &&
         own.every((one) => isEditedAndDeleted(one, versions))
       const last = losesEdit || (isUnasked && blocks.every((id) => isWhole(merge, id))) ? 'conflict' : 'words'
-      // The words' conflict about one row may take in a new line beside it, or leave out a part of a name.
-      const isMisfit = contests > 0 && (onlyAdds(own) || own.some(hasTwoNames))
-      return isReworded && !isUnasked && !isMisfit ? dispute(last) : dispute('ours', last)
+      return isReworded && !isUnasked ? dispute(last) : dispute('ours', last)
     }
     if (isExact) return dispute('ours', 'theirs', 'words')
     const isAsked = (): boolean => faults.every(isTheirs) && offersOurs(merge, own, faults, questions)

@@ -84,12 +84,6 @@ const areTwoNames = (old: string, ours: string, theirs: string): boolean =>
   ours !== theirs &&
   [ours, theirs].some((name) => similarity(name, old) < MIN_REWORDED)
 
-export const hasTwoNames = ({ base, ours, theirs }: Versions<PlanRow | undefined>): boolean =>
-  !!base &&
-  !!ours &&
-  !!theirs &&
-  areTwoNames(sentenceIn(base).gist, sentenceIn(ours).gist, sentenceIn(theirs).gist)
-
 /** Whether both sides put new words at one place of a clause. Two new clauses or notes in brackets can both hold. */
 function haveRivalWords(old: string, ours: string, theirs: string): boolean {
   const [own = [], others = []] = [ours, theirs].map((words) =>
