@@ -1,4 +1,5 @@
 /** Reads the sums back after the last step, and stores a verdict wherever the rules alone would not give what was meant. */
+import { fieldsIn } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import {
@@ -38,9 +39,10 @@ const newEntriesIn = (before: PlanReading, after: PlanReading, { line }: PlacedS
     entriesByBlock(before.plan).has(id) ? [] : (entriesByBlock(after.plan).get(id) ?? []),
   )
 
-/** Whether a sum was the budget of an entry to which a label now gives another. */
+/** Whether a sum was the budget of an entry to which a label now gives another, or none. */
 function isReplaced(copy: WorkingCopy, old: Passage, after: PlanReading): boolean {
   const [{ first }, { block }] = [copy, old]
+  if (!fieldsIn(copy.block(block)?.text ?? '').some(({ name }) => name === 'budget')) return false
   const [own] = sumsAt(first, old)
   const entriesOf = ({ plan }: PlanReading): Reading[] => entriesByBlock(plan).get(block) ?? []
   const value = own?.role === 'entry' ? own.sum.amount.value : NaN
@@ -49,7 +51,7 @@ function isReplaced(copy: WorkingCopy, old: Passage, after: PlanReading): boolea
   )
   const words = entry && copy.passageNow({ block, ...quoteSpan(entry) })
   return entriesOf(after).some(
-    (one) => words && one.amount && one.amount.value !== value && overlap(quoteSpan(one), words),
+    (one) => words && one.amount?.value !== value && overlap(quoteSpan(one), words),
   )
 }
 
@@ -111,7 +113,7 @@ export function settleSums(
     const { isDecision, isOptional } = one
     const isOld =
       one.role === 'entry' && isOptional && now.role !== 'entry' && isReplaced(copy, one.words, text)
-    const role = isOld ? 'leftOut' : one.role
+    const role = isOld ? null : one.role
     const rivals = role === 'cost' && !isDecision && !isOptional ? newEntriesIn(first, text, now) : []
     const isRead = isRight(now, role) || (isOptional && now.role === 'entry')
     if (!isDecision && isRead && rivals.length === 0) continue

@@ -123,17 +123,20 @@ function rolesIn(
   const pairs = new Map<PlacedSum, PlacedSum>()
   const gone = new Set<PlacedSum>()
   const owners = new Map<PlacedSum, Wanted[]>()
+  /** For the sum that was an entry's budget, that entry's budget in `merged`. */
+  const budgets = new Map<PlacedSum, number | undefined>()
   for (const wanted of all) {
     const old = [wanted.base, wanted.ours, wanted.theirs].find((row) => row?.version === version)
     const [before = [], after = []] = [old, found.get(wanted)].map((row) => row && ownSums(row))
     // The decision about a deleted row's sum must not pass to a new sum in its block.
     if (wanted.model === undefined) for (const sum of before) gone.add(sum)
     for (const sum of [...before, ...after]) addTo(owners, sum, wanted)
-    const [[from], [to]] = [before, after]
+    const [[from], [to], now] = [before, after, found.get(wanted)?.entry]
+    if (from && now && from.sum.amount.value === old?.entry?.amount?.value)
+      budgets.set(from, now.amount?.value)
     if (from && to && before.length + after.length === 2) pairs.set(to, from)
   }
-  const heirs = new Map(Array.from(pairs, ([now, old]) => [old, now]))
-  const settled = new Set([...gone, ...heirs.keys()])
+  const settled = new Set([...gone, ...pairs.values()])
   // A sum's title may have the words of the rows before it, or be only a label, so alone it does not outweigh the rows.
   const mayBeOne = (old: PlacedSum, now: PlacedSum): boolean => {
     const [before, after] = [owners.get(old), owners.get(now)]
@@ -146,11 +149,12 @@ function rolesIn(
   const decided = [...pairs].filter(([, { sum }]) =>
     Object.keys(sumVerdicts(sum, null)).some((key) => key in verdicts),
   )
-  // A label's sum takes the decision over. The replaced sum stays in the sentence, and must not count beside it.
   return new Map(
     decided.map(([now, old]) => {
       const role = decidedRole(old.sum, verdicts) ?? null
-      return [now, role === 'counted' && (heirs.get(old) ?? now) !== now ? 'leftOut' : role]
+      // A sum that a label replaced stays in the sentence, and must not count beside it.
+      const isReplaced = budgets.has(old) && budgets.get(old) !== now.sum.amount.value
+      return [now, role === 'counted' && isReplaced ? null : role]
     }),
   )
 }
@@ -202,7 +206,8 @@ export function mergeDecisions(
     const base = roles.base.get(sum) ?? null
     const own = mapVersions(roles, (decided) => (decided.has(sum) ? (decided.get(sum) ?? null) : base))
     const role = changed(own)
-    if (Object.values(own).some(Boolean)) Object.assign(verdicts, sumVerdicts(sum.sum, role))
+    const isWithdrawn = SIDES.some((side) => roles[side].has(sum)) && decidedRole(sum.sum, merged.verdicts)
+    if (Object.values(own).some(Boolean) || isWithdrawn) Object.assign(verdicts, sumVerdicts(sum.sum, role))
     if (own.ours !== null && own.ours !== base && own.ours !== role)
       conflicts.push(sumConflict(sum, own.ours))
   }

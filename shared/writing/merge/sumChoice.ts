@@ -28,7 +28,9 @@ export function sumChoiceOf(tree: Tree, conflict: Conflict): SumChoice | null {
         ours: conflict.ours === 'right' ? role : null,
       }
   }
-  const [only, other] = conflict.block ? sumsOfBlock(text, conflict.block) : []
+  // The sum has other words by now, which their decision has followed.
+  const sums = conflict.block ? sumsOfBlock(text, conflict.block) : []
+  const [only, other] = sums.length > 1 ? sums.filter(({ sum }) => decidedRole(sum, verdicts)) : sums
   if (!only || other || !conflict.role) return null
   return { sum: only.sum, theirs: decidedRole(only.sum, verdicts) ?? null, ours: conflict.role }
 }

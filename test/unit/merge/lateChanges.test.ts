@@ -512,3 +512,31 @@ test('our name can be chosen after our owner, where only a mark ends the renamed
     { title: expect.stringContaining('登山队'), owners: ['王芳'] },
   ])
 })
+
+test.for<[string, Edit[], Edit[]]>([
+  ['one member', [{ id: '拔河', type: 'count' }, set('拔河', 'budget', '1800元')], []],
+  ['two members', [{ id: '拔河', type: 'count' }], [set('拔河', 'budget', '1800元')]],
+])('a budget that replaced a counted rate survives a later merge: %s', ([, first, second]) => {
+  const base = planWith(
+    '## 一、主要工作\n11月举办拔河比赛，每人补贴40元。\n12月看望退休教师。',
+    '拔河',
+    '退休',
+  )
+  const theirs = mergeOnReturn(base.doc, after(base, 3, second), after(base, 2, first)).doc
+  const { plan } = base.read(
+    mergeOnReturn(base.doc, after(base, 4, [set('退休', 'owners', '马超')]), theirs).doc,
+  )
+  expect([plan.monthly[0]?.amount?.value, plan.costs ?? []]).toEqual([1800, []])
+})
+
+test('our decision about one of a block’s sums can be chosen after our month', () => {
+  const base = planWith(
+    '## Schedule\nRun a quiz in May (Budget: £30). Hold a concert in May (Budget: £900).',
+    'concert',
+  )
+  const theirs = after(base, 2, [set('concert', 'time', 'April'), { id: 'concert', type: 'makeCost' }])
+  const ours = after(base, 3, [move('concert', 12), { id: 'concert', type: 'drop' }])
+  const { doc, conflicts } = mergeOnReturn(base.doc, ours, theirs)
+  expect(conflicts.map((conflict) => chooseMine(doc, conflict))).toEqual(['applied', 'applied'])
+  expect(base.read(doc).plan.costs ?? []).toEqual([])
+})

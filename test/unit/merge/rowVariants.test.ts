@@ -73,6 +73,13 @@ const ledger = (...rows: string[]): string => `## 一、经费预算${tableOf('�
 
 const VARIANTS: Variant[] = [
   {
+    title: 'a rate that is counted, and cleared',
+    text: '## 一、主要工作\n11月举办拔河比赛，每人补贴40元。',
+    theirs: [set('拔河', 'budget', '')],
+    ours: [{ id: '拔河', type: 'count' }],
+    rows: { 拔河: { kind: 'monthlyItem', budget: '' }, '拔河 #2': null },
+  },
+  {
     title: 'a rate that is counted, and replaced by a budget',
     text: '## 一、主要工作\n11月举办拔河比赛，每人补贴40元。',
     theirs: [{ id: '拔河', type: 'count' }],

@@ -396,7 +396,8 @@ test.each([
   const text = written(counted, { type: 'set', entry: entryWith(counted, title), changes: { budget: words } })
   expect(text.plan.monthly).toMatchObject([{ amount: { value } }])
   expect(costsOf(text)).toEqual([])
-  expect(undecidedSums(text.plan)).toEqual([])
+  const cleared = written(counted, { type: 'set', entry: entryWith(counted, title), changes: { budget: '' } })
+  expect([cleared.plan.monthly[0]?.amount, costsOf(cleared)]).toEqual([null, []])
 })
 
 test.each([
