@@ -1,25 +1,20 @@
 /** Typing has paused after this long without a change. */
 export const PAUSE_MS = 300
 /** Typing has stopped after this long, which is more than people leave between two words. */
-const QUIET_MS = 1_000
+export const QUIET_MS = 1_000
 /** While typing goes on, the plan is read at most this often. */
 const READ_INTERVAL_MS = 10_000
 
 /** Times work that follows typing: in a pause, but not in every one, and always once typing has stopped. */
 export class Pacer {
-  private readonly intervalMs: number
   private nextAt = 0
 
-  constructor(intervalMs = READ_INTERVAL_MS) {
-    this.intervalMs = intervalMs
-  }
-
   /** How long to wait after a change. */
-  delay(pauseMs = PAUSE_MS): number {
-    return Math.max(pauseMs, Math.min(QUIET_MS, this.nextAt - performance.now()))
+  delay(): number {
+    return Math.max(PAUSE_MS, Math.min(QUIET_MS, this.nextAt - performance.now()))
   }
 
   ran(): void {
-    this.nextAt = performance.now() + this.intervalMs
+    this.nextAt = performance.now() + READ_INTERVAL_MS
   }
 }

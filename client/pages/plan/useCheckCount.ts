@@ -3,7 +3,7 @@ import { listPlaces, placesToCheck } from '#shared/reading/proofreading/placesTo
 import { withNotes } from '#shared/text/withNotes.ts'
 import { isIgnored } from '#shared/text/ignoredFindings.ts'
 import { isLong } from '../../editor/layout/longText.ts'
-import { Pacer } from '../../editor/readings/pacer.ts'
+import { QUIET_MS } from '../../editor/readings/pacer.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { findingsOf } from '../../editor/readings/reader.ts'
 import { contradictionsIn } from '../../features/check/contradictions.ts'
@@ -11,12 +11,9 @@ import { loadProofList, LONG_PLAN_DELAY_MS } from '../../features/check/useProof
 import { useMemberNames } from '../../ui/useNames.ts'
 import type { PlanScreen } from './usePlanScreen.ts'
 
-/** The checks go through the whole plan, and while 检查 is closed only their number shows. */
-const RECOUNT_MS = 10_000
-
 /**
- * The number of the text's findings, for those who can correct them. While typing goes on they are counted at intervals, and
- * again when it stops. Only a different number renders.
+ * The number of the text's findings, for those who can correct them. The checks go through the whole plan, so while 检查 is
+ * closed they wait until typing has stopped. Only a different number renders.
  */
 export function useCheckCount({ editor, editable, panel, session: { doc, journal } }: PlanScreen): number {
   const [count, setCount] = useState(0)
@@ -31,7 +28,6 @@ export function useCheckCount({ editor, editable, panel, session: { doc, journal
     if (!isCounted) return undefined
     const store = planStoreOf(editor)
     let timer: ReturnType<typeof setTimeout> | undefined
-    const pacer = new Pacer(isOpen ? 0 : RECOUNT_MS)
     const recount = (): void => {
       timer = undefined
       const typed = store.get()
@@ -43,14 +39,11 @@ export function useCheckCount({ editor, editable, panel, session: { doc, journal
     const schedule = (): void => {
       clearTimeout(timer)
       const pause = isLong(store.get()?.blocks.length ?? 0) ? LONG_PLAN_DELAY_MS : 0
-      timer = setTimeout(() => {
-        pacer.ran()
-        recount()
-      }, pacer.delay(pause))
+      timer = setTimeout(recount, isOpen ? pause : QUIET_MS)
     }
     // The store publishes too seldom to tell whether typing has stopped.
     const postpone = (): void => {
-      if (timer !== undefined && pacer.delay(0) > 0) schedule()
+      if (timer !== undefined && !isOpen) schedule()
     }
     const stop = store.subscribe(schedule)
     editor.on('update', postpone)

@@ -4,12 +4,12 @@ import { Pacer } from '../../../client/editor/readings/pacer.ts'
 test('work follows the first pause, then waits for typing to stop or for its interval to end', () => {
   const now = vi.spyOn(performance, 'now').mockReturnValue(10_000)
   onTestFinished(() => now.mockRestore())
-  const pacer = new Pacer(3_000)
+  const pacer = new Pacer()
   const delayAt = (ms: number) => {
     now.mockReturnValue(10_000 + ms)
     return pacer.delay()
   }
   expect(delayAt(0)).toBe(300)
   pacer.ran()
-  expect([600, 2_400, 2_900, 9_000].map(delayAt)).toEqual([1_000, 600, 300, 300])
+  expect([600, 9_400, 9_900, 16_000].map(delayAt)).toEqual([1_000, 600, 300, 300])
 })
