@@ -108,9 +108,13 @@ async function dragToEnd({ rows }: TaskTable, ticked: TaskRow): Promise<() => Pr
   await mouse.down()
   // A hover may scroll before the drag has begun, and the browser would then take another row.
   await mouse.move(left + 40, top + 10, { steps: 2 })
-  await rows.last().evaluate((element) => element.scrollIntoView({ block: 'center' }))
-  // The first move only enters the row.
-  for (const x of [100, 110]) await rows.last().hover({ position: { x, y: 4 } })
+  const last = rows.last()
+  await last.evaluate((element) => element.scrollIntoView({ block: 'center' }))
+  // A move that enters an element sends no `dragover`, and the row's cells may be laid out only after the first.
+  for (let x = 100; (await last.getAttribute('data-drop')) !== 'before'; x += 2) {
+    assert.ok(x < 120, 'the drag marks no place for the rows')
+    await last.hover({ position: { x, y: 4 } })
+  }
   await pause(KEY_MS)
   return () => mouse.up()
 }
