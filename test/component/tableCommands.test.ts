@@ -144,6 +144,20 @@ test('the items of a month are reordered by keys and by dragging, and stay in th
   expect(await table.group('4月').titles()).toEqual(['春游', '生日慰问'])
 })
 
+test('a row is dropped even if another cell has just come under the pointer', async () => {
+  const { table } = await mountTable()
+  const target = table.row('召开职工大会')
+  const { mouse } = table.root.page()
+  await table.row('志愿服务').root.hover()
+  await table.row('志愿服务').root.locator('.task-grip').hover()
+  await mouse.down()
+  for (const x of [10, 12, 14]) await target.cell('owners').hover({ position: { x, y: 4 } })
+  // As when the rows around it are laid out late.
+  await target.root.evaluate((row) => row.style.setProperty('translate', '30px'))
+  await mouse.up()
+  await expect.poll(() => table.group('3月').titles()).toEqual(['慰问女职工', '志愿服务', '召开职工大会'])
+})
+
 test('a phone reorders through the menu, and an order that the text cannot hold is refused', async () => {
   const { table } = await mountTable(WITH_PROSE.replace('5月举办', '4月举办'), PHONE)
   await table.row('志愿服务').choose('上移')

@@ -28,6 +28,7 @@ const EDITS = sized(6, 3)
 /** One in each column, so that compiling the code does not hide what grows with the plan. */
 const WARM_UP_EDITS = sized(3, 0)
 const KEY_MS = 120
+const LAYOUT_MS = 1_000
 /** A measurement runs on for this long, so that deferred work counts too. The last is the copy of the text last seen. */
 const DEFERRED_MS = 3_500
 const MAX_WAITS = 8
@@ -110,12 +111,13 @@ async function dragToEnd({ rows }: TaskTable, ticked: TaskRow): Promise<() => Pr
   await mouse.move(left + 40, top + 10, { steps: 2 })
   const last = rows.last()
   await last.evaluate((element) => element.scrollIntoView({ block: 'center' }))
-  // A move that enters an element sends no `dragover`, and the row's cells may be laid out only after the first.
-  for (let x = 100; (await last.getAttribute('data-drop')) !== 'before'; x += 2) {
-    assert.ok(x < 120, 'the drag marks no place for the rows')
+  // The rows that came into view are laid out over several frames, which shifts the last from under the pointer.
+  for (let x = 100, top = NaN; top !== (await boxOf(last)).y; x += 2) {
+    assert.ok(x < 140, 'the rows do not come to rest')
+    top = (await boxOf(last)).y
     await last.hover({ position: { x, y: 4 } })
+    await pause(LAYOUT_MS)
   }
-  await pause(KEY_MS)
   return () => mouse.up()
 }
 

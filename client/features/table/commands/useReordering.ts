@@ -70,6 +70,9 @@ export function useReordering({ groups, selection }: GridContext, run: RunComman
     line.element.setAttribute('data-drop', place)
     return { place, other: line.row }
   }
+  const accept = (event: DragEvent): void => {
+    if (markTarget(event)) event.preventDefault()
+  }
 
   const dragging: GridHandlers = {
     onDragStart: (event) => {
@@ -82,9 +85,9 @@ export function useReordering({ groups, selection }: GridContext, run: RunComman
       event.dataTransfer.setData('application/x-gongni-row', line.row.id)
       event.dataTransfer.setDragImage(line.element, 0, 0)
     },
-    onDragOver: (event) => {
-      if (markTarget(event)) event.preventDefault()
-    },
+    // The browser cancels a drop unless the last of these two events was accepted.
+    onDragEnter: accept,
+    onDragOver: accept,
     onDragLeave: () => markTarget(null),
     onDrop: (event) => {
       const target = markTarget(event)
