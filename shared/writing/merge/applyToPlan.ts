@@ -5,7 +5,7 @@ import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { findBlocks } from '#shared/text/merge/applying/findBlocks.ts'
 import { describe, type Report } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { idsOf, sameList, sameNode } from '#shared/text/merge/node.ts'
+import { idsOf, type Node, sameList, sameNode } from '#shared/text/merge/node.ts'
 import { type Body, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
@@ -34,10 +34,14 @@ function versionsOf(
   changes: readonly Change[],
   today: Version,
   versioner: Versioner,
-  hasOwnMarks: boolean,
+  { hasOwnMarks, written }: { hasOwnMarks: boolean; written: Body },
 ): { base: Version; ours: Version } | undefined {
   const { body } = today.tree
-  const known = changes.reduce((text, change) => knownText(change, text), body)
+  // A block that was deleted since has its place only in the text that the words give by force.
+  const isLost = (node: Node): boolean =>
+    !body.some((one) => hasId(one, idsOf(node))) && written.some((one) => hasId(one, idsOf(node)))
+  const hasLost = changes.some(({ cell, from }) => cell === null && from.length === 1 && from.every(isLost))
+  const known = changes.reduce((text, change) => knownText(change, text), hasLost ? written : body)
   if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
   // A colleague's rename may have marked the words since. Where the rules find as many rows, those are what the change saw.
   const asSeen = (text: Body): Version => {
@@ -93,7 +97,7 @@ export function applyToPlan(
 
   const written = { ...current, body }
   const hasOwnMarks = !hasTodaysMarks && changes.some(({ from }) => from.some(hasEntryMarks))
-  const known = versionsOf(changes, today, versioner, hasOwnMarks)
+  const known = versionsOf(changes, today, versioner, { hasOwnMarks, written: body })
   if (words.outcome === 'unchanged' && !known) return { outcome: 'unchanged', tree: current }
   const renames = renamesOf(changes)
   const base = withOwnVerdicts(known?.base ?? today)

@@ -1,8 +1,10 @@
 /** Writes, for each contested row or field, the text that choosing our version is to give. */
-import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
-import { canReplay, coverOf, isRight, type Merge } from './covers.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import { type Conflict, createConflict } from '#shared/text/merge/merging/conflict.ts'
+import { mapVersions } from '#shared/text/merge/node.ts'
+import { canReplay, coverOf, isRight, keepsRemarks, type Merge } from './covers.ts'
 import { findDeviations, hasOtherFaults } from './deviations.ts'
-import { idsOfRow } from './disputes.ts'
+import { type Dispute, idsOfRow } from './disputes.ts'
 import { follow } from './follow.ts'
 import { locate } from './locate.ts'
 import { replay } from './replay.ts'
@@ -97,4 +99,30 @@ export function contestsOf(
     contests.push([rowConflict(wanted, contested, row, timed), contested])
   }
   return contests
+}
+
+/** The text with our words in a dispute's blocks, and with their uncontested values if those can be written there. */
+function withOurBlocks(merge: Merge, version: Version, dispute: Dispute): Version {
+  const { ids, rows } = coverOf(merge, dispute, 'ours')
+  const ours = merge.versioner.withBody(version, revert(version.tree.body, merge.versions.ours.tree.body, ids))
+  if (dispute.mayBeProse || !keepsRemarks(merge, dispute, 'theirs')) return ours
+  const all = merge.all.map((one) => (rows.includes(one) ? one.contested.reduce(withOurs, one) : one))
+  const scope = new Set(all.filter((_, at) => rows.some((row) => row === merge.all[at])))
+  const result = replay(merge.versioner, ours, all, scope)
+  const known = [...scope, ...findDeviations(all, ours).map(({ wanted }) => wanted)]
+  return isRight(merge, result, all, scope) && !hasOtherFaults(all, result, known) ? result : ours
+}
+
+/** One conflict for a dispute's blocks, whose card shows what each choice gives. None if both give the same. */
+export function blockConflict(merge: Merge, version: Version, dispute: Dispute): Conflict[] {
+  const chosen = withOurBlocks(merge, version, dispute)
+  const patch = patchBetween(version.tree.body, chosen.tree.body)
+  const isShown = (id: string): boolean =>
+    dispute.ids.has(id) || blockIn(version).has(id) !== blockIn(chosen).has(id)
+  const texts = mapVersions({ base: merge.versions.base, ours: chosen, theirs: version }, ({ text }) =>
+    text.blocks.flatMap(({ id, text: words }) => (isShown(id) && words !== '' ? words : [])).join('\n'),
+  )
+  const block = version.text.blocks.find(({ id }) => dispute.ids.has(id))?.id
+  const shown = block ?? BlockId.safeParse(patch?.after[0]).data ?? null
+  return patch ? [createConflict({ kind: 'text', block: shown, patch, ...texts })] : []
 }

@@ -24,22 +24,18 @@ export function hasTableEdits(merge: Merge, cover: Cover, name: Side, exactly = 
 }
 
 /** Deleting a row's line again would take along whatever else the other side wrote there, such as a remark. */
-export function canReplay(merge: Merge, dispute: Pick<Dispute, 'ids'>, name: Side): boolean {
-  const cover = coverOf(merge, dispute, name)
+export function keepsRemarks(merge: Merge, dispute: Pick<Dispute, 'ids'>, name: Side): boolean {
+  const { rows } = coverOf(merge, dispute, name)
   const blocks = blockIn(merge.versions[name])
-  const deletesLine = cover.rows.some(
+  const deletesLine = rows.some(
     ({ base, model, [name]: own }) =>
-      base &&
-      !model &&
-      !own &&
-      !blocks.has(base.block) &&
-      !cover.rows.some((other) => other.model?.block === base.block),
+      base && !model && !own && !blocks.has(base.block) && !rows.some((other) => other.model?.block === base.block),
   )
-  return (
-    hasTableEdits(merge, cover, name) &&
-    (!deletesLine || hasTableEdits(merge, coverOf(merge, dispute, opposite(name)), opposite(name)))
-  )
+  return !deletesLine || hasTableEdits(merge, coverOf(merge, dispute, opposite(name)), opposite(name))
 }
+
+export const canReplay = (merge: Merge, dispute: Pick<Dispute, 'ids'>, name: Side): boolean =>
+  hasTableEdits(merge, coverOf(merge, dispute, name), name) && keepsRemarks(merge, dispute, name)
 
 /** The writer may word a sentence differently, so only the rows and their values count. */
 export function isRight(

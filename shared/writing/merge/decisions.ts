@@ -172,6 +172,27 @@ function rolesOfSide(
   return roles
 }
 
+/** A row that one side deleted and the other edited stays or returns as its editor had it, whatever its deleter had decided. */
+function keptVerdicts(all: readonly Wanted[], merged: Version, verdicts: Verdicts): Verdicts {
+  const kept: Verdicts = {}
+  for (const wanted of all.filter(({ contested }) => contested.includes('row'))) {
+    const own = wanted.ours ?? wanted.theirs
+    const found = wanted.model && locate(all, merged).get(wanted)
+    if (own === undefined) continue
+    for (const row of found ? [own, found] : [own]) {
+      for (const keyOf of row.entry ? ENTRY_KEYS : [])
+        if (row.entry && verdicts[keyOf(row.entry)] === 'wrong' && verdictOf(own, keyOf) !== 'wrong')
+          kept[keyOf(row.entry)] = 'right'
+      for (const { sum } of sumsOf(row)) {
+        const twin = sumsOf(own).find((one) => one.sum.quote === sum.quote)
+        const role = twin && decidedRole(twin.sum, own.version.verdicts)
+        if (twin && role !== decidedRole(sum, verdicts)) Object.assign(kept, sumVerdicts(sum, role ?? null))
+      }
+    }
+  }
+  return kept
+}
+
 /** One conflict for a sum. It is that of the verdict which gives our role, and choosing it withdraws the others. */
 function sumConflict({ sum }: PlacedSum, role: SumRole): Conflict {
   const [key = ''] = Object.entries(sumVerdicts(sum, role)).find(([, verdict]) => verdict === 'right') ?? []
@@ -211,6 +232,7 @@ export function mergeDecisions(
     if (own.ours !== null && own.ours !== base && own.ours !== role)
       conflicts.push(sumConflict(sum, own.ours))
   }
+  Object.assign(verdicts, keptVerdicts(all, merged, { ...merged.verdicts, ...verdicts }))
   const lacking = Object.entries(verdicts).filter(([key, verdict]) => merged.verdicts[key] !== verdict)
   return { verdicts: Object.fromEntries(lacking), conflicts }
 }

@@ -2,6 +2,7 @@
 import { withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords, similarity } from '#shared/plan/similarity.ts'
+import { decidedRole } from '#shared/plan/verdicts.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { rewordersOf } from './rowEdits.ts'
@@ -66,11 +67,18 @@ function isLeftBare({ base, ours, theirs }: Wanted, version: Version): boolean {
   return !!kept && !/\p{L}/u.test(withoutLabelled(block.text)) && /\p{L}/u.test(base.cells.title)
 }
 
+/** Whether the rules count a cost in each version, but not in this text, which has put it below a total or without its heading. */
+const isUncounted = (wanted: Wanted, { sum, version }: PlanRow): boolean =>
+  sum?.role === 'leftOut' &&
+  !decidedRole(sum.sum, version.verdicts) &&
+  versionsOf(wanted).every((one) => one.sum?.role === 'cost' && !decidedRole(one.sum.sum, one.version.verdicts))
+
 function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version): Deviation['what'][] {
   const { model, values, isDeleted } = wanted
   if (row === undefined)
     return (model ? !hasWordsOf(version, model) : isLeftBare(wanted, version)) ? ['row'] : []
   if (model === undefined) return isDeleted ? ['row'] : []
+  if (isUncounted(wanted, row)) return ['row']
   if (row.entry && [wanted.base, wanted.ours, wanted.theirs].every((one) => one?.entry === row.entry))
     return []
   const fields = fieldsOf(row).filter((field) => {

@@ -6,10 +6,10 @@ import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
 import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
-import { type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
+import { mapVersions, type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import { fillsLine } from '../costs/costWords.ts'
 import { type Deviation, findDeviations, hasOtherFaults } from './deviations.ts'
-import { isRenamedTo } from './follow.ts'
+import { isDeleted, isRenamedTo } from './follow.ts'
 import { reshapedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells } from './revert.ts'
 import { rewordersOf } from './rowEdits.ts'
@@ -28,9 +28,10 @@ import { isTotal, type Wanted, withOurs } from './wanted.ts'
 
 /**
  * How a dispute is settled. A side's name: its edits there are taken back, and its rows written again. `words`: the merge
- * of words stays. `conflict`: the text keeps their blocks, and ours become one conflict.
+ * of words stays. `offered`: their blocks get our uncontested values, and our blocks become one conflict, so our other
+ * words are not lost. `conflict`: the same, but their blocks stay as they are.
  */
-export type Way = Side | 'words' | 'conflict'
+export type Way = Side | 'words' | 'offered' | 'conflict'
 
 export type Dispute = {
   /** The blocks of its lines, in any version. */
@@ -40,8 +41,8 @@ export type Dispute = {
   mayBeProse: boolean
   /** The best first. The last cannot fail. */
   ways: Way[]
-  /** Whether the conflicts of the words already offer all that a `conflict` of its blocks would. */
-  isAsked?: () => boolean
+  /** Whether the conflicts of the words already offer all that this way would. */
+  isAsked?: (way: 'offered' | 'conflict') => boolean
 }
 
 /** The blocks that choosing a conflict's other version changes. */
@@ -86,11 +87,11 @@ function areAsked(
   )
 }
 
-/** Whether choosing our version in all these conflicts gives each withheld field and each contested row our values. */
+/** Whether choosing our version in all these conflicts gives each contested row our values, and has none of `faults`. */
 function offersOurs(
   { versioner, all, merged }: Merge,
   rows: readonly Wanted[],
-  faults: readonly Deviation[],
+  isFault: (deviation: Deviation) => boolean,
   questions: readonly Conflict[],
 ): boolean {
   const result = applyChanges(
@@ -100,9 +101,7 @@ function offersOurs(
   if (questions.length === 0 || !('body' in result)) return questions.length > 0
   const flipped = all.map((one) => (rows.includes(one) ? one.contested.reduce(withOurs, one) : one))
   return !findDeviations(flipped, versioner.withBody(merged, result.body)).some(
-    ({ wanted, what }) =>
-      what !== 'wording' &&
-      (!all.includes(wanted) || faults.some((one) => one.wanted === wanted && one.what === what)),
+    (one) => one.what !== 'wording' && (!all.includes(one.wanted) || isFault(one)),
   )
 }
 
@@ -177,8 +176,17 @@ function showsTable({ base, ours, theirs }: Versions<Version>, id: string): bool
   )
 }
 
-const isRenamedInTable = ({ base, ours, theirs }: Wanted): boolean =>
-  [ours, theirs].some((row) => base && row && isRenamedTo(base, row))
+/** Whether a verdict shows that a side renamed or deleted the row in the table. */
+const isChangedInTable = (versions: Versions<Version>, { base, ...rows }: Wanted): boolean =>
+  SIDES.some((side) => base && (rows[side] ? isRenamedTo(base, rows[side]) : isDeleted(base, versions[side])))
+
+/** Whether a side added, deleted or moved a table's rows other than these blocks'. A row's conflict finds its place by those. */
+function hasOtherRows(versions: Versions<Version>, blocks: readonly string[]): boolean {
+  const { base, ours, theirs } = mapVersions(versions, ({ text }) =>
+    text.blocks.flatMap(({ id, cell }) => (cell && !blocks.includes(id) ? id : [])).join(),
+  )
+  return ours !== base || theirs !== base
+}
 
 /** A total, the total budget, or a cost that has a line to itself. */
 function isListedSum(wanted: Wanted): boolean {
@@ -253,7 +261,7 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
   return [...groups].flatMap((group): Dispute[] => {
     const [own = [], faults = [], questions = []] = [rows.get(group), wrong.get(group), cards.get(group)]
     const blocks = members.get(group) ?? []
-    const isFromTable = blocks.some((id) => showsTable(versions, id)) || own.some(isRenamedInTable)
+    const isFromTable = blocks.some((id) => showsTable(versions, id)) || own.some((one) => isChangedInTable(versions, one))
     const mayBeProse =
       !isFromTable && !own.some((wanted) => isListedSum(wanted) && !hasOldWords(wanted, merged))
     const dispute = (...ways: Way[]): Dispute[] => [{ ids: new Set(blocks), rows: own, mayBeProse, ways }]
@@ -263,7 +271,10 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
     // A format or a position is asked about whatever the rows say.
     const counted = questions.filter(({ kind }) => contests > 0 || (ABOUT_WORDS.has(kind) && !hasRivals))
     const isExact = faults.length === 0 && counted.length === contests && areAsked(merge, own, questions)
-    if (isExact && !own.some((wanted) => relisted.includes(wanted))) return []
+    const isDisplaced =
+      own.some((wanted) => relisted.includes(wanted)) ||
+      (questions.some(({ kind }) => kind === 'row') && hasOtherRows(versions, blocks))
+    if (isExact && !isDisplaced) return []
     // A deleted row beside a new one can look like words that were cut and pasted.
     if (blocks.some(isReshaped)) {
       const isWrong =
@@ -288,7 +299,13 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
       return isReworded && !isUnasked ? dispute(last) : dispute('ours', last)
     }
     if (isExact) return dispute('ours', 'theirs', 'words')
-    const isAsked = (): boolean => faults.every(isTheirs) && offersOurs(merge, own, faults, questions)
-    return dispute('ours', 'theirs', 'conflict').map((one) => ({ ...one, isAsked }))
+    const isWithheld = ({ wanted, what }: Deviation): boolean =>
+      faults.some((one) => one.wanted === wanted && one.what === what)
+    const isAsked: Dispute['isAsked'] = (way) =>
+      way === 'conflict'
+        ? faults.every(isTheirs) && offersOurs(merge, own, isWithheld, questions)
+        : faults.every(({ what }) => what === 'wording') &&
+          offersOurs(merge, own, ({ wanted }) => own.includes(wanted), questions)
+    return dispute('ours', 'theirs', 'offered', 'conflict').map((one) => ({ ...one, isAsked }))
   })
 }

@@ -1,4 +1,6 @@
 /** Brings rows to their wanted state with the operations that the table uses. */
+import { decidedRole, isSumKey, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
+import { fillsLine } from '../costs/costWords.ts'
 import type { Changes } from '../fields/rewrite.ts'
 import type { Operation, RowRef } from '../operations.ts'
 import { write } from '../write.ts'
@@ -14,6 +16,10 @@ type Round = (wanted: Wanted, found: Found, version: Version) => Operation[]
 const refOf = ({ block, kind, index }: PlanRow): RowRef => ({ block, kind, index })
 
 const isStated = (row: PlanRow | undefined): boolean => row?.sum?.role === 'stated'
+
+/** A line of the costs that a member left out of the budget. */
+const isDismissed = ({ sum, version }: PlanRow): boolean =>
+  !!sum && decidedRole(sum.sum, version.verdicts) === 'leftOut' && fillsLine(version.text, sum)
 
 /** The wanted fields that `row` lacks. With `byWords`, also those that it has in other words. */
 function changesOf({ values }: Wanted, row: PlanRow, byWords: boolean): Changes {
@@ -62,7 +68,7 @@ const adding =
     if (isStated(model)) return [{ type: 'budget', words: wordsIn(model, 'budget') }]
     const { block, kind, entry, index } = model
     // A sum that is no cost must not become one, and one that the text has must not be doubled.
-    if (index < 0 || hasSum(version, model)) return []
+    if ((index < 0 && !isDismissed(model)) || hasSum(version, model)) return []
     const blocks = blockIn(version)
     const mates = rowsIn(model.version).filter((row) => row.kind === kind)
     const near = mates.slice(0, mates.indexOf(model) + 1).findLast((row) => blocks.has(row.block))?.block
@@ -98,6 +104,23 @@ function reorderings(all: readonly Wanted[], scope: ReadonlySet<Wanted>, found: 
   })
 }
 
+/** The verdicts that count the scope's dismissed lines, since an operation can only name a cost. */
+function counting(scope: ReadonlySet<Wanted>, found: Found): Verdicts {
+  const sums = [...scope].flatMap((wanted) => {
+    const row = found.get(wanted)
+    return row?.sum && isDismissed(row) ? row.sum.sum : []
+  })
+  return Object.fromEntries(sums.flatMap((sum) => Object.entries(sumVerdicts(sum, 'counted'))))
+}
+
+/** Takes back the decisions about sums that were made since `start`. */
+const uncounting = (start: Version, { verdicts }: Version): Verdicts =>
+  Object.fromEntries(
+    Object.keys(verdicts)
+      .filter(isSumKey)
+      .map((key) => [key, start.verdicts[key] ?? 'wrong']),
+  )
+
 /** Each move may call for another. */
 const MAX_MOVES = 8
 
@@ -112,7 +135,8 @@ export function replay(
   scope: ReadonlySet<Wanted>,
   { keepsOrder = false } = {},
 ): Version {
-  let version = start
+  const counted = versioner.apply(start, { steps: [], verdicts: counting(scope, locate(all, start)) })
+  let version = counted
   const run = (operations: readonly Operation[]): boolean => {
     const usable = operations.filter((one) => !('entry' in one) || one.entry.index >= 0)
     if (usable.length === 0) return false
@@ -124,12 +148,12 @@ export function replay(
   // A new sentence may bring old values along, so the fields follow it. One field can also move another.
   for (const round of [deleting, rewording, adding(versioner.newId), setting(true), setting(false)])
     if (run([...scope].flatMap((wanted) => round(wanted, found, version)))) found = locate(all, version)
-  if (keepsOrder) return version
   for (
     let moves = 0;
-    moves < MAX_MOVES && reorderings(all, scope, found).some((move) => run([move]));
+    !keepsOrder && moves < MAX_MOVES && reorderings(all, scope, found).some((move) => run([move]));
     moves++
   )
     found = locate(all, version)
-  return version
+  if (version === counted) return start
+  return counted === start ? version : versioner.apply(version, { steps: [], verdicts: uncounting(start, version) })
 }

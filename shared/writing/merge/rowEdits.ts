@@ -115,7 +115,8 @@ export function mergedSentence(rows: Versions<PlanRow>): string | null | undefin
   const [old, own, other] = [sentenceIn(rows.base), sentenceIn(rows[side]), sentenceIn(rows[opposite(side)])]
   if (other.words === old.words || other.gist === own.gist) return own.words
   if (isRenamedTwice(rows)) return null
-  if (areTwoNames(old.name, own.name, other.name) || haveRivalWords(old.name, own.name, other.name))
+  const names = [old.name, own.name, other.name] as const
+  if (!onlyHasOtherValues(rows.base, rows[opposite(side)]) && (areTwoNames(...names) || haveRivalWords(...names)))
     return null
   if (second !== undefined && haveRivalWords(old.words, own.words, other.words)) return null
   const { text, hasConflict } = mergeSentence(old.words, other.words, own.words)

@@ -2,8 +2,7 @@
  * Checks a merge of words by its rows. Where they are not as both sides left them, it takes one side's edits there back,
  * and writes that side's rows with the table's own operations.
  */
-import { BlockId } from '#shared/plan/ids.ts'
-import { type Conflict, createConflict, type Report } from '#shared/text/merge/merging/conflict.ts'
+import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import {
   mapVersions,
@@ -15,8 +14,8 @@ import {
   type Versions,
 } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
-import { contestsOf } from './choices.ts'
-import { canReplay, coverOf, hasTableEdits, isRight } from './covers.ts'
+import { blockConflict, contestsOf } from './choices.ts'
+import { canReplay, coverOf, hasTableEdits, isRight, keepsRemarks } from './covers.ts'
 import { mergeDecisions } from './decisions.ts'
 import { isDerived, withDerived } from './derived.ts'
 import { findDeviations, hasOtherFaults } from './deviations.ts'
@@ -24,7 +23,6 @@ import { type Dispute, findDisputes } from './disputes.ts'
 import { lineagesOf } from './lineages.ts'
 import { replay } from './replay.ts'
 import { revert } from './revert.ts'
-import { patchBetween } from './rowConflicts.ts'
 import { isSettled, withoutSettled } from './settled.ts'
 import { joinTwinSections } from './twinSections.ts'
 import type { Version, Versioner } from './version.ts'
@@ -68,7 +66,9 @@ export class RowMerge {
     )
       ways.shift()
     while ((ways[0] === 'ours' || ways[0] === 'theirs') && !canReplay(this, dispute, ways[0])) ways.shift()
-    if (ways[0] === 'conflict' && dispute.isAsked?.()) ways[0] = 'words'
+    if (ways[0] === 'offered' && dispute.isAsked?.('offered')) ways.splice(0, ways.length, 'words')
+    if (ways[0] === 'offered' && !keepsRemarks(this, dispute, 'ours')) ways.shift()
+    if (ways[0] === 'conflict' && dispute.isAsked?.('conflict')) ways[0] = 'words'
   }
 
   private withDecisions(version: Version): { version: Version; conflicts: Conflict[] } {
@@ -92,7 +92,7 @@ export class RowMerge {
     for (const dispute of disputes) {
       const [way = 'words'] = dispute.ways
       if (way === 'words') continue
-      const side = way === 'conflict' ? 'ours' : way
+      const side = way === 'theirs' ? way : 'ours'
       const { ids, rows } = coverOf(this, dispute, side)
       for (const id of ids) taken[side].add(id)
       if (way !== 'conflict') for (const wanted of rows) scope.add(wanted)
@@ -103,20 +103,6 @@ export class RowMerge {
     }
     const { tree, ...report } = mergeTrees(base, without('ours'), without('theirs'))
     return { ...report, version: replay(this.versioner, this.readMerged(tree), this.all, scope) }
-  }
-
-  private blockConflict(version: Version, dispute: Dispute): Conflict[] {
-    const { ids } = coverOf(this, dispute, 'ours')
-    const { body } = version.tree
-    const patch = patchBetween(body, revert(body, this.versions.ours.tree.body, ids))
-    const texts = mapVersions(this.versions, ({ text }) =>
-      text.blocks
-        .flatMap(({ id, text: words }) => (dispute.ids.has(id) && words !== '' ? words : []))
-        .join('\n'),
-    )
-    const block = version.text.blocks.find(({ id }) => dispute.ids.has(id))?.id
-    const shown = block ?? BlockId.safeParse(patch?.after[0]).data ?? null
-    return patch ? [createConflict({ kind: 'text', block: shown, patch, ...texts })] : []
   }
 
   /** The conflicts of the disputes whose rows were written again, and those disputes that did not come out right. */
@@ -130,9 +116,9 @@ export class RowMerge {
     const failed = disputes.filter(isReplayed).filter((dispute) => {
       const { rows } = coverOf(this, dispute, dispute.ways[0] === 'theirs' ? 'theirs' : 'ours')
       const unasked = rows.filter((row) => !asked.has(row))
-      const contests = isRight(this, version, this.all, new Set(rows))
-        ? contestsOf(this, version, unasked)
-        : undefined
+      if (!isRight(this, version, this.all, new Set(rows))) return true
+      if (dispute.ways[0] === 'offered') return false
+      const contests = contestsOf(this, version, unasked)
       for (const row of rows) asked.add(row)
       // An item and a goal in its words may be contested by the same edits.
       for (const [conflict, contested] of contests ?? [])
@@ -176,8 +162,8 @@ export class RowMerge {
       for (const { ways } of failed) ways.shift()
       untried = failed
       if (failed.length > 0) continue
-      for (const dispute of disputes.filter(({ ways }) => ways[0] === 'conflict'))
-        for (const conflict of this.blockConflict(version, dispute))
+      for (const dispute of disputes.filter(({ ways }) => ways[0] === 'offered' || ways[0] === 'conflict'))
+        for (const conflict of blockConflict(this, version, dispute))
           subjects.set(conflict, dispute.rows.flatMap(({ contested }) => contested)[0] ?? 'what')
       const conflicts = [
         ...result.conflicts.filter((one) => !isSettled(all, version, one)),

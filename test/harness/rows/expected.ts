@@ -35,6 +35,22 @@ function changesOf(side: Version, id: string, old: Row): Values {
   )
 }
 
+/** The changes of a member to a row that both kept, with those that her own table does not show as changes. */
+function keptChangesOf(side: Version, other: Version, id: string, old: Row): Values {
+  const [changes, edits] = [changesOf(side, id, old), editsOf(side, id)]
+  const [kind, otherKind] = [side, other].map(({ view }) => view.get(id)?.values.kind)
+  const budget = edits.findLast((edit) => edit.type === 'set' && edit.field === 'budget')
+  // A dropped row shows no budget, but still has the one that she gave it.
+  if (kind === 'dropped' && otherKind === 'cost' && budget?.type === 'set' && budget.value !== '')
+    if (!moves(other, id, ['budget'])) changes.budget = budget.value
+  // Counting a sum is a decision even if the rules had counted it. The sum of a dropped row then is a cost.
+  const counts = edits.findLast(({ type }) => type === 'count' || type === 'dismiss')?.type === 'count'
+  if (counts && kind === 'cost' && otherKind === 'dismissed') changes.kind = 'cost'
+  if (counts && changes.counted === 'yes' && otherKind === 'dropped')
+    return { ...changes, kind: 'cost' }
+  return changes
+}
+
 const isDecision = (field: string): boolean => field === 'kind' || field === 'counted'
 const reorders = (side: Version, id: string): boolean =>
   editsOf(side, id).some(({ type }) => type === 'reorder')
@@ -64,7 +80,7 @@ function addUnseen(expected: Expected, id: string, side: Version, other: Version
 }
 
 function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs: Version): void {
-  const [mine, other] = [changesOf(ours, id, old), changesOf(theirs, id, old)]
+  const [mine, other] = [keptChangesOf(ours, theirs, id, old), keptChangesOf(theirs, ours, id, old)]
   const differ = FIELDS.filter((field) => field in mine && field in other && mine[field] !== other[field])
   // Whether a budget counts goes with the budget that is chosen.
   if (differ.includes('budget')) {
@@ -137,6 +153,18 @@ function ordersOf(side: Version, other: Version): Expected['order'] {
   })
 }
 
+/** A title that nobody renamed may have the words of a contested value, or of a contested goal in its sentence. */
+function forgetContestedTitles(expected: Expected, base: View, sides: readonly Version[]): void {
+  const blocks = new Set(expected.clashes.map(({ id }) => base.get(id)?.ref?.block))
+  for (const [id, { ref, values }] of base) {
+    const titles = sides.flatMap(({ view }) => view.get(id)?.values.title ?? [])
+    const isSideEffect =
+      titles.some((title) => title !== values.title) && !sides.some((side) => moves(side, id, ['name']))
+    if (!ref || !blocks.has(ref.block) || !isSideEffect || titles.length < 2) continue
+    for (const rows of [expected.theirs, expected.ours]) delete rows.get(id)?.title
+  }
+}
+
 export function expectedOf(base: View, ours: Version, theirs: Version): Expected {
   const expected: Expected = {
     theirs: new Map(),
@@ -151,6 +179,7 @@ export function expectedOf(base: View, ours: Version, theirs: Version): Expected
     (ours.view.has(id) && theirs.view.has(id) ? addKept : addDeleted)(expected, id, old, ours, theirs)
   for (const [id, { values }] of [...ours.view, ...theirs.view])
     if (!base.has(id)) for (const rows of [expected.theirs, expected.ours]) rows.set(id, values)
+  forgetContestedTitles(expected, base, [ours, theirs])
   return expected
 }
 
