@@ -52,6 +52,12 @@ export function leadsTo(keys: readonly string[], old: string, now: string): bool
   return reached.has(titleHash(now))
 }
 
+/** Whether a key renames or deletes a row with this title. */
+export const startsFrom = (key: string, old: string): boolean => key.startsWith(`${RENAMED}${titleHash(old)}_`)
+
+/** Whether a key gives a row this title. */
+export const endsAt = (key: string, now: string): boolean => key.endsWith(`_${titleHash(now)}`)
+
 export const isRenamedKey = (key: string): boolean => key.startsWith(RENAMED)
 
 /** Marks the key of a dropped sentence. */

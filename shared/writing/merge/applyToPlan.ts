@@ -12,6 +12,7 @@ import type { Tree } from '#shared/text/merge/tree.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
 import { hasEntryMarks, knownText, withoutEntryMarks } from './knownText.ts'
 import { isSameTree, versionerFor } from './mergePlans.ts'
+import { isRagged } from './revert.ts'
 import { RowMerge } from './rowMerge.ts'
 import { rowsIn } from './rows.ts'
 import { canFollowTasks, inTodaysCell, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
@@ -43,6 +44,8 @@ function versionsOf(
   const hasLost = changes.some(({ cell, from }) => cell === null && from.length === 1 && from.every(isLost))
   const known = changes.reduce((text, change) => knownText(change, text), hasLost ? written : body)
   if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
+  // Rows that were stored before their cells were merged do not fit into today's table.
+  if (known.filter(isRagged).length > body.filter(isRagged).length) return undefined
   // A colleague's rename may have marked the words since. Where the rules find as many rows, those are what the change saw.
   const asSeen = (text: Body): Version => {
     const marked = versioner.withBody(today, text)
@@ -113,7 +116,9 @@ export function applyToPlan(
   }
 
   const isContested = changes.some((change) => change.isContested)
-  const isGone = words.outcome === 'missing' && !changes.some(canFollowTasks)
+  // A row that was added to a paragraph does not depend on the rows that have left it since.
+  const addsRow = rowsIn(ours).length > rowsIn(base).length && base.tree.body.length > current.body.length
+  const isGone = words.outcome === 'missing' && !changes.some(canFollowTasks) && !addsRow
   if (!('body' in words) && (!known || isContested || isGone)) return { ...words, forced: force() }
   const merge = new RowMerge(versioner, { base, ours, theirs: today }, [today])
   const { tree, conflicts, subjects, isReplayed } = merge.run(mergeWords())

@@ -110,7 +110,7 @@ function withOurBlocks(merge: Merge, version: Version, dispute: Dispute): Versio
   const scope = new Set(all.filter((_, at) => rows.some((row) => row === merge.all[at])))
   const result = replay(merge.versioner, ours, all, scope)
   const known = [...scope, ...findDeviations(all, ours).map(({ wanted }) => wanted)]
-  return isRight(merge, result, all, scope) && !hasOtherFaults(all, result, known) ? result : ours
+  return isRight(merge, result, all, scope, { inAnyOrder: true }) && !hasOtherFaults(all, result, known) ? result : ours
 }
 
 /** One conflict for a dispute's blocks, whose card shows what each choice gives. None if both give the same. */

@@ -1,9 +1,10 @@
 /** What redoing one side's edits of a dispute covers, whether that can be done, and whether it came out right. */
 import { opposite, type Side, type Versions } from '#shared/text/merge/node.ts'
-import { findDeviations } from './deviations.ts'
+import { type Deviation, findDeviations } from './deviations.ts'
 import { type Dispute, idsOfRow } from './disputes.ts'
 import { keepsProse } from './keepsProse.ts'
 import { revertedIds } from './revert.ts'
+import { sentenceIn } from './rows.ts'
 import { areTableEdits } from './tableEdits.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 import type { Wanted } from './wanted.ts'
@@ -43,9 +44,16 @@ export function isRight(
   version: Version,
   all: readonly Wanted[],
   scope: ReadonlySet<Wanted>,
+  { inAnyOrder = false } = {},
 ): boolean {
+  const isFault = ({ wanted, what }: Deviation): boolean =>
+    scope.has(wanted) && what !== 'wording' && !(inAnyOrder && what === 'order')
+  // A contested deletion may not hold, so its words may be there too.
+  const spare = [...scope].flatMap(({ base, model, contested }) =>
+    base && model && contested.includes('row') ? sentenceIn(base).words : [],
+  )
   return (
-    !findDeviations(all, version).some(({ wanted, what }) => scope.has(wanted) && what !== 'wording') &&
-    keepsProse(merge.versions, version, new Set([...scope].flatMap(idsOfRow)))
+    !findDeviations(all, version).some(isFault) &&
+    keepsProse(merge.versions, version, new Set([...scope].flatMap(idsOfRow)), spare.join())
   )
 }

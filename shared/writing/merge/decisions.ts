@@ -172,6 +172,12 @@ function rolesOfSide(
   return roles
 }
 
+/** A row's sums, with one in its title that a label has replaced. */
+const sumsWithin = (row: PlanRow): PlacedSum[] => [
+  ...sumsOf(row),
+  ...sumsOfBlock(row.version.text, row.block).filter(({ sum }) => row.cells.title.includes(sum.quote)),
+]
+
 /** A row that one side deleted and the other edited stays or returns as its editor had it, whatever its deleter had decided. */
 function keptVerdicts(all: readonly Wanted[], merged: Version, verdicts: Verdicts): Verdicts {
   const kept: Verdicts = {}
@@ -183,8 +189,8 @@ function keptVerdicts(all: readonly Wanted[], merged: Version, verdicts: Verdict
       for (const keyOf of row.entry ? ENTRY_KEYS : [])
         if (row.entry && verdicts[keyOf(row.entry)] === 'wrong' && verdictOf(own, keyOf) !== 'wrong')
           kept[keyOf(row.entry)] = 'right'
-      for (const { sum } of sumsOf(row)) {
-        const twin = sumsOf(own).find((one) => one.sum.quote === sum.quote)
+      for (const { sum } of sumsWithin(row)) {
+        const twin = sumsWithin(own).find((one) => one.sum.quote === sum.quote)
         const role = twin && decidedRole(twin.sum, own.version.verdicts)
         if (twin && role !== decidedRole(sum, verdicts)) Object.assign(kept, sumVerdicts(sum, role ?? null))
       }

@@ -36,6 +36,7 @@ const openBrackets = ({ cells: { title } }: PlanRow): number =>
 
 /** A line that no side has as it stands may have given the row a neighbour's words, or lost a side's new ones. */
 function otherWords(wanted: Wanted, row: PlanRow): ('what' | 'wording')[] {
+  if (wanted.hasOpenWords) return []
   const reworded = rewordersOf(wanted).flatMap((side) => wanted[side] ?? [])
   const chosen = reworded.filter((one) => reworded.length === 1 || sentenceIn(one).words === wanted.what)
   const expected = reworded.length > 0 ? chosen : versionsOf(wanted)
@@ -96,8 +97,8 @@ const deviationsIn = memoizeWeak((all: readonly Wanted[]) =>
   memoizeWeak((version: Version) => compare(all, version)),
 )
 
-const isGoneFrom = ({ base, model, contested }: Wanted, block: string): boolean =>
-  model === undefined && contested.length > 0 && base?.block === block
+const isContestedIn = ({ base, model, contested }: Wanted, block: string): boolean =>
+  (model === undefined ? contested.length > 0 : contested.includes('what')) && base?.block === block
 
 function compare(all: readonly Wanted[], version: Version): Deviation[] {
   const found = locate(all, version)
@@ -112,8 +113,8 @@ function compare(all: readonly Wanted[], version: Version): Deviation[] {
     const wanted = all.find((one) => versionsOf(one).some(({ cells }) => bareWords(cells.title) === title))
     // Both sides may add one row in two places, and a block may hold a row that no version had.
     const isDouble = wanted && (wanted.base ?? wanted.model?.sum?.role === 'stated') && title !== ''
-    // The fields that one side gave to a row which the other deleted can make a row of the words before them.
-    const owner = isDouble ? wanted : row.index >= 0 && all.find((one) => isGoneFrom(one, row.block))
+    // The fields or words that one side gave to a row which the other deleted or renamed can make a row of their own.
+    const owner = isDouble ? wanted : row.index >= 0 && all.find((one) => isContestedIn(one, row.block))
     return owner ? [{ wanted: owner, row, what: 'row' as const }] : []
   })
   const misplaced = missingMoves(all, found).flatMap(({ wanted, other }): Deviation[] => [

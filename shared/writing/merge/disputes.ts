@@ -9,7 +9,7 @@ import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { mapVersions, type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import { fillsLine } from '../costs/costWords.ts'
 import { type Deviation, findDeviations, hasOtherFaults } from './deviations.ts'
-import { isDeleted, isRenamedTo } from './follow.ts'
+import { hasTitleVerdict } from './follow.ts'
 import { reshapedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells } from './revert.ts'
 import { rewordersOf } from './rowEdits.ts'
@@ -176,9 +176,16 @@ function showsTable({ base, ours, theirs }: Versions<Version>, id: string): bool
   )
 }
 
-/** Whether a verdict shows that a side renamed or deleted the row in the table. */
-const isChangedInTable = (versions: Versions<Version>, { base, ...rows }: Wanted): boolean =>
-  SIDES.some((side) => base && (rows[side] ? isRenamedTo(base, rows[side]) : isDeleted(base, versions[side])))
+/** Whether a verdict shows that a side renamed or deleted the row in the table. One that both lack may only be lost track of. */
+const isChangedInTable = (versions: Versions<Version>, { base, ours, theirs }: Wanted): boolean =>
+  !!base && !!(ours ?? theirs) && SIDES.some((side) => hasTitleVerdict(base, versions[side]))
+
+/** The heading that a side wrote along with a row, as for a plan's first cost. */
+function newHeadingOf({ model }: Wanted, base: Version): string[] {
+  const blocks = model?.version.text.blocks ?? []
+  const above = blocks[blocks.findIndex(({ id }) => id === model?.block) - 1]
+  return above?.kind === 'heading' && !blockIn(base).has(above.id) ? [above.id] : []
+}
 
 /** Whether a side added, deleted or moved a table's rows other than these blocks'. A row's conflict finds its place by those. */
 function hasOtherRows(versions: Versions<Version>, blocks: readonly string[]): boolean {
@@ -238,7 +245,10 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
       (blockIn(one).get(id)?.cell ? lineOf(one, id) : []).map((cell) => cell.id),
     )
   for (const wanted of all) join(idsOfRow(wanted))
-  for (const { wanted, row } of deviations) join([...idsOfRow(wanted), ...idsOfLine(row)])
+  for (const { wanted, row, what } of deviations) {
+    const heading = what === 'row' && row && !wanted.base ? newHeadingOf(wanted, versions.base) : []
+    join([...idsOfRow(wanted), ...idsOfLine(row), ...heading])
+  }
   for (const conflict of asked) join(blocksOf(conflict).flatMap((id) => [id, ...rowOfTable(id)]))
   const groupOf = (ids: readonly string[]): string => sets.find(ids[0] ?? '')
   const rows = Map.groupBy(all, (wanted) => groupOf(idsOfRow(wanted)))
@@ -301,11 +311,13 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
     if (isExact) return dispute('ours', 'theirs', 'words')
     const isWithheld = ({ wanted, what }: Deviation): boolean =>
       faults.some((one) => one.wanted === wanted && one.what === what)
+    // If no row is contested, then bringing a deleted one back is what the words ask about.
+    const isLoss = ({ wanted }: Deviation): boolean => own.includes(wanted) && (contests > 0 || !!wanted.model)
     const isAsked: Dispute['isAsked'] = (way) =>
       way === 'conflict'
         ? faults.every(isTheirs) && offersOurs(merge, own, isWithheld, questions)
         : faults.every(({ what }) => what === 'wording') &&
-          offersOurs(merge, own, ({ wanted }) => own.includes(wanted), questions)
+          offersOurs(merge, own, isLoss, questions)
     return dispute('ours', 'theirs', 'offered', 'conflict').map((one) => ({ ...one, isAsked }))
   })
 }

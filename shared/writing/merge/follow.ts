@@ -4,7 +4,7 @@
  */
 import { withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { isRenamedKey, leadsTo } from '#shared/plan/verdicts.ts'
+import { endsAt, isRenamedKey, leadsTo, startsFrom } from '#shared/plan/verdicts.ts'
 import { quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
@@ -122,11 +122,20 @@ function isRenamed({ entry, version }: PlanRow, side: Version, title: string): b
 
 export const isDeleted = (old: PlanRow, side: Version): boolean => isRenamed(old, side, '')
 
+/** Whether the table renamed or deleted a row in `side`, whatever became of it. */
+export const hasTitleVerdict = ({ entry, version }: PlanRow, side: Version): boolean =>
+  renamesIn(side).some((key) => !!entry && !(key in version.verdicts) && startsFrom(key, entry.title ?? ''))
+
 export const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
   renamesIn(row.version).length > 0 &&
   [row.entry?.title ?? '', withoutLabelled(sentenceIn(row).words)].some(
     (title) => title !== '' && isRenamed(old, row.version, title),
   )
+
+/** Whether the table renamed a row from a title that `base` lacks, as after a new figure in words (二十家). */
+const isRenamedFromUnknown = (base: Version, row: PlanRow): boolean =>
+  renamesIn(row.version).some((key) => !(key in base.verdicts) && endsAt(key, row.cells.title)) &&
+  !rowsIn(base).some((old) => isRenamedTo(old, row))
 
 /** Whether the table deleted `old`, or gave it the title of another row than this one. */
 const isOtherByVerdict = (old: PlanRow, row: PlanRow): boolean =>
@@ -192,9 +201,12 @@ export function trailOf(base: Version, side: Version): Trail {
     if (old.kind !== row.kind && lost.has(old) && fresh.has(row)) pair(old, row)
   const rank = (old: PlanRow, row: PlanRow): number =>
     2 * Number(guesses.get(old) === row) + Number(old.block === row.block)
+  // A third member's deletion leaves its verdict while it is a conflict, and the row may then have been renamed.
+  const isPossible = (old: PlanRow, row: PlanRow): boolean =>
+    mayBecome(old, row) && (!isDeleted(old, side) || isRenamedFromUnknown(base, row))
   const candidatesOf = (old: PlanRow): PlanRow[] =>
-    [...fresh].filter((row) => mayBecome(old, row)).sort((a, b) => rank(old, b) - rank(old, a))
-  const open = [...lost].filter((old) => old.entry && !isDeleted(old, side))
+    [...fresh].filter((row) => isPossible(old, row)).sort((a, b) => rank(old, b) - rank(old, a))
+  const open = [...lost].filter(({ entry }) => entry)
   return { certain, candidates: new Map(open.map((old) => [old, candidatesOf(old)])) }
 }
 

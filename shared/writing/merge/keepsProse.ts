@@ -23,9 +23,9 @@ function counted(text: string): (letter: string) => number {
   return (letter) => letters.get(letter)?.length ?? 0
 }
 
-function newLetters(texts: Versions<string>, text: string): number {
-  const [{ base, ours, theirs }, own] = [mapVersions(texts, counted), counted(text)]
-  const most = (one: string): number => Math.max(ours(one), theirs(one), ours(one) + theirs(one) - base(one))
+function newLetters(texts: Versions<string>, text: string, spare: string): number {
+  const [{ base, ours, theirs }, own, extra] = [mapVersions(texts, counted), counted(text), counted(spare)]
+  const most = (one: string): number => Math.max(ours(one), theirs(one), ours(one) + theirs(one) - base(one) + extra(one))
   return sum(Array.from(new Set(lettersOf(text)), (letter) => Math.max(0, own(letter) - most(letter))))
 }
 
@@ -42,8 +42,8 @@ function repeatsFigure(texts: Versions<string>, text: string): boolean {
   })
 }
 
-/** Whether these blocks have no words that neither side wrote, and the text has their clauses that both sides kept. */
-export function keepsProse(versions: Versions<Version>, version: Version, ids: ReadonlySet<string>): boolean {
+/** Whether these blocks have no words that neither side wrote, apart from `spare`, and the text has their clauses that both sides kept. */
+export function keepsProse(versions: Versions<Version>, version: Version, ids: ReadonlySet<string>, spare: string): boolean {
   const [texts, text] = [
     mapVersions(versions, (one) => wordsIn(one, ids)),
     withoutLabelled(wordsIn(version, ids)),
@@ -55,7 +55,7 @@ export function keepsProse(versions: Versions<Version>, version: Version, ids: R
     version.text.blocks.some((block) => lettersOf(withoutLabelled(block.text)).includes(clause))
   return (
     !repeatsFigure(texts, text) &&
-    newLetters(texts, text) <= MAX_NEW_LETTERS &&
+    newLetters(texts, text, spare) <= MAX_NEW_LETTERS &&
     base.every(
       (one) => one.length < MIN_CLAUSE || !ours.includes(one) || !theirs.includes(one) || isKept(one),
     )

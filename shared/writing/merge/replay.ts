@@ -1,4 +1,5 @@
 /** Brings rows to their wanted state with the operations that the table uses. */
+import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
 import { decidedRole, isSumKey, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
 import { fillsLine } from '../costs/costWords.ts'
 import type { Changes } from '../fields/rewrite.ts'
@@ -6,7 +7,7 @@ import type { Operation, RowRef } from '../operations.ts'
 import { write } from '../write.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
-import { fieldsOf, hasSameValue, hasSum, type PlanRow, rowsIn, sentenceIn, wordsIn } from './rows.ts'
+import { fieldsOf, hasSameValue, hasSum, type PlanRow, rowsIn, sentenceIn, withoutNumber, wordsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 import type { Wanted } from './wanted.ts'
 
@@ -41,9 +42,11 @@ const deleting: Round = (wanted, found) => {
 
 const rewording: Round = (wanted, found) => {
   const [row, { what }] = [found.get(wanted), wanted]
-  return row && what !== undefined && what !== sentenceIn(row).words
-    ? [{ type: 'set', entry: refOf(row), changes: { what } }]
-    : []
+  if (row === undefined || what === undefined) return []
+  // A typed number follows from the row's place in this text.
+  const { words } = sentenceIn(row)
+  const numbered = (paragraphNumber(words)?.text ?? '') + withoutNumber(what)
+  return numbered === words ? [] : [{ type: 'set', entry: refOf(row), changes: { what: numbered } }]
 }
 
 const setting =

@@ -1,4 +1,5 @@
 /** Puts some blocks and table rows of a text back as another version has them, in that version's places. */
+import { sum } from '#shared/plan/sum.ts'
 import { keepMonthHeadings } from '#shared/text/merge/applying/months.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import { mergeNumbered } from '#shared/text/merge/merging/listNumbers.ts'
@@ -61,6 +62,16 @@ function replaceNamed(target: Body, source: Body, isOwn: (node: Node) => boolean
 
 export const hasSpans = (table: Node): boolean =>
   table.children.some(({ children }) => children.some(({ attrs }) => 'rowspan' in attrs))
+
+const spanOf = ({ attrs }: Node, name: 'colspan' | 'rowspan'): number => Number(attrs[name] ?? 1)
+
+/** Whether a block is a table whose cells do not fill its rows. */
+export function isRagged(node: Node): boolean {
+  if (!isTable(node)) return false
+  const width = sum(node.children[0]?.children.map((cell) => spanOf(cell, 'colspan')) ?? [])
+  const area = sum(cellsIn([node]).map((cell) => spanOf(cell, 'colspan') * spanOf(cell, 'rowspan')))
+  return area !== width * node.children.length
+}
 
 const shapeOf = (table: Node): string =>
   JSON.stringify(

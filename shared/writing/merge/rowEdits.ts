@@ -7,7 +7,7 @@ import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
 import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
 import { isRenamedTo } from './follow.ts'
-import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, wordsOfLine } from './rows.ts'
+import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, withoutValue, wordsOfLine } from './rows.ts'
 
 export const isTouched = (base: PlanRow | undefined, row: PlanRow | undefined): boolean =>
   base === undefined || row === undefined ? base !== row : wordsOfLine(base) !== wordsOfLine(row)
@@ -23,7 +23,7 @@ const onlyReachesElsewhere = (base: PlanRow, row: PlanRow): boolean =>
 const withoutFigures = (row: PlanRow): string => {
   const words = withoutLabelled(sentenceIn(row).words)
   const rest = PHRASES.due(words).reduceRight(
-    (text, { start, end }) => text.slice(0, start) + text.slice(end),
+    (text, { start, end }) => withoutValue(text, words.slice(start, end)),
     words,
   )
   return bareWords(rest).replace(/[\d一二两三四五六七八九十]/gu, '')

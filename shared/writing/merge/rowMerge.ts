@@ -26,7 +26,7 @@ import { revert } from './revert.ts'
 import { isSettled, withoutSettled } from './settled.ts'
 import { joinTwinSections } from './twinSections.ts'
 import type { Version, Versioner } from './version.ts'
-import { type Contested, resolve, type Wanted } from './wanted.ts'
+import { type Contested, resolve, type Wanted, withOpenWords } from './wanted.ts'
 
 export type Merged = Report & {
   tree: Tree
@@ -51,7 +51,7 @@ export class RowMerge {
     this.versioner = versioner
     this.versions = versions
     this.models = models
-    this.all = lineagesOf(versions).map((lineage) => resolve(lineage, isDerived(lineage, models)))
+    this.all = withOpenWords(lineagesOf(versions).map((lineage) => resolve(lineage, isDerived(lineage, models))))
     this.trees = withoutSettled(versions, this.all)
   }
 
@@ -116,8 +116,9 @@ export class RowMerge {
     const failed = disputes.filter(isReplayed).filter((dispute) => {
       const { rows } = coverOf(this, dispute, dispute.ways[0] === 'theirs' ? 'theirs' : 'ours')
       const unasked = rows.filter((row) => !asked.has(row))
-      if (!isRight(this, version, this.all, new Set(rows))) return true
-      if (dispute.ways[0] === 'offered') return false
+      const isOffered = dispute.ways[0] === 'offered'
+      if (!isRight(this, version, this.all, new Set(rows), { inAnyOrder: isOffered })) return true
+      if (isOffered) return false
       const contests = contestsOf(this, version, unasked)
       for (const row of rows) asked.add(row)
       // An item and a goal in its words may be contested by the same edits.

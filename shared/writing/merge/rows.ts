@@ -107,12 +107,12 @@ export const hasSum = ({ text }: Version, { kind, block, cells }: PlanRow): bool
   kind === 'cost' && sumsOfBlock(text, block).some(({ sum }) => hasSameCells(cellsOfSum(sum), cells))
 
 /** A short word before a value goes with it, since "in July" may become "on 17 July". */
-function withoutValue(text: string, value: string): string {
+export function withoutValue(text: string, value: string): string {
   const at = text.indexOf(value)
   return at < 0 ? text : text.slice(0, at).replace(/\b[a-z]{2} $/iu, '') + text.slice(at + value.length)
 }
 
-const withoutNumber = (text: string): string => text.slice(paragraphNumber(text)?.text.length ?? 0)
+export const withoutNumber = (text: string): string => text.slice(paragraphNumber(text)?.text.length ?? 0)
 
 const linesIn = memoizeWeak(({ text: { text } }: Version) => {
   const { blocks } = text

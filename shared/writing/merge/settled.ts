@@ -66,7 +66,7 @@ export const withoutSettled = (versions: Versions<Version>, all: readonly Wanted
 /** An edit confirms its row, which is no objection to a colleague's dropping it. */
 const isConfirmation = ({ base, ours, theirs }: Wanted, field: string): boolean =>
   !!base?.entry &&
-  field.endsWith(verdictKey(base.entry)) &&
+  [base, ours, theirs].some((row) => row?.entry && field.endsWith(verdictKey(row.entry))) &&
   [ours, theirs].some((row) => isTouched(base, row))
 
 /** Whether the rows answer a conflict of the words. An item's position is no question if each month has both sides' order. */

@@ -1,8 +1,10 @@
 /** The three-way merge of rows: which rows the merged text is to have, and whose value each field takes. */
-import type { FieldName } from '#shared/plan/fields.ts'
+import { type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
+import { bareWords } from '#shared/plan/similarity.ts'
+import { isRenamedTo } from './follow.ts'
 import type { Lineage } from './lineages.ts'
-import { hasOtherValue, isEdited, isTouched, mergedSentence } from './rowEdits.ts'
-import { fieldsOf, hasSameValue, type PlanRow, sentenceIn, wordsIn } from './rows.ts'
+import { hasOtherValue, isEdited, isTouched, mergedSentence, rewordersOf } from './rowEdits.ts'
+import { fieldsOf, hasSameValue, type PlanRow, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
 
 /** What both sides changed differently. `row` is a deletion against an edit. */
 export type Contested = FieldName | 'what' | 'row'
@@ -14,6 +16,8 @@ export type Wanted = Lineage & {
   values: Partial<Record<FieldName, PlanRow>>
   /** Its new sentence, if a side reworded it. */
   what?: string
+  /** Its words only follow a contested row among them. */
+  hasOpenWords?: boolean
   contested: Contested[]
 }
 
@@ -48,11 +52,32 @@ export function resolve(lineage: Lineage, isDerived: boolean): Wanted {
       (field === 'due' && !!base && wordsIn(ours, field) !== wordsIn(theirs, field))
     const isSet = (row: PlanRow): boolean =>
       isChanged(row) || (has(row) && isRewritten(row) && isTouched(base, row))
-    if (differ && isSet(ours) && isSet(theirs)) wanted.contested.push(field)
+    if (!differ || !isSet(ours) || !isSet(theirs)) continue
+    wanted.contested.push(field)
+    wanted.values[field] = theirs
   }
   const what = base && mergedSentence({ base, ours, theirs })
   if (what === null) wanted.contested.push('what')
   return what === undefined ? wanted : { ...wanted, what: what ?? sentenceIn(theirs).words }
+}
+
+/** Deleting a goal shortens the item that it stands in. If that deletion is contested, it is no rewording of the item. */
+export function withOpenWords(all: readonly Wanted[]): Wanted[] {
+  const deleted = all.filter(({ contested }) => contested.includes('row'))
+  return all.map((wanted) => {
+    const { base, what, ...rest } = wanted
+    const [side, second] = what === undefined || deleted.length === 0 ? [] : rewordersOf(wanted)
+    const own = side && wanted[side]
+    if (!base || !own || second) return wanted
+    const { words } = sentenceIn(base)
+    const isShortened =
+      deleted.some((one) => !one[side] && one.base?.block === base.block && words.includes(one.base.cells.title)) &&
+      !isRenamedTo(base, own)
+    const text = bareWords(withoutLabelled(wordsOfLine(base)))
+    const isOld = (clause: string): boolean => text.includes(bareWords(clause))
+    if (!isShortened || !withoutLabelled(sentenceIn(own).words).split(/\p{P}/u).every(isOld)) return wanted
+    return { ...rest, base, hasOpenWords: true, contested: rest.contested.filter((one) => one !== 'what') }
+  })
 }
 
 /** The row as it is wanted if our version wins one contest. */
