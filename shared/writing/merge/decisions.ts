@@ -229,13 +229,16 @@ export function mergeDecisions(
       for (const sum of sumsOf(row))
         if (!roles[side].has(sum) && roles[opposite(side)].get(sum) === 'leftOut' && !roles.base.get(sum))
           roles[side].set(sum, 'counted')
+  // The conflict about such a row settles its sum too.
+  const isInContestedRow = (sum: PlacedSum): boolean =>
+    [...locate(all, merged)].some(([{ contested }, row]) => contested.includes('row') && sumsOf(row).includes(sum))
   for (const { sum } of hasRoles ? sumRows(merged) : []) {
     const base = roles.base.get(sum) ?? null
     const own = mapVersions(roles, (decided) => (decided.has(sum) ? (decided.get(sum) ?? null) : base))
     const role = changed(own)
     const isWithdrawn = SIDES.some((side) => roles[side].has(sum)) && decidedRole(sum.sum, merged.verdicts)
     if (Object.values(own).some(Boolean) || isWithdrawn) Object.assign(verdicts, sumVerdicts(sum.sum, role))
-    if (own.ours !== null && own.ours !== base && own.ours !== role)
+    if (own.ours !== null && own.ours !== base && own.ours !== role && !isInContestedRow(sum))
       conflicts.push(sumConflict(sum, own.ours))
   }
   Object.assign(verdicts, keptVerdicts(all, merged, { ...merged.verdicts, ...verdicts }))

@@ -288,7 +288,7 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
     // A deleted row beside a new one can look like words that were cut and pasted.
     if (blocks.some(isReshaped)) {
       const isWrong =
-        (isFromTable && contests + faults.length > 0) ||
+        (isFromTable && contests + faults.length + counted.length > 0) ||
         (!mayBeProse && questions.length === 0 && faults.length > 0)
       return isWrong && !blocks.some((id) => blockIn(versions.base).get(id)?.cell)
         ? dispute('ours', 'theirs', 'words')

@@ -2,6 +2,7 @@
 import { type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords, similarity } from '#shared/plan/similarity.ts'
+import { decidedRole } from '#shared/plan/verdicts.ts'
 import { PHRASES } from '#shared/reading/reader/fields/spans.ts'
 import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
@@ -103,6 +104,10 @@ const rowsWithin = (row: PlanRow): PlanRow[] =>
 
 /** In the table a title is one field, whichever of its words each side changed. That also holds for a goal inside an item. */
 function isRenamedTwice({ base, ours, theirs }: Versions<PlanRow>): boolean {
+  // Only the table takes a decision about a sum along to its new title.
+  const isDecided = ({ sum, version, cells }: PlanRow): boolean =>
+    !!sum && cells.title !== base.cells.title && !!decidedRole(sum.sum, version.verdicts)
+  if (isDecided(ours) && isDecided(theirs)) return true
   return rowsWithin(base).some((old) =>
     [ours, theirs].every((side) => rowsWithin(side).some((row) => isRenamedTo(old, row))),
   )

@@ -1,9 +1,10 @@
 /** The three-way merge of rows: which rows the merged text is to have, and whose value each field takes. */
 import { type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
 import { bareWords } from '#shared/plan/similarity.ts'
+import { opposite } from '#shared/text/merge/node.ts'
 import { isRenamedTo } from './follow.ts'
 import type { Lineage } from './lineages.ts'
-import { hasOtherValue, isEdited, isTouched, mergedSentence, rewordersOf } from './rowEdits.ts'
+import { hasOtherValue, isEdited, isReworded, isTouched, mergedSentence } from './rowEdits.ts'
 import { fieldsOf, hasSameValue, type PlanRow, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
 
 /** What both sides changed differently. `row` is a deletion against an edit. */
@@ -61,22 +62,30 @@ export function resolve(lineage: Lineage, isDerived: boolean): Wanted {
   return what === undefined ? wanted : { ...wanted, what: what ?? sentenceIn(theirs).words }
 }
 
+/** Whether a row's sentence changed only as `inner` did, a row among its words that one side deleted and the other edited. */
+function followsRow(wanted: Wanted, inner: Wanted): boolean {
+  const [{ base }, deleter] = [wanted, inner.ours ? ('theirs' as const) : ('ours' as const)]
+  const [shortened, kept, edited] = [wanted[deleter], wanted[opposite(deleter)], inner[opposite(deleter)]]
+  if (!base || !shortened || !kept || !edited || inner.base?.block !== base.block) return false
+  const [{ words }, { title }] = [sentenceIn(base), inner.base.cells]
+  const line = bareWords(withoutLabelled(wordsOfLine(base)))
+  const clauses = withoutLabelled(sentenceIn(shortened).words).split(/\p{P}/u)
+  return (
+    words.includes(title) &&
+    !isRenamedTo(base, shortened) &&
+    clauses.every((clause) => line.includes(bareWords(clause))) &&
+    (!isReworded(base, kept) || sentenceIn(kept).words.replace(edited.cells.title, () => title) === words)
+  )
+}
+
 /** Deleting a goal shortens the item that it stands in. If that deletion is contested, it is no rewording of the item. */
 export function withOpenWords(all: readonly Wanted[]): Wanted[] {
   const deleted = all.filter(({ contested }) => contested.includes('row'))
   return all.map((wanted) => {
-    const { base, what, ...rest } = wanted
-    const [side, second] = what === undefined || deleted.length === 0 ? [] : rewordersOf(wanted)
-    const own = side && wanted[side]
-    if (!base || !own || second) return wanted
-    const { words } = sentenceIn(base)
-    const isShortened =
-      deleted.some((one) => !one[side] && one.base?.block === base.block && words.includes(one.base.cells.title)) &&
-      !isRenamedTo(base, own)
-    const text = bareWords(withoutLabelled(wordsOfLine(base)))
-    const isOld = (clause: string): boolean => text.includes(bareWords(clause))
-    if (!isShortened || !withoutLabelled(sentenceIn(own).words).split(/\p{P}/u).every(isOld)) return wanted
-    return { ...rest, base, hasOpenWords: true, contested: rest.contested.filter((one) => one !== 'what') }
+    const { what, contested, ...rest } = wanted
+    return what !== undefined && deleted.some((inner) => followsRow(wanted, inner))
+      ? { ...rest, hasOpenWords: true, contested: contested.filter((one) => one !== 'what') }
+      : wanted
   })
 }
 

@@ -156,11 +156,12 @@ function ordersOf(side: Version, other: Version): Expected['order'] {
 /** A title that nobody renamed may have the words of a contested value, or of a contested goal in its sentence. */
 function forgetContestedTitles(expected: Expected, base: View, sides: readonly Version[]): void {
   const blocks = new Set(expected.clashes.map(({ id }) => base.get(id)?.ref?.block))
-  for (const [id, { ref, values }] of base) {
+  for (const [id, { ref, sum, values }] of base) {
+    const block = (ref ?? sum)?.block
     const titles = sides.flatMap(({ view }) => view.get(id)?.values.title ?? [])
     const isSideEffect =
       titles.some((title) => title !== values.title) && !sides.some((side) => moves(side, id, ['name']))
-    if (!ref || !blocks.has(ref.block) || !isSideEffect || titles.length < 2) continue
+    if (!block || !blocks.has(block) || !isSideEffect || titles.length < 2) continue
     for (const rows of [expected.theirs, expected.ours]) delete rows.get(id)?.title
   }
 }

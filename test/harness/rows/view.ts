@@ -94,7 +94,14 @@ export function viewOf(text: ReadText, names: readonly Name[]): View {
     for (let count = 2; view.has(id); count++) id = `${first} #${count}`
     view.set(id, { ...row, values: { ...row.values, name: own.map(({ word }) => word).join('+') } })
   }
-  for (const row of listedRows(text)) put(row, namesOf(row))
+  // A cost's title reaches back over the dropped rows before it, so its own name is the last.
+  const isDropped = ({ word }: Name): boolean => !!text.plan.dropped?.some(({ quote }) => quote.includes(word))
+  const lastOf = ({ values: { title } }: Row, own: readonly Name[]): Name[] => {
+    const last = own.toSorted((a, b) => title.indexOf(a.word) - title.indexOf(b.word)).at(-1)
+    return own.filter((name) => name.id === last?.id || !isDropped(name))
+  }
+  for (const row of listedRows(text))
+    put(row, row.values.kind === 'cost' ? lastOf(row, namesOf(row)) : namesOf(row))
   for (const row of unlistedRows(text)) {
     // Dropped words may be a whole sentence, with the names of rows that still count.
     const own = namesOf(row).filter(({ id }) => !view.has(id))
