@@ -53,7 +53,8 @@ export function leadsTo(keys: readonly string[], old: string, now: string): bool
 }
 
 /** Whether a key renames or deletes a row with this title. */
-export const startsFrom = (key: string, old: string): boolean => key.startsWith(`${RENAMED}${titleHash(old)}_`)
+export const startsFrom = (key: string, old: string): boolean =>
+  key.startsWith(`${RENAMED}${titleHash(old)}_`)
 
 /** Whether a key gives a row this title. */
 export const endsAt = (key: string, now: string): boolean => key.endsWith(`_${titleHash(now)}`)

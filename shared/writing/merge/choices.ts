@@ -104,13 +104,18 @@ export function contestsOf(
 /** The text with our words in a dispute's blocks, and with their uncontested values if those can be written there. */
 function withOurBlocks(merge: Merge, version: Version, dispute: Dispute): Version {
   const { ids, rows } = coverOf(merge, dispute, 'ours')
-  const ours = merge.versioner.withBody(version, revert(version.tree.body, merge.versions.ours.tree.body, ids))
+  const ours = merge.versioner.withBody(
+    version,
+    revert(version.tree.body, merge.versions.ours.tree.body, ids),
+  )
   if (dispute.mayBeProse || !keepsRemarks(merge, dispute, 'theirs')) return ours
   const all = merge.all.map((one) => (rows.includes(one) ? one.contested.reduce(withOurs, one) : one))
   const scope = new Set(all.filter((_, at) => rows.some((row) => row === merge.all[at])))
   const result = replay(merge.versioner, ours, all, scope)
   const known = [...scope, ...findDeviations(all, ours).map(({ wanted }) => wanted)]
-  return isRight(merge, result, all, scope, { inAnyOrder: true }) && !hasOtherFaults(all, result, known) ? result : ours
+  return isRight(merge, result, all, scope, { inAnyOrder: true }) && !hasOtherFaults(all, result, known)
+    ? result
+    : ours
 }
 
 /** One conflict for a dispute's blocks, whose card shows what each choice gives. None if both give the same. */

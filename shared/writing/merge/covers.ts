@@ -30,7 +30,11 @@ export function keepsRemarks(merge: Merge, dispute: Pick<Dispute, 'ids'>, name: 
   const blocks = blockIn(merge.versions[name])
   const deletesLine = rows.some(
     ({ base, model, [name]: own }) =>
-      base && !model && !own && !blocks.has(base.block) && !rows.some((other) => other.model?.block === base.block),
+      base &&
+      !model &&
+      !own &&
+      !blocks.has(base.block) &&
+      !rows.some((other) => other.model?.block === base.block),
   )
   return !deletesLine || hasTableEdits(merge, coverOf(merge, dispute, opposite(name)), opposite(name))
 }

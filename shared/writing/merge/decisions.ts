@@ -231,7 +231,9 @@ export function mergeDecisions(
           roles[side].set(sum, 'counted')
   // The conflict about such a row settles its sum too.
   const isInContestedRow = (sum: PlacedSum): boolean =>
-    [...locate(all, merged)].some(([{ contested }, row]) => contested.includes('row') && sumsOf(row).includes(sum))
+    [...locate(all, merged)].some(
+      ([{ contested }, row]) => contested.includes('row') && sumsOf(row).includes(sum),
+    )
   for (const { sum } of hasRoles ? sumRows(merged) : []) {
     const base = roles.base.get(sum) ?? null
     const own = mapVersions(roles, (decided) => (decided.has(sum) ? (decided.get(sum) ?? null) : base))

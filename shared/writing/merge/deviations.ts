@@ -3,9 +3,10 @@ import { withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords, similarity } from '#shared/plan/similarity.ts'
 import { decidedRole } from '#shared/plan/verdicts.ts'
+import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
-import { rewordersOf } from './rowEdits.ts'
+import { rewordersOf, unlabelledLine } from './rowEdits.ts'
 import {
   fieldsOf,
   hasSameValue,
@@ -52,7 +53,10 @@ function otherWords(wanted: Wanted, row: PlanRow): ('what' | 'wording')[] {
 /** Whether both sides typed in the row's sentence, which has the wanted value among their words. It may now say more. */
 function isAmongWords({ base, ours, theirs, contested }: Wanted, row: PlanRow, words: string): boolean {
   const isTyped = (side: PlanRow | undefined): boolean =>
-    !!base && !!side && sentenceIn(side).words !== sentenceIn(base).words
+    !!base &&
+    !!side &&
+    sentenceIn(side).words !== sentenceIn(base).words &&
+    unlabelledLine(side) !== unlabelledLine(base)
   return (
     contested.length === 0 &&
     words !== '' &&
@@ -72,7 +76,12 @@ function isLeftBare({ base, ours, theirs }: Wanted, version: Version): boolean {
 const isUncounted = (wanted: Wanted, { sum, version }: PlanRow): boolean =>
   sum?.role === 'leftOut' &&
   !decidedRole(sum.sum, version.verdicts) &&
-  versionsOf(wanted).every((one) => one.sum?.role === 'cost' && !decidedRole(one.sum.sum, one.version.verdicts))
+  versionsOf(wanted).every(
+    (one) => one.sum?.role === 'cost' && !decidedRole(one.sum.sum, one.version.verdicts),
+  )
+
+/** The reader leaves such a budget out of the total, as when a sentence has two. */
+const doubtsBudget = ({ entry }: PlanRow): boolean => DOUBTED[entry?.doubt?.reason ?? ''] === 'budget'
 
 function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version): Deviation['what'][] {
   const { model, values, isDeleted } = wanted
@@ -84,6 +93,7 @@ function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version
     return []
   const fields = fieldsOf(row).filter((field) => {
     const source = values[field] ?? row
+    if (field === 'budget' && doubtsBudget(row) && !versionsOf(wanted).some(doubtsBudget)) return true
     return !hasSameValue(source, row, field) && !isAmongWords(wanted, row, wordsIn(source, field))
   })
   return [...otherWords(wanted, row), ...fields]

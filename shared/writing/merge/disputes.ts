@@ -1,30 +1,21 @@
 /** Finds the places where the merge of words does not give the wanted rows, or asks more than the rows do. */
 import type { Block } from '#shared/plan/block.ts'
 import { fieldsIn } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { applyChanges } from '#shared/text/merge/applying/change.ts'
+import { decidedRole } from '#shared/plan/verdicts.ts'
 import { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
 import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { mapVersions, type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import { fillsLine } from '../costs/costWords.ts'
-import { type Deviation, findDeviations, hasOtherFaults } from './deviations.ts'
+import { areAsked, isAskedAsBy, type WordMerge } from './asked.ts'
+import { type Deviation, findDeviations } from './deviations.ts'
 import { hasTitleVerdict } from './follow.ts'
 import { reshapedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells } from './revert.ts'
-import { rewordersOf } from './rowEdits.ts'
-import {
-  fieldsOf,
-  hasSameValue,
-  lineOf,
-  type PlanRow,
-  sentenceIn,
-  serialsIn,
-  wordsIn,
-  wordsOfLine,
-} from './rows.ts'
-import { blockIn, type Version, type Versioner } from './version.ts'
-import { isTotal, type Wanted, withOurs } from './wanted.ts'
+import { isTouched, rewordersOf } from './rowEdits.ts'
+import { lineOf, type PlanRow, serialsIn, wordsIn, wordsOfLine } from './rows.ts'
+import { blockIn, type Version } from './version.ts'
+import { isTotal, type Wanted } from './wanted.ts'
 
 /**
  * How a dispute is settled. A side's name: its edits there are taken back, and its rows written again. `words`: the merge
@@ -58,53 +49,6 @@ const idsOfLine = (row: PlanRow | undefined): string[] =>
 
 export const idsOfRow = ({ base, ours, theirs }: Wanted): string[] => [base, ours, theirs].flatMap(idsOfLine)
 
-type Merge = { versioner: Versioner; versions: Versions<Version>; all: readonly Wanted[]; merged: Version }
-
-/** Whether each contest has a conflict whose choice gives our value, while all other values stay. */
-function areAsked(
-  { versioner, all, merged }: Merge,
-  rows: readonly Wanted[],
-  questions: readonly Conflict[],
-): boolean {
-  const choices = memoizeWeak((conflict: Conflict) => {
-    const result = applyChanges([conflict.patch], merged.tree.body)
-    return 'body' in result ? versioner.withBody(merged, result.body) : null
-  })
-  const faulty = findDeviations(all, merged).map(({ wanted }) => wanted)
-  return rows.every((wanted) =>
-    wanted.contested.every((what) => {
-      const flipped = withOurs(wanted, what)
-      const [expected, own] = [all.with(all.indexOf(wanted), flipped), new Set([flipped, ...rows])]
-      return questions.some((conflict) => {
-        const chosen = choices(conflict)
-        return (
-          chosen !== null &&
-          !findDeviations(expected, chosen).some((one) => own.has(one.wanted)) &&
-          !hasOtherFaults(expected, chosen, faulty)
-        )
-      })
-    }),
-  )
-}
-
-/** Whether choosing our version in all these conflicts gives each contested row our values, and has none of `faults`. */
-function offersOurs(
-  { versioner, all, merged }: Merge,
-  rows: readonly Wanted[],
-  isFault: (deviation: Deviation) => boolean,
-  questions: readonly Conflict[],
-): boolean {
-  const result = applyChanges(
-    questions.map(({ patch }) => patch),
-    merged.tree.body,
-  )
-  if (questions.length === 0 || !('body' in result)) return questions.length > 0
-  const flipped = all.map((one) => (rows.includes(one) ? one.contested.reduce(withOurs, one) : one))
-  return !findDeviations(flipped, versioner.withBody(merged, result.body)).some(
-    (one) => one.what !== 'wording' && (!all.includes(one.wanted) || isFault(one)),
-  )
-}
-
 /** Whether both sides gave a row another name, or a field another value. Two new clauses of prose can both hold. */
 function hasTwoValues({ base, ours, theirs, contested }: Wanted, isReworded: boolean): boolean {
   const rows = isReworded ? [base, ours, theirs] : [ours, theirs]
@@ -125,7 +69,7 @@ const endOf = (version: Version, block: string): string | undefined =>
  * False if a block may have been split or joined, so that it cannot be taken back alone: a neighbour that is no row came
  * or went, or a new one has its full stop.
  */
-function isWhole({ versions, all }: Merge, id: string): boolean {
+function isWhole({ versions, all }: WordMerge, id: string): boolean {
   const texts = Object.values(versions)
   const around = texts.map(({ text: { blocks } }) => {
     const at = blocks.findIndex((block) => block.id === id)
@@ -140,14 +84,6 @@ function isWhole({ versions, all }: Merge, id: string): boolean {
     texts.every((one) => blockIn(one).has(other)) ||
     (all.some(({ base, model }) => (base ?? model)?.block === other) && !takesEnd(other))
   return around.every((ids) => ids?.every(isExplained))
-}
-
-/** Whether a deviation only means that our edit is withheld, so that the text has the row as they left it. */
-function isTheirs({ wanted: { theirs, model }, row, what }: Deviation): boolean {
-  if (row === undefined || theirs === undefined) return row === theirs
-  if (what === 'row') return model === undefined
-  if (what === 'what') return sentenceIn(theirs).gist === sentenceIn(row).gist
-  return fieldsOf(row).every((field) => field !== what || hasSameValue(theirs, row, field))
 }
 
 /** Whether a row joined, left or changed its place in a cell that both sides edited, so that its numbers may be off. */
@@ -176,9 +112,17 @@ function showsTable({ base, ours, theirs }: Versions<Version>, id: string): bool
   )
 }
 
-/** Whether a verdict shows that a side renamed or deleted the row in the table. One that both lack may only be lost track of. */
-const isChangedInTable = (versions: Versions<Version>, { base, ours, theirs }: Wanted): boolean =>
-  !!base && !!(ours ?? theirs) && SIDES.some((side) => hasTitleVerdict(base, versions[side]))
+/** Whether a verdict shows that a side changed the row in the table. A row that both lack may only have gone unrecognised. */
+function isChangedInTable(versions: Versions<Version>, { base, ours, theirs }: Wanted): boolean {
+  if (!base || !(ours ?? theirs)) return false
+  // Only the table takes a decision along to a sum's new words.
+  const hasMovedDecision = (row: PlanRow | undefined): boolean =>
+    !!row?.sum &&
+    isTouched(base, row) &&
+    !!decidedRole(row.sum.sum, row.version.verdicts) &&
+    !decidedRole(row.sum.sum, base.version.verdicts)
+  return SIDES.some((side) => hasTitleVerdict(base, versions[side])) || [ours, theirs].some(hasMovedDecision)
+}
 
 /** The heading that a side wrote along with a row, as for a plan's first cost. */
 function newHeadingOf({ model }: Wanted, base: Version): string[] {
@@ -220,7 +164,7 @@ const isEditedAndDeleted = (
 
 const ABOUT_WORDS: ReadonlySet<Conflict['kind']> = new Set(['text', 'row', 'table'])
 
-export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Dispute[] {
+export function findDisputes(merge: WordMerge, conflicts: readonly Conflict[]): Dispute[] {
   const { versions, all, merged } = merge
   // Two new blocks that are alike have their own card, which offers to keep both.
   const rivals = new Set(conflicts.filter(keepingBoth).flatMap(blocksOf))
@@ -271,7 +215,8 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
   return [...groups].flatMap((group): Dispute[] => {
     const [own = [], faults = [], questions = []] = [rows.get(group), wrong.get(group), cards.get(group)]
     const blocks = members.get(group) ?? []
-    const isFromTable = blocks.some((id) => showsTable(versions, id)) || own.some((one) => isChangedInTable(versions, one))
+    const isFromTable =
+      blocks.some((id) => showsTable(versions, id)) || own.some((one) => isChangedInTable(versions, one))
     const mayBeProse =
       !isFromTable && !own.some((wanted) => isListedSum(wanted) && !hasOldWords(wanted, merged))
     const dispute = (...ways: Way[]): Dispute[] => [{ ids: new Set(blocks), rows: own, mayBeProse, ways }]
@@ -309,15 +254,7 @@ export function findDisputes(merge: Merge, conflicts: readonly Conflict[]): Disp
       return isReworded && !isUnasked ? dispute(last) : dispute('ours', last)
     }
     if (isExact) return dispute('ours', 'theirs', 'words')
-    const isWithheld = ({ wanted, what }: Deviation): boolean =>
-      faults.some((one) => one.wanted === wanted && one.what === what)
-    // If no row is contested, then bringing a deleted one back is what the words ask about.
-    const isLoss = ({ wanted }: Deviation): boolean => own.includes(wanted) && (contests > 0 || !!wanted.model)
-    const isAsked: Dispute['isAsked'] = (way) =>
-      way === 'conflict'
-        ? faults.every(isTheirs) && offersOurs(merge, own, isWithheld, questions)
-        : faults.every(({ what }) => what === 'wording') &&
-          offersOurs(merge, own, isLoss, questions)
+    const isAsked = (way: 'offered' | 'conflict'): boolean => isAskedAsBy(way, merge, own, faults, questions)
     return dispute('ours', 'theirs', 'offered', 'conflict').map((one) => ({ ...one, isAsked }))
   })
 }

@@ -132,10 +132,14 @@ export const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
     (title) => title !== '' && isRenamed(old, row.version, title),
   )
 
-/** Whether the table renamed a row from a title that `base` lacks, as after a new figure in words (二十家). */
-const isRenamedFromUnknown = (base: Version, row: PlanRow): boolean =>
-  renamesIn(row.version).some((key) => !(key in base.verdicts) && endsAt(key, row.cells.title)) &&
-  !rowsIn(base).some((old) => isRenamedTo(old, row))
+/** Whether a rename began at `old` or ended at `row`. A new figure in words (二十家) may have broken the link between them. */
+const mayBeRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
+  renamesIn(row.version).some(
+    (key) =>
+      !(key in old.version.verdicts) &&
+      !endsAt(key, '') &&
+      (startsFrom(key, old.cells.title) || endsAt(key, row.cells.title)),
+  )
 
 /** Whether the table deleted `old`, or gave it the title of another row than this one. */
 const isOtherByVerdict = (old: PlanRow, row: PlanRow): boolean =>
@@ -203,7 +207,7 @@ export function trailOf(base: Version, side: Version): Trail {
     2 * Number(guesses.get(old) === row) + Number(old.block === row.block)
   // A third member's deletion leaves its verdict while it is a conflict, and the row may then have been renamed.
   const isPossible = (old: PlanRow, row: PlanRow): boolean =>
-    mayBecome(old, row) && (!isDeleted(old, side) || isRenamedFromUnknown(base, row))
+    mayBecome(old, row) && (!isDeleted(old, side) || mayBeRenamedTo(old, row))
   const candidatesOf = (old: PlanRow): PlanRow[] =>
     [...fresh].filter((row) => isPossible(old, row)).sort((a, b) => rank(old, b) - rank(old, a))
   const open = [...lost].filter(({ entry }) => entry)

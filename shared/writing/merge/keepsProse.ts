@@ -25,7 +25,8 @@ function counted(text: string): (letter: string) => number {
 
 function newLetters(texts: Versions<string>, text: string, spare: string): number {
   const [{ base, ours, theirs }, own, extra] = [mapVersions(texts, counted), counted(text), counted(spare)]
-  const most = (one: string): number => Math.max(ours(one), theirs(one), ours(one) + theirs(one) - base(one) + extra(one))
+  const most = (one: string): number =>
+    Math.max(ours(one), theirs(one), ours(one) + theirs(one) - base(one) + extra(one))
   return sum(Array.from(new Set(lettersOf(text)), (letter) => Math.max(0, own(letter) - most(letter))))
 }
 
@@ -43,7 +44,12 @@ function repeatsFigure(texts: Versions<string>, text: string): boolean {
 }
 
 /** Whether these blocks have no words that neither side wrote, apart from `spare`, and the text has their clauses that both sides kept. */
-export function keepsProse(versions: Versions<Version>, version: Version, ids: ReadonlySet<string>, spare: string): boolean {
+export function keepsProse(
+  versions: Versions<Version>,
+  version: Version,
+  ids: ReadonlySet<string>,
+  spare: string,
+): boolean {
   const [texts, text] = [
     mapVersions(versions, (one) => wordsIn(one, ids)),
     withoutLabelled(wordsIn(version, ids)),

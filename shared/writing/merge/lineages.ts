@@ -1,9 +1,7 @@
 /** Lines up the rows of a merge's three versions. */
 import { bareWords } from '#shared/plan/similarity.ts'
-import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
-import { sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
 import { guess, trailOf } from './follow.ts'
 import { isEdited, isTouched } from './rowEdits.ts'
@@ -23,16 +21,6 @@ const isSameAddition = (a: PlanRow, b: PlanRow): boolean =>
   ((a.sum?.role === 'stated' && b.sum?.role === 'stated' && a.cells.title === b.cells.title) ||
     (bareWords(a.cells.title) === bareWords(b.cells.title) &&
       fieldsOf(a).every((field) => hasSameValue(a, b, field))))
-
-/** A sum beside an entry is no row until somebody counts it. This is its row in the base, if both sides did. */
-function uncountedIn(base: Version, ours: PlanRow, theirs: PlanRow): PlanRow | undefined {
-  const { block } = ours
-  if (!ours.sum || !theirs.sum || theirs.block !== block) return undefined
-  const [sum, other] = sumsOfBlock(base.text, block).filter(({ role }) => role === 'leftOut')
-  if (!sum || other || rowsIn(base).some((row) => row.sum === sum)) return undefined
-  const isSame = [ours, theirs].some((row) => row.sum?.sum.quote === sum.sum.quote)
-  return isSame ? { block, kind: 'cost', index: -1, cells: cellsOfSum(sum.sum), version: base, sum } : undefined
-}
 
 /** A sum in a line that is as it was is no new cost: only the reader has changed its mind. */
 const addedIn = (base: Version, side: Version, known: Map<PlanRow, PlanRow>): Set<PlanRow> => {
@@ -85,9 +73,8 @@ export function lineagesOf(versions: Versions<Version>): Lineage[] {
   const twins = matchRows([...theirAdded], [...added])
   const both = [...added].map((row): Lineage => {
     const twin = twins.get(row)
-    const old = twin && uncountedIn(base, row, twin)
-    return twin && (old || isSameAddition(row, twin)) && theirAdded.delete(twin)
-      ? { base: old, ours: row, theirs: twin }
+    return twin && isSameAddition(row, twin) && theirAdded.delete(twin)
+      ? { base: undefined, ours: row, theirs: twin }
       : { base: undefined, ours: row, theirs: undefined }
   })
   return [

@@ -1,13 +1,23 @@
 /** Brings rows to their wanted state with the operations that the table uses. */
 import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
 import { decidedRole, isSumKey, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
-import { fillsLine } from '../costs/costWords.ts'
+import type { Step } from '../change.ts'
+import { fillsLine, replacing } from '../costs/costWords.ts'
 import type { Changes } from '../fields/rewrite.ts'
 import type { Operation, RowRef } from '../operations.ts'
 import { write } from '../write.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
-import { fieldsOf, hasSameValue, hasSum, type PlanRow, rowsIn, sentenceIn, withoutNumber, wordsIn } from './rows.ts'
+import {
+  fieldsOf,
+  hasSameValue,
+  hasSum,
+  type PlanRow,
+  rowsIn,
+  sentenceIn,
+  withoutNumber,
+  wordsIn,
+} from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 import type { Wanted } from './wanted.ts'
 
@@ -107,6 +117,15 @@ function reorderings(all: readonly Wanted[], scope: ReadonlySet<Wanted>, found: 
   })
 }
 
+/** Gives the wanted figure to each sum that no operation can name. */
+const figureSteps = (scope: ReadonlySet<Wanted>, found: Found): Step[] =>
+  [...scope].flatMap((wanted) => {
+    const [row, source] = [found.get(wanted), wanted.values.budget]
+    if (!row?.sum || !source?.sum || row.sum.role !== 'leftOut' || hasSameValue(source, row, 'budget'))
+      return []
+    return replacing(row.sum.words, source.sum.sum.quote)
+  })
+
 /** The verdicts that count the scope's dismissed lines, since an operation can only name a cost. */
 function counting(scope: ReadonlySet<Wanted>, found: Found): Verdicts {
   const sums = [...scope].flatMap((wanted) => {
@@ -151,6 +170,8 @@ export function replay(
   // A new sentence may bring old values along, so the fields follow it. One field can also move another.
   for (const round of [deleting, rewording, adding(versioner.newId), setting(true), setting(false)])
     if (run([...scope].flatMap((wanted) => round(wanted, found, version)))) found = locate(all, version)
+  version = versioner.apply(version, { steps: figureSteps(scope, found), verdicts: {} })
+  found = locate(all, version)
   for (
     let moves = 0;
     !keepsOrder && moves < MAX_MOVES && reorderings(all, scope, found).some((move) => run([move]));
@@ -158,5 +179,7 @@ export function replay(
   )
     found = locate(all, version)
   if (version === counted) return start
-  return counted === start ? version : versioner.apply(version, { steps: [], verdicts: uncounting(start, version) })
+  return counted === start
+    ? version
+    : versioner.apply(version, { steps: [], verdicts: uncounting(start, version) })
 }

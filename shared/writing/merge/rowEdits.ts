@@ -2,18 +2,27 @@
 import { type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords, similarity } from '#shared/plan/similarity.ts'
-import { decidedRole } from '#shared/plan/verdicts.ts'
 import { PHRASES } from '#shared/reading/reader/fields/spans.ts'
 import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
 import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
 import { isRenamedTo } from './follow.ts'
-import { fieldsOf, hasSameValue, type PlanRow, rowsIn, sentenceIn, withoutValue, wordsOfLine } from './rows.ts'
+import {
+  fieldsOf,
+  hasSameValue,
+  type PlanRow,
+  rowsIn,
+  sentenceIn,
+  withoutValue,
+  wordsOfLine,
+} from './rows.ts'
 
 export const isTouched = (base: PlanRow | undefined, row: PlanRow | undefined): boolean =>
   base === undefined || row === undefined ? base !== row : wordsOfLine(base) !== wordsOfLine(row)
 
-const unlabelledLine = memoizeWeak((row: PlanRow): string => bareWords(withoutLabelled(wordsOfLine(row))))
+export const unlabelledLine = memoizeWeak((row: PlanRow): string =>
+  bareWords(withoutLabelled(wordsOfLine(row))),
+)
 
 /** A label for a goal inside an item may end that item sooner, which changes none of its words. */
 const onlyReachesElsewhere = (base: PlanRow, row: PlanRow): boolean =>
@@ -104,10 +113,6 @@ const rowsWithin = (row: PlanRow): PlanRow[] =>
 
 /** In the table a title is one field, whichever of its words each side changed. That also holds for a goal inside an item. */
 function isRenamedTwice({ base, ours, theirs }: Versions<PlanRow>): boolean {
-  // Only the table takes a decision about a sum along to its new title.
-  const isDecided = ({ sum, version, cells }: PlanRow): boolean =>
-    !!sum && cells.title !== base.cells.title && !!decidedRole(sum.sum, version.verdicts)
-  if (isDecided(ours) && isDecided(theirs)) return true
   return rowsWithin(base).some((old) =>
     [ours, theirs].every((side) => rowsWithin(side).some((row) => isRenamedTo(old, row))),
   )
@@ -121,7 +126,10 @@ export function mergedSentence(rows: Versions<PlanRow>): string | null | undefin
   if (other.words === old.words || other.gist === own.gist) return own.words
   if (isRenamedTwice(rows)) return null
   const names = [old.name, own.name, other.name] as const
-  if (!onlyHasOtherValues(rows.base, rows[opposite(side)]) && (areTwoNames(...names) || haveRivalWords(...names)))
+  if (
+    !onlyHasOtherValues(rows.base, rows[opposite(side)]) &&
+    (areTwoNames(...names) || haveRivalWords(...names))
+  )
     return null
   if (second !== undefined && haveRivalWords(old.words, own.words, other.words)) return null
   const { text, hasConflict } = mergeSentence(old.words, other.words, own.words)

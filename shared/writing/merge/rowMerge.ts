@@ -51,7 +51,9 @@ export class RowMerge {
     this.versioner = versioner
     this.versions = versions
     this.models = models
-    this.all = withOpenWords(lineagesOf(versions).map((lineage) => resolve(lineage, isDerived(lineage, models))))
+    this.all = withOpenWords(
+      lineagesOf(versions).map((lineage) => resolve(lineage, isDerived(lineage, models))),
+    )
     this.trees = withoutSettled(versions, this.all)
   }
 

@@ -4,10 +4,12 @@ import { FIELD_NAMES, type FieldName, withoutLabelled } from '#shared/plan/field
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import type { Sum } from '#shared/plan/plan.ts'
 import { bareWords } from '#shared/plan/similarity.ts'
 import { fieldLinesBelow } from '#shared/reading/reader/fields/readFields.ts'
-import { hasField, type Reading } from '#shared/reading/reader/fields/spans.ts'
+import { hasField, overlap, quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import { FIELDS_OF, valuesIn } from '#shared/reading/reader/fields/values.ts'
+import { sentencesIn } from '#shared/reading/reader/text/clauses.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { hasSameCells } from '#shared/reading/table/matchRows.ts'
@@ -36,13 +38,20 @@ export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
     version,
     entry,
   }))
-  // A sum that is left out beside an entry is among that entry's words, like a budget that a label has replaced.
+  // A sum that is left out in an entry's sentence or row is among its words, like a budget that a label has replaced.
   let taken: ReadonlySet<string> | undefined
-  const isTaken = (block: string): boolean =>
-    (taken ??= new Set(entries.flatMap((row) => lineOf(version, row.block).map(({ id }) => id)))).has(block)
+  const isTaken = ({ block, start }: Sum): boolean => {
+    taken ??= new Set(entries.flatMap((row) => lineOf(version, row.block).map(({ id }) => id)))
+    const [own, other] = lineOf(version, block)
+    if (!taken.has(block) || !own || other) return taken.has(block)
+    const sentence = sentencesIn(own.text).findLast((one) => one.start <= start)
+    return entries.some(
+      (row) => row.block === block && (!sentence || overlap(quoteSpan(row.entry), sentence)),
+    )
+  }
   const counts = new Map<BlockId, number>()
   const sums = sumsIn(version.text)
-    .filter(({ role, sum }) => role !== 'entry' && !(role === 'leftOut' && isTaken(sum.block)))
+    .filter(({ role, sum }) => role !== 'entry' && !(role === 'leftOut' && isTaken(sum)))
     .map((sum): PlanRow => {
       const { block } = sum.words
       const index = sum.role === 'cost' ? (counts.get(block) ?? 0) : -1

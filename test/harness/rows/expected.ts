@@ -46,8 +46,7 @@ function keptChangesOf(side: Version, other: Version, id: string, old: Row): Val
   // Counting a sum is a decision even if the rules had counted it. The sum of a dropped row then is a cost.
   const counts = edits.findLast(({ type }) => type === 'count' || type === 'dismiss')?.type === 'count'
   if (counts && kind === 'cost' && otherKind === 'dismissed') changes.kind = 'cost'
-  if (counts && changes.counted === 'yes' && otherKind === 'dropped')
-    return { ...changes, kind: 'cost' }
+  if (counts && changes.counted === 'yes' && otherKind === 'dropped') return { ...changes, kind: 'cost' }
   return changes
 }
 

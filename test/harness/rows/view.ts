@@ -95,7 +95,8 @@ export function viewOf(text: ReadText, names: readonly Name[]): View {
     view.set(id, { ...row, values: { ...row.values, name: own.map(({ word }) => word).join('+') } })
   }
   // A cost's title reaches back over the dropped rows before it, so its own name is the last.
-  const isDropped = ({ word }: Name): boolean => !!text.plan.dropped?.some(({ quote }) => quote.includes(word))
+  const isDropped = ({ word }: Name): boolean =>
+    !!text.plan.dropped?.some(({ quote }) => quote.includes(word))
   const lastOf = ({ values: { title } }: Row, own: readonly Name[]): Name[] => {
     const last = own.toSorted((a, b) => title.indexOf(a.word) - title.indexOf(b.word)).at(-1)
     return own.filter((name) => name.id === last?.id || !isDropped(name))

@@ -540,3 +540,67 @@ test('our decision about one of a block’s sums can be chosen after our month',
   expect(conflicts.map((conflict) => chooseMine(doc, conflict))).toEqual(['applied', 'applied'])
   expect(base.read(doc).plan.costs ?? []).toEqual([])
 })
+
+/** The text after Use mine on each conflict in turn, none of which may need force. */
+function withAllMine(base: Base, theirs: Edit[], ours: Edit[]): string[] {
+  const { doc, conflicts } = mergeOnReturn(base.doc, after(base, 3, ours), after(base, 2, theirs))
+  expect(conflicts.map((conflict) => chooseMine(doc, conflict))).toEqual(['applied', 'applied'])
+  return linesIn(base.read(doc)).slice(1)
+}
+
+test('a task comes back alone after the first choice has deleted its paragraph', () => {
+  const base = planWith('## 一、主要工作\n3月组织植树活动，4月举办歌会（预算：800元）。', '植树', '歌会')
+  const theirs = [set('植树', 'owners', '马超'), remove('歌会')]
+  expect(withAllMine(base, theirs, [remove('植树'), set('歌会', 'budget', '950元')])).toEqual([
+    '4月举办歌会（预算：950元）。',
+  ])
+})
+
+test('two choices in a month’s merged cell leave each value in its column', () => {
+  const base = planWith(
+    `## 一、月程安排${tableOf('序号|月份|工作内容|负责人|预算（元）', '1|4月|组织植树活动|刘强|1500', '2|^|举办歌会||', '3|9月|看望退休教师||500')}`,
+    '植树',
+    '歌会',
+  )
+  const theirs = [remove('植树'), set('歌会', 'owners', '马超')]
+  expect(withAllMine(base, theirs, [set('植树', 'budget', '1700元'), remove('歌会')]).slice(1)).toEqual([
+    '1|4月|组织植树活动|刘强|1700',
+    '2|9月|看望退休教师||500',
+  ])
+})
+
+test('a new cost is added while the two lines that it replaces are in conflict', () => {
+  const base = planWith(
+    '## Budget\nPrizes: £235\nHall hire: £55\nRefreshments: £115\nTotal: £405',
+    'Prizes',
+    'Hall hire',
+    'Refreshments',
+  )
+  const added: Edit = {
+    id: 'canal walk',
+    type: 'add',
+    kind: 'cost',
+    words: 'canal walk',
+    near: 'Prizes',
+    budget: '£70',
+  }
+  const theirs = after(base, 2, [set('Hall hire', 'budget', '£100'), set('Refreshments', 'budget', '£40')])
+  const ours = after(base, 3, [remove('Hall hire'), remove('Refreshments'), added])
+  const { doc, conflicts } = mergeOnReturn(base.doc, ours, theirs)
+  expect(
+    base
+      .read(doc)
+      .plan.costs?.map(({ amount }) => amount.value)
+      .sort(),
+  ).toEqual([100, 235, 40, 70])
+  expect(conflicts).toHaveLength(2)
+})
+
+test('a third member’s deletion asks too, although a figure in words changed before the rename', () => {
+  const base = planWith('## 一、工作目标\n新建二十家职工小家，发展志愿者15名。', '小家', '志愿者')
+  const renamed: Edit = { id: '小家', type: 'rename', words: '新建35家职工小家和驿站', word: '驿站' }
+  const first = after(base, 2, [remove('志愿者'), set('小家', 'target', '35家'), renamed])
+  const second = mergeOnReturn(base.doc, after(base, 3, [remove('小家')]), first)
+  const third = mergeOnReturn(base.doc, after(base, 4, [remove('小家')]), second.doc)
+  expect([second.conflicts.length, third.conflicts.length]).toEqual([1, 1])
+})

@@ -71,7 +71,82 @@ const addCost = (id: string, near: string, budget: string): Edit => ({
 
 const ledger = (...rows: string[]): string => `## 一、经费预算${tableOf('序号|项目|金额（元）', ...rows)}`
 
+const remove = (id: string): Edit => ({ id, type: 'delete' })
+const drop = (id: string): Edit => ({ id, type: 'drop' })
+const count = (id: string): Edit => ({ id, type: 'count' })
+
 const VARIANTS: Variant[] = [
+  {
+    title: 'a task that was made a cost and deleted returns as its editor’s task',
+    text: '## 一、主要工作\n4月组织植树活动（预算：600元）。\n9月看望退休教师。',
+    theirs: [{ id: '植树', type: 'makeCost' }, remove('植树')],
+    ours: [set('植树', 'owners', '马超')],
+    rows: { 植树: null },
+    mine: { 植树: { kind: 'monthlyItem', owners: '马超', budget: '600' } },
+  },
+  {
+    title: 'a rate that was counted and deleted stays open in its editor’s task',
+    text: '## 一、主要工作\n11月举办拔河比赛，每人补贴40元。\n12月看望退休教师。',
+    theirs: [set('拔河', 'owners', '马超')],
+    ours: [count('拔河'), remove('拔河')],
+    rows: { 拔河: { owners: '马超', counted: 'open' } },
+    mine: { 拔河: null },
+  },
+  {
+    title: 'a deletion that took a closing clause along, beside a budget for the task before it',
+    text: '## 一、主要工作\n办好各类兴趣小组，督促各小组每月活动一次，每季度举办一次汇演，发挥骨干作用。',
+    theirs: [set('汇演', 'time', '10月')],
+    ours: [set('督促', 'budget', '750元'), set('汇演', 'owners', '马超'), remove('汇演')],
+    rows: { 督促: { budget: '750' }, 汇演: { time: '10月' } },
+    mine: { 督促: { budget: '750' }, 汇演: null },
+  },
+  {
+    title: 'two sums for a dismissed cost, and a new cost below it',
+    text: COSTS,
+    theirs: [set('摄影', 'budget', '950元')],
+    ours: [set('摄影', 'budget', '700元'), addCost('音响', '摄影', '250元'), drop('摄影')],
+    rows: { 摄影: { kind: 'dismissed', budget: '950' }, 音响: { budget: '250' } },
+    mine: { 摄影: { kind: 'dismissed', budget: '700' }, 音响: { budget: '250' } },
+  },
+  {
+    title: 'a deleted task with a labelled budget, and the plan’s first cost below its paragraph',
+    text: '## 一、主要工作\n3月组织植树活动（负责人：刘强；预算：1500元），4月举办歌会，5月看望退休教师。',
+    theirs: [set('植树', 'owners', '马超')],
+    ours: [addCost('音响', '退休教师', '250元'), remove('植树')],
+    rows: { 植树: { owners: '马超' }, 音响: { kind: 'cost' } },
+    mine: { 植树: null, 音响: { kind: 'cost' } },
+  },
+  {
+    title: 'a deleted cost returns above the total of a table that was reordered',
+    text: ledger('1|茶点|600', '2|奖杯|1300', '3|租车|2100', '4|摄影|800', '5|横幅|200', '|合计|5000'),
+    theirs: [remove('租车')],
+    ours: [reorder('摄影', 'before', '茶点'), set('租车', 'budget', '1900元')],
+    rows: { 租车: null, 摄影: { kind: 'cost' } },
+    mine: { 租车: { kind: 'cost', budget: '1900' } },
+  },
+  {
+    title: 'a new name, and a date that a label then replaced',
+    text: '## Schedule\nHold a disco in May. Visit the mill in May.',
+    theirs: [rename('disco', 'Hold a tombola', 'tombola')],
+    ours: [set('disco', 'time', '11 October'), { id: 'disco', type: 'move', month: 10 }],
+    rows: { disco: { name: 'tombola', time: 'October' } },
+  },
+  {
+    title: 'a counted sum beside a task keeps its new figure when that task comes back',
+    text: '## 一、主要工作\n4月举办羽毛球赛，5月组织踏青。球馆在校外，场地费约合每人15元。',
+    theirs: [count('场地'), remove('踏青'), set('场地', 'budget', '900元')],
+    ours: [set('踏青', 'owners', '马超')],
+    rows: { 场地: { kind: 'cost', budget: '900' }, 踏青: null },
+    mine: { 场地: { kind: 'cost', budget: '900' }, 踏青: { owners: '马超' } },
+  },
+  {
+    title: 'two names for a counted sum beside a task',
+    text: '## 一、主要工作\n4月举办羽毛球赛。球馆在校外，场地费约合每人15元。',
+    theirs: [count('场地'), rename('场地', '球馆在校外，租金费约合每人', '租金')],
+    ours: [count('场地'), rename('场地', '球馆在校外，场地和灯光费约合每人', '灯光')],
+    rows: { 场地: { name: '租金' } },
+    mine: { 场地: { name: '场地+灯光' } },
+  },
   {
     title: 'a rate that is counted, and cleared',
     text: '## 一、主要工作\n11月举办拔河比赛，每人补贴40元。',
