@@ -174,7 +174,7 @@ export function replay(
   found = locate(all, version)
   for (
     let moves = 0;
-    !keepsOrder && moves < MAX_MOVES && reorderings(all, scope, found).some((move) => run([move]));
+    moves < (keepsOrder ? 0 : MAX_MOVES) && reorderings(all, scope, found).some((move) => run([move]));
     moves++
   )
     found = locate(all, version)
