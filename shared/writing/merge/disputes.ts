@@ -232,9 +232,7 @@ export function findDisputes(merge: WordMerge, conflicts: readonly Conflict[]): 
     if (isExact && !isDisplaced) return []
     // A deleted row beside a new one can look like words that were cut and pasted.
     if (blocks.some(isReshaped)) {
-      const isWrong =
-        (isFromTable && contests + faults.length + counted.length > 0) ||
-        (!mayBeProse && questions.length === 0 && faults.length > 0)
+      const isWrong = !mayBeProse && contests + faults.length + counted.length > 0
       return isWrong && !blocks.some((id) => blockIn(versions.base).get(id)?.cell)
         ? dispute('ours', 'theirs', 'words')
         : []

@@ -172,11 +172,8 @@ export function replay(
     if (run([...scope].flatMap((wanted) => round(wanted, found, version)))) found = locate(all, version)
   version = versioner.apply(version, { steps: figureSteps(scope, found), verdicts: {} })
   found = locate(all, version)
-  for (
-    let moves = 0;
-    moves < (keepsOrder ? 0 : MAX_MOVES) && reorderings(all, scope, found).some((move) => run([move]));
-    moves++
-  )
+  const maxMoves = keepsOrder ? 0 : MAX_MOVES
+  for (let moves = 0; moves < maxMoves && reorderings(all, scope, found).some((move) => run([move])); moves++)
     found = locate(all, version)
   if (version === counted) return start
   return counted === start

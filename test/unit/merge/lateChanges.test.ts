@@ -604,3 +604,11 @@ test('a third member’s deletion asks too, although a figure in words changed b
   const third = mergeOnReturn(base.doc, after(base, 4, [remove('小家')]), second.doc)
   expect([second.conflicts.length, third.conflicts.length]).toEqual([1, 1])
 })
+
+test('a new cost with the sum of a deleted line is no part of that line’s conflict', () => {
+  const base = planWith('## 经费预算\n1. 茶点：500元\n2. 奖杯：300元\n合计：800元', '茶点', '奖杯')
+  const added: Edit = { id: '音响', type: 'add', kind: 'cost', words: '音响', near: '奖杯', budget: '300元' }
+  const theirs = [added, remove('茶点'), remove('奖杯')]
+  const ours = [set('茶点', 'budget', '620元'), set('奖杯', 'budget', '240元')]
+  expect(withAllMine(base, theirs, ours).at(-1)).toBe('合计：1160元')
+})
