@@ -1,8 +1,10 @@
 /** Writes, for each contested row or field, the text that choosing our version is to give. */
 import { BlockId } from '#shared/plan/ids.ts'
+import type { Verdicts } from '#shared/plan/verdicts.ts'
 import { type Conflict, createConflict } from '#shared/text/merge/merging/conflict.ts'
 import { mapVersions } from '#shared/text/merge/node.ts'
 import { canReplay, coverOf, isRight, keepsRemarks, type Merge } from './covers.ts'
+import { mergeDecisions } from './decisions.ts'
 import { findDeviations, hasOtherFaults } from './deviations.ts'
 import { type Dispute, idsOfRow } from './disputes.ts'
 import { follow } from './follow.ts'
@@ -58,7 +60,7 @@ function chosenText(
   version: Version,
   wanted: Wanted,
   contested: Contested,
-): Version | undefined {
+): { text: Version; all: Wanted[] } | undefined {
   const flipped = withOurs(wanted, contested)
   const all = merge.all.with(merge.all.indexOf(wanted), flipped)
   for (const { start, rows } of startsOf(merge, version, wanted, contested)) {
@@ -67,18 +69,18 @@ function chosenText(
       keepsOrder: start === version && contested !== 'due',
     })
     const known = [...scope, ...findDeviations(merge.all, version).map((one) => one.wanted)]
-    if (isRight(merge, result, all, scope) && !hasOtherFaults(all, result, known)) return result
+    if (isRight(merge, result, all, scope) && !hasOtherFaults(all, result, known))
+      return { text: result, all }
   }
   return undefined
 }
 
+/** `verdicts` are for words that only choosing our version gives, so that a dropped row comes back dropped. */
+export type Contest = { conflict: Conflict; contested: Contested; verdicts: Verdicts }
+
 /** The conflicts of these rows; undefined if one of them cannot be offered. */
-export function contestsOf(
-  merge: Merge,
-  version: Version,
-  rows: readonly Wanted[],
-): [Conflict, Contested][] | undefined {
-  const contests: [Conflict, Contested][] = []
+export function contestsOf(merge: Merge, version: Version, rows: readonly Wanted[]): Contest[] | undefined {
+  const contests: Contest[] = []
   const choices: Version[] = []
   // An item's words may be contested only because a goal among them is, so they come last.
   const open = rows
@@ -91,12 +93,15 @@ export function contestsOf(
     // The writer would add their row anew, outside the paragraph in which they kept it.
     const home = wanted.model && blockIn(wanted.model.version).get(wanted.model.block)
     if (contested === 'row' && home && !home.cell && home.id !== row?.block) return undefined
-    const chosen = chosenText(merge, version, wanted, contested)
+    const { text: chosen, all = [] } = chosenText(merge, version, wanted, contested) ?? {}
     const patch = chosen && patchBetween(version.tree.body, chosen.tree.body)
     if (!patch) return undefined
     const timed = withTimes(patch, version, chosen, () => follow(version, chosen))
     if (contested === 'row') choices.push(chosen)
-    contests.push([rowConflict(wanted, contested, row, timed), contested])
+    const { verdicts = {} } = contested === 'row' && !row ? mergeDecisions(merge.versions, all, chosen) : {}
+    const added = Object.entries(verdicts).filter(([key]) => !(key in version.verdicts))
+    const conflict = rowConflict(wanted, contested, row, timed)
+    contests.push({ conflict, contested, verdicts: Object.fromEntries(added) })
   }
   return contests
 }

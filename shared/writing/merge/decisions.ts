@@ -186,9 +186,9 @@ function keptVerdicts(all: readonly Wanted[], merged: Version, verdicts: Verdict
     const found = wanted.model && locate(all, merged).get(wanted)
     if (own === undefined) continue
     for (const row of found ? [own, found] : [own]) {
-      for (const keyOf of row.entry ? ENTRY_KEYS : [])
-        if (row.entry && verdicts[keyOf(row.entry)] === 'wrong' && verdictOf(own, keyOf) !== 'wrong')
-          kept[keyOf(row.entry)] = 'right'
+      const { entry } = row
+      const keys = entry && !drops(own) ? [droppedKey(entry), verdictKey(entry)] : []
+      for (const key of keys) if (verdicts[key] === 'wrong') kept[key] = 'right'
       for (const { sum } of sumsWithin(row)) {
         const twin = sumsWithin(own).find((one) => one.sum.quote === sum.quote)
         const role = twin && decidedRole(twin.sum, own.version.verdicts)

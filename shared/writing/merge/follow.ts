@@ -175,6 +175,10 @@ const EVIDENCE: Evidence[] = [
 /** Any other row is known by its block, as a sum is. */
 const isShared = (row: PlanRow): boolean => layoutOf(row) !== undefined || matesOf(row).length > 1
 
+/** Whether a sum was left out beside `old`. It only became a row when that entry went. */
+const wasBeside = (old: PlanRow, { sum }: PlanRow): boolean =>
+  sum?.role === 'leftOut' && !!old.entry && old.entry.amount?.value !== sum.sum.amount.value
+
 export function trailOf(base: Version, side: Version): Trail {
   const certain: Pairs = new Map()
   const guesses: Pairs = new Map()
@@ -202,7 +206,7 @@ export function trailOf(base: Version, side: Version): Trail {
   }
   // A row has changed its kind only if none of its own kind is left for it.
   for (const [old, row] of guesses)
-    if (old.kind !== row.kind && lost.has(old) && fresh.has(row)) pair(old, row)
+    if (old.kind !== row.kind && lost.has(old) && fresh.has(row) && !wasBeside(old, row)) pair(old, row)
   const rank = (old: PlanRow, row: PlanRow): number =>
     2 * Number(guesses.get(old) === row) + Number(old.block === row.block)
   // A third member's deletion leaves its verdict while it is a conflict, and the row may then have been renamed.

@@ -9,8 +9,8 @@ import type { Wanted } from './wanted.ts'
 
 type Found = ReadonlyMap<Wanted, PlanRow>
 
-/** Puts `wanted` beside `other`. */
-export type Move = { wanted: Wanted; place: Reorder['place']; other: Wanted }
+/** Puts `wanted` beside `other`. Putting it before `below` gives the same order. */
+export type Move = { wanted: Wanted; place: Reorder['place']; other: Wanted; below?: Wanted | undefined }
 
 const placesIn = memoizeWeak((version: Version) => new Map(rowsIn(version).map((row, at) => [row, at])))
 const placeOf = (row: PlanRow | undefined): number => (row && placesIn(row.version).get(row)) ?? NaN
@@ -46,7 +46,10 @@ function movesTo(list: readonly Wanted[], found: Found): Move[] {
   return list.flatMap((wanted, at): Move[] => {
     const above = list[at - 1]
     if (kept.has(at) || first === undefined) return []
-    return [above ? { wanted, place: 'after', other: above } : { wanted, place: 'before', other: first }]
+    const below = list.find((_, index) => index > at && kept.has(index))
+    return [
+      above ? { wanted, place: 'after', other: above, below } : { wanted, place: 'before', other: first },
+    ]
   })
 }
 

@@ -102,11 +102,12 @@ const adding =
 
 /** The moves that give the scope's rows the order that a side gave them. Where the writer refuses one, its neighbour may move instead. */
 function reorderings(all: readonly Wanted[], scope: ReadonlySet<Wanted>, found: Found): Operation[] {
-  return missingMoves(all, found).flatMap(({ wanted, place, other }): Operation[] => {
-    const [own, beside] = [found.get(wanted), found.get(other)]
+  return missingMoves(all, found).flatMap(({ wanted, place, other, below }): Operation[] => {
+    const [own, beside, next] = [wanted, other, below].map((one) => one && found.get(one))
     if (!own || !beside || !(scope.has(wanted) || scope.has(other))) return []
     return [
       { type: 'reorder', entry: refOf(own), place, other: refOf(beside) },
+      ...(next ? [{ type: 'reorder', entry: refOf(own), place: 'before', other: refOf(next) } as const] : []),
       {
         type: 'reorder',
         entry: refOf(beside),

@@ -2,6 +2,7 @@
  * Checks a merge of words by its rows. Where they are not as both sides left them, it takes one side's edits there back,
  * and writes that side's rows with the table's own operations.
  */
+import type { Verdicts } from '#shared/plan/verdicts.ts'
 import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import {
@@ -112,7 +113,8 @@ export class RowMerge {
     before: Version,
     version: Version,
     disputes: readonly Dispute[],
-  ): { subjects: Map<Conflict, Contested>; failed: Dispute[] } {
+  ): { subjects: Map<Conflict, Contested>; verdicts: Verdicts; failed: Dispute[] } {
+    const verdicts: Verdicts = {}
     const subjects = new Map<Conflict, Contested>()
     const asked = new Set<Wanted>()
     const failed = disputes.filter(isReplayed).filter((dispute) => {
@@ -124,13 +126,15 @@ export class RowMerge {
       const contests = contestsOf(this, version, unasked)
       for (const row of rows) asked.add(row)
       // An item and a goal in its words may be contested by the same edits.
-      for (const [conflict, contested] of contests ?? [])
+      for (const { conflict, contested } of contests ?? [])
         if (![...subjects.keys()].some(({ patch }) => sameValue(patch, conflict.patch)))
           subjects.set(conflict, contested)
+      for (const contest of contests ?? []) Object.assign(verdicts, contest.verdicts)
       return contests === undefined
     })
     return {
       subjects,
+      verdicts,
       failed:
         failed.length > 0 || !this.spoilsOthers(before, version, disputes)
           ? failed
@@ -161,7 +165,7 @@ export class RowMerge {
       const { version, conflicts: decisions } = this.withDecisions(
         withDerived(versioner, result.version, this.models),
       )
-      const { subjects, failed } = this.check(merged, version, disputes)
+      const { subjects, verdicts, failed } = this.check(merged, version, disputes)
       for (const { ways } of failed) ways.shift()
       untried = failed
       if (failed.length > 0) continue
@@ -181,7 +185,7 @@ export class RowMerge {
         conflicts.length > 0 && sameList(version.tree.body, versions.theirs.tree.body, sameNode)
       const count = isWithheld ? 0 : Math.max(first.merged - subjects.size, result.merged + written.length)
       return {
-        tree: version.tree,
+        tree: versioner.apply(version, { steps: [], verdicts }).tree,
         conflicts,
         subjects,
         isReplayed: mayBeSettled || disputes.some(isReplayed),

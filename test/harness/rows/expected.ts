@@ -44,8 +44,8 @@ function keptChangesOf(side: Version, other: Version, id: string, old: Row): Val
   if (kind === 'dropped' && otherKind === 'cost' && budget?.type === 'set' && budget.value !== '')
     if (!moves(other, id, ['budget'])) changes.budget = budget.value
   // Counting a sum is a decision even if the rules had counted it. The sum of a dropped row then is a cost.
-  const counts = edits.findLast(({ type }) => type === 'count' || type === 'dismiss')?.type === 'count'
-  if (counts && kind === 'cost' && otherKind === 'dismissed') changes.kind = 'cost'
+  const counts = edits.some(({ type }) => type === 'count') && !edits.some(({ type }) => type === 'dismiss')
+  if (edits.at(-1)?.type === 'count' && kind === 'cost' && otherKind === 'dismissed') changes.kind = 'cost'
   if (counts && changes.counted === 'yes' && otherKind === 'dropped') return { ...changes, kind: 'cost' }
   return changes
 }
@@ -184,7 +184,13 @@ export function expectedOf(base: View, ours: Version, theirs: Version): Expected
 }
 
 const MONTHS = 'Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec'
-const FIGURES = new RegExp(String.raw`(?:the )?(?:\d+(?:st|nd|rd|th)? )?(?:${MONTHS})[a-z]*|\d+`, 'gu')
+const FIGURES = new RegExp(
+  String.raw`(?:the )?(?:\d+(?:st|nd|rd|th)? )?(?:${MONTHS})[a-z]*|\d+|(?<=由)\p{L}+?(?=负责)`,
+  'gu',
+)
+
+/** A dropped row's title is all of its words, and the writer chooses their label and their stop. */
+const FRAME = /(?:预算|经费)：|[；。]$/gu
 
 /** Where a view is not as expected: a description for each row and field. */
 export function differences(
@@ -201,8 +207,9 @@ export function differences(
     else
       for (const field of FIELDS) {
         const [want, is] = [wanted[field], actual[field]]
-        // A date or a figure in the title may stand there or in a label, and is compared as its own field.
-        const shown = (words: string): string => (field === 'title' ? words.replace(FIGURES, '') : words)
+        // A date, a figure or an owner in the title may stand there or in a label, and is compared as its own field.
+        const shown = (words: string): string =>
+          field === 'title' ? words.replace(FIGURES, '').replace(FRAME, '') : words
         if (want !== undefined && is !== undefined && shown(want) !== shown(is))
           found.set(`${id}: ${field}`, `${id}: ${field} is “${is}”, not “${want}”`)
       }

@@ -77,6 +77,30 @@ const count = (id: string): Edit => ({ id, type: 'count' })
 
 const VARIANTS: Variant[] = [
   {
+    title: 'a goal that is deleted from before a sum which nobody counts, and given an owner',
+    text: '## 一、工作目标\n年底，工会准备对效益较好的20个项目，进行6000元的奖励，并通报表扬。',
+    theirs: [set('效益', 'owners', '马超')],
+    ours: [remove('效益')],
+    rows: { 效益: { kind: 'goal', owners: '马超' } },
+    mine: { 效益: null },
+  },
+  {
+    title: 'a renamed and dropped task comes back to its cell dropped',
+    text: schedule('5月|1.评选先进班组；2.举办合唱比赛（负责人：马超；预算：500元）；3.检查食堂卫生'),
+    theirs: [remove('合唱'), set('班组', 'time', '12月')],
+    ours: [rename('合唱', '举办合唱比赛和联欢', '联欢'), drop('合唱')],
+    rows: { 合唱: null, 班组: { time: '12月' } },
+    mine: { 合唱: { kind: 'dropped' } },
+  },
+  {
+    title: 'a goal moves to the start of its sentence while its neighbour’s deletion is a conflict',
+    text: '## 一、工作目标\n征集合理化建议17条。\n建成母婴室2间，发展志愿者15名（预算：900元），举办讲座6期。',
+    theirs: [set('志愿者', 'budget', '1200元')],
+    ours: [remove('志愿者'), reorder('讲座', 'before', '母婴室')],
+    rows: { 志愿者: { budget: '1200' }, 讲座: { kind: 'goal' } },
+    mine: { 志愿者: null },
+  },
+  {
     title: 'a task that was made a cost and deleted returns as its editor’s task',
     text: '## 一、主要工作\n4月组织植树活动（预算：600元）。\n9月看望退休教师。',
     theirs: [{ id: '植树', type: 'makeCost' }, remove('植树')],
