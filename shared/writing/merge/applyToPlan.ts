@@ -41,7 +41,9 @@ function versionsOf(
   // A block that was deleted since has its place only in the text that the words give by force.
   const isLost = (node: Node): boolean =>
     !body.some((one) => hasId(one, idsOf(node))) && written.some((one) => hasId(one, idsOf(node)))
-  const hasLost = changes.some(({ cell, from }) => cell === null && from.length === 1 && from.every(isLost))
+  const hasLost = changes.every(
+    ({ cell, from, to }) => cell === null && from.length === 1 && to.length === 1 && from.every(isLost),
+  )
   const known = changes.reduce((text, change) => knownText(change, text), hasLost ? written : body)
   if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
   // Rows that were stored before their cells were merged do not fit into today's table.

@@ -23,7 +23,7 @@ import { type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
 import { locate } from './locate.ts'
 import { isTouched } from './rowEdits.ts'
-import { lineOf, type PlanRow, wordsIn } from './rows.ts'
+import { hasSameValue, lineOf, type PlanRow, wordsIn } from './rows.ts'
 import type { Version } from './version.ts'
 import type { Wanted } from './wanted.ts'
 
@@ -129,7 +129,7 @@ function rolesIn(
     const old = [wanted.base, wanted.ours, wanted.theirs].find((row) => row?.version === version)
     const [before = [], after = []] = [old, found.get(wanted)].map((row) => row && ownSums(row))
     // The decision about a deleted row's sum must not pass to a new sum in its block.
-    if (wanted.model === undefined) for (const sum of before) gone.add(sum)
+    if (wanted.model === undefined && wanted.isDeleted) for (const sum of before) gone.add(sum)
     for (const sum of [...before, ...after]) addTo(owners, sum, wanted)
     const [[from], [to], now] = [before, after, found.get(wanted)?.entry]
     if (from && now && from.sum.amount.value === old?.entry?.amount?.value)
@@ -199,6 +199,21 @@ function keptVerdicts(all: readonly Wanted[], merged: Version, verdicts: Verdict
   return kept
 }
 
+/** Choosing our side of another field gives our words again, under which a sum that their budget replaced must not count. */
+function replacedVerdicts(all: readonly Wanted[]): Verdicts {
+  const sums = all.flatMap(({ ours, values: { budget }, contested }) => {
+    if (!ours?.entry || !budget || contested.length === 0 || contested.includes('budget')) return []
+    return hasSameValue(ours, budget, 'budget')
+      ? []
+      : sumsOf(ours).filter(
+          ({ sum }) =>
+            decidedRole(sum, ours.version.verdicts) === 'counted' &&
+            sum.amount.value === ours.entry?.amount?.value,
+        )
+  })
+  return Object.fromEntries(sums.flatMap(({ sum }) => Object.entries(sumVerdicts(sum, null))))
+}
+
 /** One conflict for a sum. It is that of the verdict which gives our role, and choosing it withdraws the others. */
 function sumConflict({ sum }: PlacedSum, role: SumRole): Conflict {
   const [key = ''] = Object.entries(sumVerdicts(sum, role)).find(([, verdict]) => verdict === 'right') ?? []
@@ -218,7 +233,7 @@ export function mergeDecisions(
 ): { verdicts: Verdicts; conflicts: Conflict[] } {
   const conflicts: Conflict[] = []
   if (!Object.values(versions).some(hasVerdicts)) return { verdicts: {}, conflicts }
-  const verdicts = entryVerdicts(all, merged)
+  const verdicts = { ...replacedVerdicts(all), ...entryVerdicts(all, merged) }
   const roles = mapVersions(versions, (version) => rolesOfSide(version, versions.base, all, merged))
   const hasRoles = Object.values(roles).some(({ size }) => size > 0)
   // An entry that became a cost has no decision about its sum if the rules count that anyway.

@@ -2,6 +2,7 @@
 import { bareWords } from '#shared/plan/similarity.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
+import { sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
 import { guess, trailOf } from './follow.ts'
 import { isEdited, isTouched } from './rowEdits.ts'
@@ -32,8 +33,14 @@ const addedIn = (base: Version, side: Version, known: Map<PlanRow, PlanRow>): Se
   )
 }
 
+/** A left-out sum is no row once an entry's sentence has taken it in. */
+const hasFigure = ({ text }: Version, { block, sum: own }: PlanRow): boolean =>
+  sumsOfBlock(text, block).some(({ sum, role }) => role === 'leftOut' && sum.quote === own?.sum.quote)
+
 const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): boolean =>
-  !followed.has(row) && wordsOfLine({ ...row, version: side }) !== wordsOfLine(row)
+  !followed.has(row) &&
+  wordsOfLine({ ...row, version: side }) !== wordsOfLine(row) &&
+  !(row.index < 0 && hasFigure(side, row))
 
 const rejects = ({ entry, version }: PlanRow): boolean =>
   entry !== undefined && ENTRY_KEYS.some((keyOf) => version.verdicts[keyOf(entry)] === 'wrong')

@@ -30,8 +30,8 @@ const onlyReachesElsewhere = (base: PlanRow, row: PlanRow): boolean =>
   unlabelledLine(row).includes(bareWords(withoutLabelled(sentenceIn(base).words))) &&
   unlabelledLine(base).includes(bareWords(withoutLabelled(sentenceIn(row).words)))
 
-const withoutFigures = (row: PlanRow): string => {
-  const words = withoutLabelled(sentenceIn(row).words)
+const withoutFigures = (labelled: string): string => {
+  const words = withoutLabelled(labelled)
   const rest = PHRASES.due(words).reduceRight(
     (text, { start, end }) => withoutValue(text, words.slice(start, end)),
     words,
@@ -49,7 +49,9 @@ const onlyHasOtherValues = (base: PlanRow, row: PlanRow): boolean =>
   (base.cells.time !== row.cells.time ||
     base.cells.budget !== row.cells.budget ||
     targetsBeside(base) !== targetsBeside(row)) &&
-  withoutFigures(base) === withoutFigures(row)
+  // A new date can also change how far the reader takes the sentence to reach.
+  (withoutFigures(sentenceIn(base).words) === withoutFigures(sentenceIn(row).words) ||
+    (base.block === row.block && withoutFigures(wordsOfLine(base)) === withoutFigures(wordsOfLine(row))))
 
 export const isReworded = (base: PlanRow, row: PlanRow): boolean =>
   isTouched(base, row) &&

@@ -612,3 +612,14 @@ test('a new cost with the sum of a deleted line is no part of that line’s conf
   const ours = [set('茶点', 'budget', '620元'), set('奖杯', 'budget', '240元')]
   expect(withAllMine(base, theirs, ours).at(-1)).toBe('合计：1160元')
 })
+
+test('a suggested day does not reach the task beside it, whose suggested deletion is refused', () => {
+  const base = planWith(
+    `## 一、月程安排${tableOf('序号|月份|工作内容|负责人', '1|4月|组织植树活动|刘强', '2|^|举办歌会|', '3|9月|看望退休教师|')}`,
+    '植树',
+    '歌会',
+  )
+  const suggested = [remove('歌会'), set('植树', 'time', '11月19日')]
+  const { lines } = accepted(base, [set('歌会', 'owners', '马超')], suggested)
+  expect(lines.slice(1, 3)).toEqual(['1|4月|组织植树活动|刘强', '2|举办歌会|马超'])
+})

@@ -77,6 +77,22 @@ const count = (id: string): Edit => ({ id, type: 'count' })
 
 const VARIANTS: Variant[] = [
   {
+    title: 'two times for a task whose day makes its title longer, and a frequency',
+    text: '## 一、主要工作\n• 9月举办合唱比赛，由马超负责，预算700元',
+    theirs: [set('合唱', 'time', '11月10日'), set('合唱', 'frequency', '每两周一次')],
+    ours: [{ id: '合唱', type: 'move', month: 3 }],
+    rows: { 合唱: { time: '11月10日', frequency: '每两周一次' } },
+    mine: { 合唱: { time: '3月', frequency: '每两周一次', budget: '700' } },
+  },
+  {
+    title: 'a counted rate that a budget replaced does not return with our month',
+    text: '## 一、主要工作\n11月举办拔河比赛，每人补贴40元。',
+    theirs: [{ id: '拔河', type: 'move', month: 5 }, set('拔河', 'budget', '1800元')],
+    ours: [{ id: '拔河', type: 'move', month: 12 }, count('拔河')],
+    rows: { 拔河: { time: '5月', budget: '1800' }, '拔河 #2': null },
+    mine: { 拔河: { time: '12月', budget: '1800' }, '拔河 #2': null },
+  },
+  {
     title: 'a goal that is deleted from before a sum which nobody counts, and given an owner',
     text: '## 一、工作目标\n年底，工会准备对效益较好的20个项目，进行6000元的奖励，并通报表扬。',
     theirs: [set('效益', 'owners', '马超')],
