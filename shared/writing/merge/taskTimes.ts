@@ -3,8 +3,8 @@
  * cell can therefore clash with a colleague's edit of another, so it stores the times that it expects.
  */
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { verdictKey } from '#shared/plan/verdicts.ts'
 import type { Change, TaskTime } from '#shared/text/merge/storedChange.ts'
+import { ENTRY_KEYS } from '../verdicts.ts'
 import { follow } from './follow.ts'
 import { type PlanRow, rowsIn } from './rows.ts'
 import { blockIn, type Version } from './version.ts'
@@ -59,9 +59,9 @@ export function withTimes(
 
 const isKnown = (time: string, { from, to }: TaskTime): boolean => time === from || time === to
 
-/** Editing a task confirms it. The change that was to delete it may then be refused, and leave it with this cell's time. */
-const isConfirmed = ({ entry, version }: PlanRow): boolean =>
-  !!entry && version.verdicts[verdictKey(entry)] === 'right'
+/** Editing a task in the table leaves a verdict. The change that was to delete it may then be refused, and leave it with this cell's time. */
+const wasEdited = ({ entry, version }: PlanRow): boolean =>
+  !!entry && ENTRY_KEYS.some((keyOf) => version.verdicts[keyOf(entry)] === 'right')
 
 /** A time that a colleague gave a task, and that the change would override, not reach, or pass on to another task. */
 export function clashingTime({ cell, tasks }: Change, today: Version, result: Version): string | undefined {
@@ -84,7 +84,7 @@ export function clashingTime({ cell, tasks }: Change, today: Version, result: Ve
     const own = times.filter(({ title }) => title === (old ?? row).cells.title)
     const isExpected = old
       ? (own.length > 0 ? own : renamed).some((one) =>
-          one.to === null ? !isConfirmed(old) : isKnown(old.cells.time, one),
+          one.to === null ? !wasEdited(old) : isKnown(old.cells.time, one),
         )
       : own.length === 0 || own.some(({ from, to }) => from !== null || to === row.cells.time)
     if (!isExpected) return (old ?? row).cells.time

@@ -20,6 +20,8 @@ export type Expected = {
   order: [first: string, second: string][]
   /** Values that the text must keep although their row no longer shows them, as when it was dropped. */
   unseen: string[]
+  /** The blocks that have a conflict between two decisions about a sum. */
+  askedSums: ReadonlySet<string | null>
 }
 
 const editsOf = ({ edits }: Version, id: string): Edit[] => edits.filter((edit) => edit.id === id)
@@ -36,17 +38,18 @@ function changesOf(side: Version, id: string, old: Row): Values {
 }
 
 /** The changes of a member to a row that both kept, with those that her own table does not show as changes. */
-function keptChangesOf(side: Version, other: Version, id: string, old: Row): Values {
+function keptChangesOf(side: Version, other: Version, id: string, old: Row, isAsked: boolean): Values {
   const [changes, edits] = [changesOf(side, id, old), editsOf(side, id)]
   const [kind, otherKind] = [side, other].map(({ view }) => view.get(id)?.values.kind)
   const budget = edits.findLast((edit) => edit.type === 'set' && edit.field === 'budget')
   // A dropped row shows no budget, but still has the one that she gave it.
   if (kind === 'dropped' && otherKind === 'cost' && budget?.type === 'set' && budget.value !== '')
     if (!moves(other, id, ['budget'])) changes.budget = budget.value
-  // Counting a sum is a decision even if the rules had counted it. The sum of a dropped row then is a cost.
   const counts = edits.some(({ type }) => type === 'count') && !edits.some(({ type }) => type === 'dismiss')
-  if (edits.at(-1)?.type === 'count' && kind === 'cost' && otherKind === 'dismissed') changes.kind = 'cost'
-  if (counts && changes.counted === 'yes' && otherKind === 'dropped') return { ...changes, kind: 'cost' }
+  // Counting a cost again only undoes her own dropping. A question about that is fair, and each choice must then hold.
+  if (counts && kind === 'cost' && otherKind === 'dismissed' && isAsked) changes.kind = 'cost'
+  // The counted sum of a dropped row is a cost.
+  if (counts && changes.counted === 'yes' && otherKind === 'dropped') changes.kind = 'cost'
   return changes
 }
 
@@ -79,7 +82,11 @@ function addUnseen(expected: Expected, id: string, side: Version, other: Version
 }
 
 function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs: Version): void {
-  const [mine, other] = [keptChangesOf(ours, theirs, id, old), keptChangesOf(theirs, ours, id, old)]
+  const isAsked = expected.askedSums.has(old.ref?.block ?? '')
+  const [mine, other] = [
+    keptChangesOf(ours, theirs, id, old, isAsked),
+    keptChangesOf(theirs, ours, id, old, isAsked),
+  ]
   const differ = FIELDS.filter((field) => field in mine && field in other && mine[field] !== other[field])
   // Whether a budget counts goes with the budget that is chosen.
   if (differ.includes('budget')) {
@@ -165,8 +172,14 @@ function forgetContestedTitles(expected: Expected, base: View, sides: readonly V
   }
 }
 
-export function expectedOf(base: View, ours: Version, theirs: Version): Expected {
+export function expectedOf(
+  base: View,
+  ours: Version,
+  theirs: Version,
+  askedSums: Expected['askedSums'] = new Set(),
+): Expected {
   const expected: Expected = {
+    askedSums,
     theirs: new Map(),
     ours: new Map(),
     clashes: [],

@@ -64,8 +64,9 @@ const unasked = (expected: Expected): Fault[] =>
   faultsOf('wrong', clashKeys(expected), 'nobody is asked about ')
 
 export function judgeMerge(base: Base, ours: Version, theirs: Version): Judged {
-  const expected = expectedOf(base.view, ours, theirs)
   const { doc, conflicts } = mergeOnReturn(base.doc, ours.doc, theirs.doc)
+  const askedSums = new Set(conflicts.flatMap(({ role, block }) => (role ? [block] : [])))
+  const expected = expectedOf(base.view, ours, theirs, askedSums)
   const result = versionOf(base, doc, ours, theirs)
   const kept = differences(expected, 'theirs', result)
   const faults = arithmeticFaults(result, [ours, theirs])
