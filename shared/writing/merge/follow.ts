@@ -134,6 +134,8 @@ export const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
 
 /** Whether a rename began at `old` or ended at `row`. A new figure in words (二十家) may have broken the link between them. */
 const mayBeRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
+  old.kind === 'goal' &&
+  /[一二两三四五六七八九十百]/u.test(old.cells.title) &&
   renamesIn(row.version).some(
     (key) =>
       !(key in old.version.verdicts) &&
@@ -184,7 +186,10 @@ export function trailOf(base: Version, side: Version): Trail {
   const guesses: Pairs = new Map()
   for (const [row, { old, by }] of matchRowsWithEvidence(rowsIn(base), rowsIn(side))) {
     const isLike = by !== 'title' && by !== 'order' && old.entry !== undefined
-    const isGuess = isLike && (isOtherByVerdict(old, row) || (by !== 'likeness' && [old, row].some(isShared)))
+    const isAlone = isLike && ![old, row].some(isShared)
+    // A like row in its own block has outlived a third member's deletion, which is still a conflict.
+    const hasStayed = isAlone && by === 'likeness' && old.block === row.block
+    const isGuess = isLike && !hasStayed && (isOtherByVerdict(old, row) || (by !== 'likeness' && !isAlone))
     const isDoubtful = old.kind !== row.kind || isGuess
     ;(isDoubtful ? guesses : certain).set(old, row)
   }

@@ -623,3 +623,11 @@ test('a suggested day does not reach the task beside it, whose suggested deletio
   const { lines } = accepted(base, [set('歌会', 'owners', '马超')], suggested)
   expect(lines.slice(1, 3)).toEqual(['1|4月|组织植树活动|刘强', '2|举办歌会|马超'])
 })
+
+test('a budget reaches a task whose deletion by a third member is still a conflict', () => {
+  const base = planWith('## 一、主要工作\n• 5月看望退休教师，由刘强负责\n• 9月举办歌会', '退休')
+  const first = after(base, 2, [set('退休', 'owners', '马超'), set('退休', 'time', '')])
+  const second = mergeOnReturn(base.doc, after(base, 3, [remove('退休')]), first)
+  const third = mergeOnReturn(base.doc, after(base, 4, [set('退休', 'budget', '650元')]), second.doc)
+  expect([third.conflicts, base.read(third.doc).plan.monthly[0]?.amount?.value]).toEqual([[], 650])
+})
