@@ -144,9 +144,14 @@ const mayBeRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
   )
 
 /** Whether the table deleted `old`, or gave it the title of another row than this one. */
-const isOtherByVerdict = (old: PlanRow, row: PlanRow): boolean =>
-  isDeleted(old, row.version) ||
-  (!isRenamedTo(old, row) && rowsIn(row.version).some((other) => isRenamedTo(old, other)))
+function isOtherByVerdict(old: PlanRow, row: PlanRow, by: string): boolean {
+  // A like row in its own block has outlived a third member's deletion, which is still a conflict.
+  const hasStayed = by === 'likeness' && old.block === row.block && ![old, row].some(isShared)
+  return (
+    (isDeleted(old, row.version) && !hasStayed) ||
+    (!isRenamedTo(old, row) && rowsIn(row.version).some((other) => isRenamedTo(old, other)))
+  )
+}
 
 type Evidence = (old: PlanRow, row: PlanRow, certain: Pairs) => boolean
 
@@ -186,10 +191,8 @@ export function trailOf(base: Version, side: Version): Trail {
   const guesses: Pairs = new Map()
   for (const [row, { old, by }] of matchRowsWithEvidence(rowsIn(base), rowsIn(side))) {
     const isLike = by !== 'title' && by !== 'order' && old.entry !== undefined
-    const isAlone = isLike && ![old, row].some(isShared)
-    // A like row in its own block has outlived a third member's deletion, which is still a conflict.
-    const hasStayed = isAlone && by === 'likeness' && old.block === row.block
-    const isGuess = isLike && !hasStayed && (isOtherByVerdict(old, row) || (by !== 'likeness' && !isAlone))
+    const isGuess =
+      isLike && (isOtherByVerdict(old, row, by) || (by !== 'likeness' && [old, row].some(isShared)))
     const isDoubtful = old.kind !== row.kind || isGuess
     ;(isDoubtful ? guesses : certain).set(old, row)
   }
