@@ -7,7 +7,7 @@ import { storyOf, Tally } from '../harness/rows/report.ts'
 const MAX_NEEDLESS = 0.01
 /** A question that covers more than its own field is a known limit (merging.md), so the soak bounds its share. */
 const COARSE = ['lossy', 'joined', 'stuck'] as const
-const MAX_COARSE = sampled(0, 0.02)
+const MAX_COARSE = sampled(0, 0.004)
 
 const SCENARIOS: [Mode, title: string, cases: number][] = [
   ['pair', 'each field of two members’ table edits reaches its own row, or is one conflict', 90],
