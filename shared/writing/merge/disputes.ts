@@ -232,7 +232,10 @@ export function findDisputes(merge: WordMerge, conflicts: readonly Conflict[]): 
     if (isExact && !isDisplaced) return []
     // A deleted row beside a new one can look like words that were cut and pasted.
     if (blocks.some(isReshaped)) {
-      const isWrong = !mayBeProse && contests + faults.length + counted.length > 0
+      const isNewSum = own.every(isListedSum) && own.some(({ base }) => !base)
+      const isWrong =
+        (isFromTable && contests + faults.length + counted.length > 0) ||
+        (!mayBeProse && (questions.length === 0 ? faults.length > 0 : isNewSum))
       return isWrong && !blocks.some((id) => blockIn(versions.base).get(id)?.cell)
         ? dispute('ours', 'theirs', 'words')
         : []
