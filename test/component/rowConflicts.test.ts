@@ -39,16 +39,20 @@ async function removeWords(table: TaskTable, title: string): Promise<void> {
   await table.deleteQuestion.button('从正文删去').click()
 }
 
-async function mountPlan(): Promise<{ chair: MountedPlan; member: MountedPlan }> {
-  const chair = await mount(docOfFile(PLAN))
+async function mountPlan(plan = PLAN): Promise<{ chair: MountedPlan; member: MountedPlan }> {
+  const chair = await mount(docOfFile(plan))
   const member = await chair.openAs('member', PHONE)
   for (const { table } of [chair, member]) await table.openTab()
   return { chair, member }
 }
 
 /** The chair's edits reach the server first. The member then returns, and opens her cards. */
-async function editApart(theirs: Edits, ours: Edits): Promise<{ chair: MountedPlan; cards: ConflictDialog }> {
-  const { chair, member } = await mountPlan()
+async function editApart(
+  theirs: Edits,
+  ours: Edits,
+  plan = PLAN,
+): Promise<{ chair: MountedPlan; cards: ConflictDialog }> {
+  const { chair, member } = await mountPlan(plan)
   await member.tab.setOffline(true)
   await ours(member.table)
   await theirs(chair.table)
@@ -127,6 +131,30 @@ test('a deletion against an edit names the deleted row and not its neighbour, th
   await expect
     .poll(() => chair.editor.lines())
     .toContain('4月组织春季健步走，7月开展高温慰问（经费：900元）。')
+})
+
+test('a deleted row’s card strikes out only its own clause, whoever deleted it', async () => {
+  const { cards } = await editApart(
+    async (table) => {
+      await table.row('书屋').set('owners', '赵敏')
+      await removeWords(table, '骨干')
+    },
+    async (table) => {
+      await removeWords(table, '书屋')
+      await table.row('骨干').set('owners', '孙莉')
+    },
+    `2027年工会工作计划
+一、主要措施
+1、依托各年级组广泛发动教师捐书，做好整理编目，建成职工书屋3间，方便大家借阅。
+2、依托各教研组坚持以老带新，做好听课评课，培养青年骨干8名，充实教学力量。`,
+  )
+  for (const [owner, clause] of [
+    ['赵敏', '建成职工书屋3间'],
+    ['孙莉', '培养青年骨干8名'],
+  ] as const)
+    await expect
+      .poll(async () => (await cards.card(owner).deleted.allInnerTexts()).join('').replaceAll('，', ''))
+      .toBe(clause)
 })
 
 test('a sum that one member dismissed and the other counted is one card, which names the sum', async () => {

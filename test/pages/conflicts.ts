@@ -8,6 +8,7 @@ export class VersionsCard extends Screen {
   readonly headings = this.root.locator('> p.strong')
   readonly labels = this.root.locator('dt')
   readonly inserted = this.root.locator('ins')
+  readonly deleted = this.root.locator('del')
 }
 
 /** 同时修改, and its markers in the text. */

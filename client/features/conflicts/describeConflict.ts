@@ -91,6 +91,25 @@ function labelOf({ kind, ours, theirs, patch }: Described): string | undefined {
     ?.label
 }
 
+/**
+ * A paragraph's only row is stored as that whole paragraph, and its deletion as ''. Deleting the row leaves the
+ * paragraph's other clauses, so the card must not strike them out.
+ */
+function withKeptClauses({
+  kind,
+  ours,
+  theirs,
+  before,
+  after,
+  patch,
+}: Described): Pick<Texts, 'ours' | 'theirs'> {
+  if (kind !== 'text' || before + after !== '' || patch?.from.length !== 1 || patch.to.length !== 1)
+    return { ours, theirs }
+  const [current, wanted] = [describe(patch.from), describe(patch.to)]
+  const isWhole = (ours === '' && theirs === current) || (theirs === '' && ours === wanted)
+  return isWhole ? { ours: wanted, theirs: current } : { ours, theirs }
+}
+
 function describeSumChoice(
   { sum, ours, theirs }: SumChoice,
   language: Language,
@@ -117,7 +136,8 @@ export function describeConflict(
   language: Language,
   choice: SumChoice | null = null,
 ): Texts & { subject: string; isField: boolean } {
-  const { kind, field, base, ours, theirs, before, after } = conflict
+  const { kind, field, base, before, after } = conflict
+  const { ours, theirs } = withKeptClauses(conflict)
   if (choice !== null) return describeSumChoice(choice, language)
   const label = labelOf(conflict)
   if (label !== undefined) return { subject: label, isField: true, base, ours, theirs, before: '', after: '' }
