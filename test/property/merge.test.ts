@@ -26,6 +26,15 @@ test.each([83, 149, 269])('the rows leave history %i to the merge of words', (se
   expect(runHistory(seed, threeWay, true).failure).toBeNull()
 })
 
+test.each([
+  ['a word replaced throughout, after which a goal is no longer read, doubles no clause', 50],
+  ['a word replaced throughout, after which two goals are read as one, loses no clause', 150],
+  ['a deleted paragraph with two goals, one of them edited, is asked about whole', 459],
+  ['a typed paragraph that is read differently after the merge is not written again as a cost', 794],
+])('%s', (_, seed) => {
+  expect(runHistory(seed, threeWay, true).failure).toBeNull()
+})
+
 // Coincidental matches across blocks, a split inside deleted text, and month changes against joins and splits.
 test.each([
   209, 452, 590, 695, 761, 872, 1236, 2189, 2232, 3832, 4324, 100325, 100958, 101450, 103792, 104417, 104657,

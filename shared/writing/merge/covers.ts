@@ -1,5 +1,5 @@
 /** What redoing one side's edits of a dispute covers, whether that can be done, and whether it came out right. */
-import { opposite, type Side, type Versions } from '#shared/text/merge/node.ts'
+import { opposite, type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import { type Deviation, findDeviations } from './deviations.ts'
 import { type Dispute, idsOfRow } from './disputes.ts'
 import { keepsProse } from './keepsProse.ts'
@@ -23,6 +23,14 @@ export function hasTableEdits(merge: Merge, cover: Cover, name: Side, exactly = 
   const { base, [name]: side } = merge.versions
   return areTableEdits(merge.versioner, { base, side, name }, merge.all, cover, { exactly })
 }
+
+/** Whether one side typed all of a dispute's blocks. The other's edits can then only have changed how they are read. */
+export const isNewProse = (merge: Merge, dispute: Pick<Dispute, 'ids'>): boolean =>
+  SIDES.some((side) => {
+    const others = [merge.versions.base, merge.versions[opposite(side)]].map(blockIn)
+    const isNew = [...dispute.ids].every((id) => !others.some((blocks) => blocks.has(id)))
+    return isNew && !hasTableEdits(merge, coverOf(merge, dispute, side), side)
+  })
 
 /** Deleting a row's line again would take along whatever else the other side wrote there, such as a remark. */
 export function keepsRemarks(merge: Merge, dispute: Pick<Dispute, 'ids'>, name: Side): boolean {

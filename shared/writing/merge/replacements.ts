@@ -3,7 +3,7 @@ import { bareWords } from '#shared/plan/similarity.ts'
 import { mapVersions, sameList, textOf, type Versions } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
-import { rowsIn } from './rows.ts'
+import { type PlanRow, rowsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 
 /** Punctuation counts as replaced only if its width changed. Other punctuation may be that of moved fields. */
@@ -16,10 +16,17 @@ const withReplacedWords = (body: Body, replaced: Body): Body =>
     return bareWords(before) === bareWords(after) && !isConverted ? old : node
   })
 
-const valuesIn = (version: Version): string =>
-  rowsIn(version)
-    .map(({ cells }) => `${cells.time.replace(/\d{4}/gu, '')} ${cells.owners}`)
-    .join()
+const valuesOf = (rows: readonly PlanRow[]): string =>
+  rows.map(({ cells }) => `${cells.time.replace(/\d{4}/gu, '')} ${cells.owners}`).join()
+
+/** A block in which the new word only makes the reader find more or fewer rows does not count. */
+function changesValues(base: Version, replaced: Version): boolean {
+  const now = Map.groupBy(rowsIn(replaced), ({ block }) => block)
+  return [...Map.groupBy(rowsIn(base), ({ block }) => block)].some(([block, old]) => {
+    const rows = now.get(block) ?? []
+    return rows.length === old.length && valuesOf(rows) !== valuesOf(old)
+  })
+}
 
 /** Giving two rows the same new month or owner looks like a replacement, and so does swapping rows that are worded alike. */
 function areRowEdits(replaced: Version, { base, ours, theirs }: Versions<Version>): boolean {
@@ -27,7 +34,7 @@ function areRowEdits(replaced: Version, { base, ours, theirs }: Versions<Version
     const has = (version: Version): boolean => blockIn(version).get(block)?.text.includes(title) === true
     return has(ours) && has(theirs) && !has(replaced)
   })
-  return losesTitle || valuesIn(replaced) !== valuesIn(base)
+  return losesTitle || changesValues(base, replaced)
 }
 
 /** `bodies` are the three texts with both sides' replacements. */

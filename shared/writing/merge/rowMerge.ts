@@ -16,7 +16,7 @@ import {
 } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { blockConflict, contestsOf } from './choices.ts'
-import { canReplay, coverOf, hasTableEdits, isRight, keepsRemarks } from './covers.ts'
+import { canReplay, coverOf, hasTableEdits, isNewProse, isRight, keepsRemarks } from './covers.ts'
 import { mergeDecisions } from './decisions.ts'
 import { isDerived, withDerived } from './derived.ts'
 import { findDeviations, hasOtherFaults } from './deviations.ts'
@@ -69,7 +69,8 @@ export class RowMerge {
     )
       ways.shift()
     while ((ways[0] === 'ours' || ways[0] === 'theirs') && !canReplay(this, dispute, ways[0])) ways.shift()
-    if (ways[0] === 'offered' && dispute.isAsked?.('offered')) ways.splice(0, ways.length, 'words')
+    if (ways[0] === 'offered' && (isNewProse(this, dispute) || dispute.isAsked?.('offered')))
+      ways.splice(0, ways.length, 'words')
     if (ways[0] === 'offered' && !keepsRemarks(this, dispute, 'ours')) ways.shift()
     if (ways[0] === 'conflict' && dispute.isAsked?.('conflict')) ways[0] = 'words'
   }
