@@ -241,8 +241,9 @@ export function findDisputes(merge: WordMerge, conflicts: readonly Conflict[]): 
         : []
     }
     if (mayBeProse) {
-      // A block that was deleted in the text is asked about whole, since it may hold more than its rows.
-      if (questions.length > 0 && own.some((one) => isEditedAndDeleted(one, versions))) return []
+      // One row's card would not show the other words of a block that was deleted in the text.
+      const isShared = own.filter(({ base }) => base).length > 1
+      if (isShared && questions.length > 0 && own.some((one) => isEditedAndDeleted(one, versions))) return []
       const isReworded = own.some((wanted) => rewordersOf(wanted).length > 0)
       const isUnasked =
         questions.length === 0 &&
