@@ -31,6 +31,16 @@ test.each([
   ['a word replaced throughout, after which two goals are read as one, loses no clause', 150],
   ['a deleted paragraph with two goals, one of them edited, is asked about whole', 459],
   ['a typed paragraph that is read differently after the merge is not written again as a cost', 794],
+  ['a sum that was typed among contested words is not also written as a label', 1239],
+])('%s', (_, seed) => {
+  expect(runHistory(seed, threeWay, true).failure).toBeNull()
+})
+
+// Known faults of the merge of words. Each is in a conflict's choice, not in the merged text.
+test.fails.each([
+  ['choosing a paragraph that a range deletion cut into repeats its figure', 1306],
+  ['a choice over items that were joined, cut and moved is refused as changed', 1538],
+  ['a choice of a figure in an item that was lifted out of its list is refused as changed', 2824],
 ])('%s', (_, seed) => {
   expect(runHistory(seed, threeWay, true).failure).toBeNull()
 })

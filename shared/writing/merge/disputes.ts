@@ -13,7 +13,7 @@ import { hasTitleVerdict } from './follow.ts'
 import { reshapedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells } from './revert.ts'
 import { isTouched, rewordersOf } from './rowEdits.ts'
-import { lineOf, type PlanRow, serialsIn, wordsIn, wordsOfLine } from './rows.ts'
+import { fieldsOf, lineOf, type PlanRow, serialsIn, wordsIn, wordsOfLine } from './rows.ts'
 import { blockIn, type Version } from './version.ts'
 import { isTotal, type Wanted } from './wanted.ts'
 
@@ -57,6 +57,14 @@ function hasTwoValues({ base, ours, theirs, contested }: Wanted, isReworded: boo
       field === 'what' || (field !== 'row' && rows.every((row) => row && wordsIn(row, field) !== '')),
   )
 }
+
+/** Whether a side typed a new value among words that are contested. It then stands or falls with those words. */
+const hasValueInRivalWords = ({ base, ours, theirs, contested }: Wanted): boolean =>
+  !!base &&
+  contested.includes('what') &&
+  fieldsOf(base).some(
+    (field) => wordsIn(base, field) === '' && [ours, theirs].some((row) => row && wordsIn(row, field) !== ''),
+  )
 
 /** A clause may take its month from the one before it, which the other side has deleted. */
 const losesTime = ({ wanted: { ours, theirs }, row, what }: Deviation): boolean =>
@@ -255,7 +263,8 @@ export function findDisputes(merge: WordMerge, conflicts: readonly Conflict[]): 
         own.length === 1 &&
         own.every((one) => isEditedAndDeleted(one, versions))
       const last = losesEdit || (isUnasked && blocks.every((id) => isWhole(merge, id))) ? 'conflict' : 'words'
-      return isReworded && !isUnasked ? dispute(last) : dispute('ours', last)
+      const staysProse = isReworded && (!isUnasked || own.some(hasValueInRivalWords))
+      return staysProse ? dispute(last) : dispute('ours', last)
     }
     if (isExact) return dispute('ours', 'theirs', 'words')
     const isAsked = (way: 'offered' | 'conflict'): boolean => isAskedAsBy(way, merge, own, faults, questions)
