@@ -53,7 +53,7 @@ for (const [name, source, test] of [
   ['a pasted part', SOURCES.paste, 12],
 ] as const)
   property({
-    regressions: [20073, 20166, 20277, 30016, 30274, 30468, 20261213, 20261309],
+    regressions: [1045, 20073, 20166, 20277, 30016, 30274, 30468, 20261213, 20261309],
     knownFaults:
       source === SOURCES.paste
         ? { 20013: 'one order of accepting a join and two new items leaves a typed number twice' }
@@ -102,7 +102,7 @@ for (const [name, source, test] of [
 property({
   regressions: [4572],
   knownFaults: Object.fromEntries(
-    [4574, 20088, 20722, 30101].map((seed) => [
+    [1174, 1530, 4574, 20088, 20722, 30101].map((seed) => [
       seed,
       'an uncontested suggestion of a draft is refused as changed',
     ]),

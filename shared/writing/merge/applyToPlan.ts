@@ -13,7 +13,7 @@ import { withVerdicts } from '#shared/text/verdicts.ts'
 import { hasEntryMarks, knownText, withoutEntryMarks } from './knownText.ts'
 import { isSameTree, versionerFor } from './mergePlans.ts'
 import { isRagged } from './revert.ts'
-import { RowMerge } from './rowMerge.ts'
+import { type Merged, RowMerge } from './rowMerge.ts'
 import { rowsIn } from './rows.ts'
 import { canFollowTasks, inTodaysCell, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
 import { clashingTime } from './taskTimes.ts'
@@ -84,14 +84,24 @@ function displaces({ text }: Version, stated: Sum): boolean {
   )
 }
 
+/** Whether the rows clash in nothing but their wording. */
+function clashesOnlyInWording({ all }: RowMerge, { conflicts, subjects }: Merged): boolean {
+  const contested = all.flatMap((wanted) => wanted.contested)
+  return (
+    contested.length > 0 &&
+    [...contested, ...conflicts.map((conflict) => subjects.get(conflict))].every((one) => one === 'what')
+  )
+}
+
 /**
  * The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`.
  * With `hasTodaysMarks`, the changes' marks were copied from `current`, and do not show what they saw.
+ * With `isPhrase`, they are the choice of one phrase, which holds although another choice has reworded the same row.
  */
 export function applyToPlan(
   stored: readonly Change[],
   current: Tree,
-  { hasTodaysMarks = false } = {},
+  { hasTodaysMarks = false, isPhrase = false } = {},
 ): PlanChange {
   const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
   const today = versioner.read(current)
@@ -123,7 +133,13 @@ export function applyToPlan(
   const isGone = words.outcome === 'missing' && !changes.some(canFollowTasks) && !addsRow
   if (!('body' in words) && (!known || isContested || isGone)) return { ...words, forced: force() }
   const merge = new RowMerge(versioner, { base, ours, theirs: today }, [today])
-  const { tree, conflicts, subjects, isReplayed } = merge.run(mergeWords())
+  const merged = merge.run(mergeWords())
+  const { tree, conflicts, subjects, isReplayed } =
+    isPhrase && 'body' in words && clashesOnlyInWording(merge, merged)
+      ? new RowMerge(versioner, { base: today, ours: versioner.read(written), theirs: today }, [today]).run(
+          report,
+        )
+      : merged
   const stated = today.text.plan.budget?.stated
   if (stated && changes.every(({ from }) => from.length === 0) && displaces(versioner.read(tree), stated))
     return { outcome: 'changed', current: stated.quote, forced: tree }

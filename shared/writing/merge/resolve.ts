@@ -5,7 +5,6 @@ import { copyValues } from '#shared/text/merge/attributes.ts'
 import { type Conflict, describeValue } from '#shared/text/merge/merging/conflict.ts'
 import { deriveId, idsOf, type Side, textOf } from '#shared/text/merge/node.ts'
 import { hasId } from '#shared/text/merge/outline.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { writeVerdicts } from '#shared/text/verdicts.ts'
@@ -41,8 +40,8 @@ function applyToSum(doc: Y.Doc, conflict: Conflict): ChoiceResult {
 }
 
 /** Two conflicts may each bring back a row of one deleted paragraph. The second then gets a paragraph of its own. */
-function applyPatch(patch: Change, tree: Tree): PlanChange {
-  const result = applyToPlan([patch], tree)
+function applyPatch({ patch, before, after }: Conflict, tree: Tree): PlanChange {
+  const result = applyToPlan([patch], tree, { isPhrase: before + after !== '' })
   const [node, other] = patch.to
   const at = tree.body.findIndex((one) => node && hasId(one, idsOf(node)))
   if (result.outcome !== 'changed' || !node || other || at < 0 || patch.from.length > 0) return result
@@ -72,7 +71,7 @@ export function applyChoice(
   if (isAboutSum(conflict) && conflict.ours === 'right') return applyToSum(doc, conflict)
   if (conflict.kind === 'front' && conflict.field !== null)
     return applyToFront(doc, conflict.field, conflict, force)
-  const result = applyPatch(conflict.patch, readTree(doc))
+  const result = applyPatch(conflict, readTree(doc))
   if (result.outcome === 'unchanged') return result.outcome
   const tree = 'tree' in result ? result.tree : result.forced
   if (tree === null) return 'missing'

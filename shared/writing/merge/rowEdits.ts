@@ -86,6 +86,10 @@ export function hasValueInSentence(
   return sentenceIn(ours).words !== sentenceIn(base).words && !isReworded(base, ours)
 }
 
+/** A row's name is its first clause. It keeps its `old` name if clauses were typed before that, or are now read with it. */
+const nameIn = (clauses: readonly string[], old: string): string =>
+  clauses.includes(old) ? old : (clauses[0] ?? '')
+
 /** A sentence that is less like its earlier self is another name for the row. */
 const MIN_REWORDED = 0.5
 
@@ -127,7 +131,8 @@ export function mergedSentence(rows: Versions<PlanRow>): string | null | undefin
   const [old, own, other] = [sentenceIn(rows.base), sentenceIn(rows[side]), sentenceIn(rows[opposite(side)])]
   if (other.words === old.words || other.gist === own.gist) return own.words
   if (isRenamedTwice(rows)) return null
-  const names = [old.name, own.name, other.name] as const
+  const [name = ''] = old.clauses
+  const names = [name, nameIn(own.clauses, name), nameIn(other.clauses, name)] as const
   if (
     !onlyHasOtherValues(rows.base, rows[opposite(side)]) &&
     (areTwoNames(...names) || haveRivalWords(...names))

@@ -79,13 +79,18 @@ export function valueIn(row: PlanRow, field: FieldName): string {
 export const hasSameValue = (a: PlanRow, b: PlanRow, field: FieldName): boolean =>
   (a.entry ?? a.sum?.sum ?? a) === (b.entry ?? b.sum?.sum ?? b) || valueIn(a, field) === valueIn(b, field)
 
-/** What is to be done, as the form shows it. Its `gist` lacks the values, so a new date in the sentence is no rename. Its `name` is the gist's first clause. */
+/** What is to be done, as the form shows it. Its `gist` lacks the values, so a new date in the sentence is no rename. `clauses` are those of the gist. */
 export const sentenceIn = memoizeWeak(
-  (row: PlanRow): { words: string; gist: string; name: string; values: string[] } => {
+  (row: PlanRow): { words: string; gist: string; clauses: string[]; values: string[] } => {
     const { block, kind, index, cells, version } = row
     const entry = kind === 'cost' ? null : entryIn(version.text, { block, kind, index })
     if (entry === null)
-      return { words: cells.title, gist: bareWords(cells.title), name: bareWords(cells.title), values: [] }
+      return {
+        words: cells.title,
+        gist: bareWords(cells.title),
+        clauses: [bareWords(cells.title)],
+        values: [],
+      }
     const words = titleWordsOf(entry)
     const values = Object.values(placedOf(entry)?.spans ?? {})
       .flat()
@@ -95,11 +100,10 @@ export const sentenceIn = memoizeWeak(
     return {
       words,
       gist: bareWords(rest),
-      name:
-        rest
-          .split(/[，,。；;（(]/u)
-          .map(bareWords)
-          .find(Boolean) ?? '',
+      clauses: rest
+        .split(/[，,。；;（(]/u)
+        .map(bareWords)
+        .filter(Boolean),
       values,
     }
   },
