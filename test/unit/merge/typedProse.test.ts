@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/block.ts'
 import { fieldsIn } from '#shared/plan/fields.ts'
+import { frontOf } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import { testId } from '../../harness/ids.ts'
@@ -70,7 +71,7 @@ function editOf(step: Step, base: string[]): Edit {
 /** Both orders in which the members can reach the server. */
 function mergesOf({ base: lines, ours, theirs }: { base: string[]; ours: Step[]; theirs: Step[] }) {
   const base = fork(1)
-  writeBlocks(base, {}, lines.map(blockOf))
+  writeBlocks(base, frontOf(base), lines.map(blockOf))
   const side = (steps: Step[], id: number): Y.Doc =>
     edited(base, id, ...steps.map((step) => editOf(step, lines)))
   const [one, other] = [side(ours, 2), side(theirs, 3)]
