@@ -4,8 +4,8 @@ import type { Verdicts } from '#shared/plan/verdicts.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
-import { idsOf, ownText, sameList, withoutSource } from '#shared/text/merge/node.ts'
-import { type Body, firstIds, hasId } from '#shared/text/merge/outline.ts'
+import { idsOf, ownText, sameList, sameNode, withoutSource } from '#shared/text/merge/node.ts'
+import { type Body, firstIds, hasId, isHeading } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { rightTotals } from '../costs/totals.ts'
 import { withDerived } from './derived.ts'
@@ -134,7 +134,8 @@ function groupsOf(draft: Draft, { candidates }: Trail, changes: readonly Change[
   for (const [id, own] of Map.groupBy(changes, blockOf)) {
     if (id === undefined) continue
     const isOne = own.length > 1 && (isRelisted(draft, id) || own.some((one) => misleads(draft, one)))
-    const move = changes.find((change) => change.move.includes(id))
+    // A section takes its months along, so its move gives no row another time.
+    const move = changes.find((change) => change.move.includes(id) && !change.from.some(isHeading))
     for (const change of own) {
       if (isOne) sets.union(change, id)
       if (move && redates(draft, change, move)) sets.union(change, move)
@@ -165,7 +166,10 @@ function joined(base: Body, group: readonly Change[]): Change | null {
     const { runs } = result.body.find((one) => hasId(one, idsOf(node))) ?? node
     return withoutSource({ ...node, runs })
   })
-  return { ...move, to }
+  const [one, all] = [[{ ...move, to }], group].map((changes) => applyChanges(changes, base))
+  // The move has only the new words, so it would lose another edit, such as a block's new type.
+  const addsUp = one && all && 'body' in one && 'body' in all && sameList(one.body, all.body, sameNode)
+  return addsUp ? { ...move, to } : null
 }
 
 function divide(base: Body, wanted: Body, renames: Verdicts): Change[] {
