@@ -18,7 +18,11 @@ export const hasOtherFields = ({ what: _what, budget: _budget, ...others }: Chan
   Object.values(others).some((words) => words.trim() !== '')
 
 function setTitle(copy: WorkingCopy, cost: PlacedSum, title: string): void {
-  const own = titleOf(cost)
+  // A cost that was a task is shown with that task's words, not with those just before its sum.
+  const shown = copy.first.plan.costs?.find(
+    ({ block, start }) => block === cost.sum.block && start === cost.sum.start,
+  )
+  const own = titleOf({ ...cost, sum: shown ?? cost.sum }) ?? titleOf(cost)
   const empty = cost.line.blocks.find(({ text }) => text === '')
   const { block, start } = copy.passageNow(cost.words)
   const now = own && copy.passageNow(own)

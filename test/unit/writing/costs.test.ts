@@ -419,3 +419,33 @@ test('a cost’s title does not end in the label of its former task', () => {
     '下半年,举办一次消防讲座 240',
   ])
 })
+
+test.each([
+  [
+    'Plan 2027\n## Activities\n',
+    'In June we will hold the yearly quiz night for all members and their families at the town hall',
+    '.',
+    'Hold a disco',
+    'TBC',
+    '£280',
+  ],
+  [
+    '## 一、主要工作\n',
+    `6月举办${'全校教职工及其家属共同参加的'.repeat(6)}知识竞赛`,
+    '。',
+    '举办舞会',
+    '待定',
+    '280元',
+  ],
+])(
+  'renaming a cost that was a long task leaves its other fields: %j',
+  (head, task, stop, name, status, budget) => {
+    const start = planOf(head + task + stop)
+    const entry = entryWith(start, task.slice(-4))
+    const paid = written(start, { type: 'set', entry, changes: { status, budget } })
+    const cost = written(paid, { type: 'kind', of: entry, kind: 'cost' })
+    const renamed = written(cost, set(cost, task.slice(-4), { what: name }))
+    expect(linesIn(renamed).at(-1)).toBe(linesIn(cost).at(-1)?.replace(task, name))
+    expect(costsOf(renamed)).toEqual([`${name} 280`])
+  },
+)
