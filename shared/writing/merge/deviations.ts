@@ -35,6 +35,12 @@ const MIN_WORDING = 0.5
 const openBrackets = ({ cells: { title } }: PlanRow): number =>
   title.split(/[（(]/u).length - title.split(/[)）]/u).length
 
+/** Whether a row's title has taken in the words after it, as when the comma between them was lost. */
+function runsOn({ cells }: PlanRow, expected: readonly PlanRow[]): boolean {
+  const titles = expected.map((one) => one.cells.title)
+  return !titles.includes(cells.title) && titles.every((title) => cells.title.startsWith(title))
+}
+
 /** A line that no side has as it stands may have given the row a neighbour's words, or lost a side's new ones. */
 function otherWords(wanted: Wanted, row: PlanRow): ('what' | 'wording')[] {
   if (wanted.hasOpenWords) return []
@@ -45,7 +51,7 @@ function otherWords(wanted: Wanted, row: PlanRow): ('what' | 'wording')[] {
   // One side's brackets may have landed inside the other's.
   if (openBrackets(row) > Math.max(...expected.map(openBrackets))) return ['what']
   const [{ gist }, gists] = [sentenceIn(row), expected.map((one) => sentenceIn(one).gist)]
-  if (gists.includes(gist)) return []
+  if (gists.includes(gist)) return runsOn(row, expected) ? ['wording'] : []
   const isOld = wanted.base !== undefined && sentenceIn(wanted.base).gist === gist
   return [isOld || gists.every((one) => similarity(one, gist) < MIN_WORDING) ? 'what' : 'wording']
 }

@@ -77,6 +77,17 @@ const count = (id: string): Edit => ({ id, type: 'count' })
 
 const VARIANTS: Variant[] = [
   {
+    title: 'two clauses that both members swap, and one of them labels, keep their commas',
+    text: '## 一、主要工作\n一是丰富业余生活,每月放映一场电影,每季度举办一次球赛,让大家都能参加,把好事办好。',
+    theirs: [
+      set('电影', 'owners', '吴霞'),
+      reorder('球赛', 'before', '电影'),
+      { id: '球赛', type: 'move', month: 4 },
+    ],
+    ours: [reorder('电影', 'after', '球赛')],
+    rows: { 电影: { title: '每月放映一场电影', owners: '吴霞' }, 球赛: { time: '4月' } },
+  },
+  {
     title: 'two times for a task whose day makes its title longer, and a frequency',
     text: '## 一、主要工作\n• 9月举办合唱比赛，由马超负责，预算700元',
     theirs: [set('合唱', 'time', '11月10日'), set('合唱', 'frequency', '每两周一次')],
