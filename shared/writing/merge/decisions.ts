@@ -73,7 +73,7 @@ function sumsLeftOut({ base, ours, theirs }: Wanted, row: PlanRow): Verdicts {
   const sums = sumsOf(row).filter(({ sum }) => sum.amount.value === row.entry?.amount?.value)
   const own = sums.find(({ role }) => role === 'entry')
   const repeated = own
-    ? sums.filter(({ role, words }) => role === 'leftOut' && words.block === row.block)
+    ? sums.filter(({ role, words }) => ['leftOut', 'subtotal'].includes(role) && words.block === row.block)
     : []
   const left = own && wordsIn(dropped, 'budget') === '' ? [own, ...repeated] : repeated
   return Object.fromEntries(left.flatMap(({ sum }) => Object.entries(sumVerdicts(sum, 'leftOut'))))
@@ -235,6 +235,9 @@ export function mergeDecisions(
   if (!Object.values(versions).some(hasVerdicts)) return { verdicts: {}, conflicts }
   const verdicts = { ...replacedVerdicts(all), ...entryVerdicts(all, merged) }
   const roles = mapVersions(versions, (version) => rolesOfSide(version, versions.base, all, merged))
+  // The base's sum may not be recognised in the merged words. Its decision is then known from our copy of it.
+  for (const [sum, role] of rolesIn(versions.ours, versions.base.verdicts, all, merged))
+    if (!roles.base.has(sum)) roles.base.set(sum, role)
   const hasRoles = Object.values(roles).some(({ size }) => size > 0)
   // An entry that became a cost has no decision about its sum if the rules count that anyway.
   for (const [wanted, row] of hasRoles ? locate(all, merged) : [])

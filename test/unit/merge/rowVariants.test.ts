@@ -77,6 +77,22 @@ const count = (id: string): Edit => ({ id, type: 'count' })
 
 const VARIANTS: Variant[] = [
   {
+    title: 'a counted rate in a task that has moved does not count beside a new budget',
+    text: '## 一、主要工作\n11月举办拔河比赛，每人补贴40元。',
+    theirs: [count('拔河'), { id: '拔河', type: 'move', month: 12 }],
+    ours: [set('拔河', 'budget', '1800元')],
+    rows: { 拔河: { time: '12月', budget: '1800' }, '拔河 #2': null },
+    isAlsoSuggested: true,
+  },
+  {
+    title: 'a dropped task whose renaming repeats its sum leaves no cost',
+    text: '## 一、主要工作\n• 9月组织植树，预算900元\n• 10月举办棋赛，由孙敏负责，预算400元',
+    theirs: [drop('棋赛')],
+    ours: [rename('棋赛', '举办舞会', '舞会')],
+    rows: { 棋赛: { kind: 'dropped' }, '棋赛 #2': null },
+    isAlsoSuggested: true,
+  },
+  {
     title: 'two clauses that both members swap, and one of them labels, keep their commas',
     text: '## 一、主要工作\n一是丰富业余生活,每月放映一场电影,每季度举办一次球赛,让大家都能参加,把好事办好。',
     theirs: [
