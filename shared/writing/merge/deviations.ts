@@ -100,6 +100,8 @@ function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version
   const fields = fieldsOf(row).filter((field) => {
     const source = values[field] ?? row
     if (field === 'budget' && doubtsBudget(row) && !versionsOf(wanted).some(doubtsBudget)) return true
+    // Both sides may write one empty label, 负责人：—, and two of those show as a value.
+    if (field === 'owners' && wordsIn(source, field) === '' && wordsIn(row, field) !== '') return true
     return !hasSameValue(source, row, field) && !isAmongWords(wanted, row, wordsIn(source, field))
   })
   return [...otherWords(wanted, row), ...fields]

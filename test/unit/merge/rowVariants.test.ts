@@ -77,6 +77,13 @@ const count = (id: string): Edit => ({ id, type: 'count' })
 
 const VARIANTS: Variant[] = [
   {
+    title: 'one move by both members writes its empty owner once',
+    text: 'Plan 2027\n## Schedule\nHold a picnic in May (Owner: Ann Lee). Hold a quiz in May.',
+    theirs: [set('quiz', 'budget', '£610'), reorder('quiz', 'before', 'picnic')],
+    ours: [reorder('quiz', 'before', 'picnic')],
+    rows: { quiz: { owners: '', budget: '610' }, picnic: { owners: 'Ann Lee' } },
+  },
+  {
     title: 'a counted rate in a task that has moved does not count beside a new budget',
     text: '## 一、主要工作\n11月举办拔河比赛，每人补贴40元。',
     theirs: [count('拔河'), { id: '拔河', type: 'move', month: 12 }],
