@@ -88,10 +88,11 @@ test.each(cases.filter(({ merged }) => merged))('both edits hold: $name', (one) 
   }
 })
 
+const count = (figures: string[], figure: string): number => figures.filter((one) => one === figure).length
+
 /** The figures that a text has more often than both members' texts. */
 function doubledFigures(doc: Y.Doc, sides: Y.Doc[]): string[] {
   const [own = [], ...others] = [doc, ...sides].map((one) => linesOf(one).join('\n').match(/\d+/gu) ?? [])
-  const count = (figures: string[], figure: string): number => figures.filter((one) => one === figure).length
   return own.filter((figure) => others.every((figures) => count(figures, figure) < count(own, figure)))
 }
 
