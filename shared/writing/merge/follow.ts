@@ -133,7 +133,7 @@ export const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
   )
 
 /** Whether a rename began at `old` or ended at `row`. A new figure in words (二十家) may have broken the link between them. */
-const mayBeRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
+export const mayBeRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
   old.kind === 'goal' &&
   /[一二两三四五六七八九十百]/u.test(old.cells.title) &&
   renamesIn(row.version).some(

@@ -6,7 +6,7 @@ import { PHRASES } from '#shared/reading/reader/fields/spans.ts'
 import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
 import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
-import { isRenamedTo } from './follow.ts'
+import { isRenamedTo, mayBeRenamedTo } from './follow.ts'
 import {
   fieldsOf,
   hasSameValue,
@@ -120,7 +120,9 @@ const rowsWithin = (row: PlanRow): PlanRow[] =>
 /** In the table a title is one field, whichever of its words each side changed. That also holds for a goal inside an item. */
 function isRenamedTwice({ base, ours, theirs }: Versions<PlanRow>): boolean {
   return rowsWithin(base).some((old) =>
-    [ours, theirs].every((side) => rowsWithin(side).some((row) => isRenamedTo(old, row))),
+    [ours, theirs].every((side) =>
+      rowsWithin(side).some((row) => isRenamedTo(old, row) || mayBeRenamedTo(old, row)),
+    ),
   )
 }
 

@@ -77,6 +77,17 @@ const count = (id: string): Edit => ({ id, type: 'count' })
 
 const VARIANTS: Variant[] = [
   {
+    title: 'two renames of a goal, one of them after its figure was changed',
+    text: '## 一、主要工作\n重视青年教师的成长。举行一次青年教师课堂教学板书比赛,提高教学水平。',
+    theirs: [rename('板书', '举行一次青年教师课堂教学板书比赛和厨艺赛', '厨艺赛')],
+    ours: [
+      set('板书', 'target', '3次'),
+      rename('板书', '举行3次青年教师课堂教学消防讲座和跳绳赛', '消防讲座'),
+    ],
+    rows: { 板书: { title: '举行3次青年教师课堂教学板书比赛和厨艺赛', target: '3次' } },
+    mine: { 板书: { title: '举行3次青年教师课堂教学消防讲座和跳绳赛', target: '3次' } },
+  },
+  {
     title: 'one move by both members writes its empty owner once',
     text: 'Plan 2027\n## Schedule\nHold a picnic in May (Owner: Ann Lee). Hold a quiz in May.',
     theirs: [set('quiz', 'budget', '£610'), reorder('quiz', 'before', 'picnic')],
