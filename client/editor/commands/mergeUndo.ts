@@ -11,18 +11,10 @@ import { changedKeys, withoutSource } from '#shared/text/merge/node.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { BODY, FRONT } from '#shared/text/schema.ts'
+import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { type AnyRow, followRows, rowsOf, valueOf } from '#shared/writing/rowValues.ts'
 import { readText } from '#shared/writing/write.ts'
-import { loadWithRetry } from '../../lib/prefetch.ts'
 import type { Reverse, Snapshot } from '../yjs/undo.ts'
-
-const importMerge = () => import('#shared/writing/merge/mergePlans.ts')
-let loading: Promise<void> | undefined
-let merge: Awaited<ReturnType<typeof importMerge>> | undefined
-
-/** Undo cannot wait for a chunk, so the first table edit loads the merge. */
-export const loadUndoMerge = (): Promise<void> =>
-  (loading ??= loadWithRetry(importMerge).then((loaded) => void (merge = loaded)))
 
 function docOf({ body, front }: Snapshot): Y.Doc {
   const doc = new Y.Doc()
@@ -59,9 +51,8 @@ function rowsLeft(before: Y.Doc, after: Y.Doc, current: Y.Doc): string[] {
 }
 
 export const reverseByMerge: Reverse = (doc, step) => {
-  if (merge === undefined) return null
   const [before, after] = [docOf(step.before), docOf(step.after)]
-  const { tree, conflicts } = merge.mergePlans(treeOf(after), treeOf(before), readTree(doc))
+  const { tree, conflicts } = mergePlans(treeOf(after), treeOf(before), readTree(doc))
   return {
     write: () => writeTree(doc, tree),
     left: () => {

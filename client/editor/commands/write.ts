@@ -10,7 +10,7 @@ import { newBlockId } from '../schema/ids.ts'
 import { bindingOf, undoManagerOf } from '../yjs/binding.ts'
 import { editDirectly } from '../yjs/editDirectly.ts'
 import { asOneUndo } from '../yjs/undo.ts'
-import { loadUndoMerge, reverseByMerge } from './mergeUndo.ts'
+import { reverseByMerge } from './mergeUndo.ts'
 
 /** The cursor goes to the end of the last new goal or item. */
 function selectNewEntry(editor: Editor, steps: readonly Step[]): void {
@@ -33,7 +33,6 @@ export function applyToEditor(editor: Editor, change: Change): void {
     () => editDirectly(editor, doc, () => applyToDoc(doc, change, newBlockId)),
     reverseByMerge,
   )
-  void loadUndoMerge()
   selectNewEntry(editor, change.steps)
 }
 

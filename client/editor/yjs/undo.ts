@@ -8,13 +8,10 @@ import { undoManagerOf } from './binding.ts'
 export type Snapshot = { body: Node; front: Record<string, unknown> }
 
 /**
- * Prepares taking a step back from its texts; null if it cannot. After `write`, `left` names the rows that stayed because
+ * Prepares taking a step back from its texts. After `write`, `left` names the rows that stayed because
  * a colleague has edited them, or gives null if all was taken back.
  */
-export type Reverse = (
-  doc: Y.Doc,
-  step: TextStep,
-) => { write: () => void; left: () => string[] | null } | null
+export type Reverse = (doc: Y.Doc, step: TextStep) => { write: () => void; left: () => string[] | null }
 
 /** An undo step that knows the text on both sides of it. The editor's nodes are shared, so that costs little. */
 export type TextStep = { before: Snapshot; after: Snapshot; reverse: Reverse }

@@ -45,12 +45,12 @@ export class UndoByText {
     manager.stopCapturing()
     manager[flag] = true
     try {
-      if (reversal) this.record(action, step, () => doc.transact(reversal.write, manager))
+      this.record(action, step, () => doc.transact(reversal.write, manager))
     } finally {
       manager[flag] = false
       manager.stopCapturing()
     }
-    const left = reversal ? reversal.left() : []
+    const left = reversal.left()
     if (left !== null) this.onLeft(left)
     // Lets the undo buttons see the stacks, also if nothing changed.
     else editor.view.dispatch(editor.state.tr)

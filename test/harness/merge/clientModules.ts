@@ -20,5 +20,4 @@ export const { saveFields } = await import('../../../client/features/fieldEditor
 export const { renamedOwner, saveEntries } =
   await import('../../../client/features/fieldEditor/saveEntries.ts')
 export const { writeChoice } = await import('../../../client/features/table/review/writeChoice.ts')
-await (await import('../../../client/editor/commands/mergeUndo.ts')).loadUndoMerge()
 for (const [name] of stubs) Reflect.deleteProperty(globalThis, name)
