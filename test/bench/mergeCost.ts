@@ -23,7 +23,8 @@ import { breaksLimit, sized } from './quick.ts'
 /** Every block of these plans is a row, which is the worst case. `releaseMergeCost.ts` has the limit for real plans. */
 const MAX_RATIO = 5
 const MAX_GROWTH = 12
-const [WARM_UP, RUNS] = [sized(8, 0), sized(9, 1)]
+/** A short merge's time varies twofold from run to run, so it needs more of them. */
+const [WARM_UP, SHORT_RUNS, LONG_RUNS] = [sized(8, 0), sized(41, 1), sized(9, 1)]
 
 /** The rows that make about 100 blocks, and about 1,000. */
 const PLANS: [Layout, small: number, large: number][] = [
@@ -126,8 +127,8 @@ function runOnce(layout: Layout, rows: number, isClash: boolean): Cost {
   }
 }
 
-function measure(layout: Layout, rows: number, isClash: boolean, warmUp: number): Cost {
-  const runs = Array.from({ length: warmUp + RUNS }, () => runOnce(layout, rows, isClash)).slice(warmUp)
+function measure(layout: Layout, rows: number, isClash: boolean, warmUp: number, count: number): Cost {
+  const runs = Array.from({ length: warmUp + count }, () => runOnce(layout, rows, isClash)).slice(warmUp)
   const median = (name: keyof Cost): number =>
     quantile(
       runs.map((run) => run[name]),
@@ -140,14 +141,14 @@ const ratio = (first: number, second: number): number => first / Math.max(second
 
 export function mergeCost(): string[] {
   console.log(
-    `Three table edits on each side, on a page that has read its own text; the main thread's processor time, medians of ${RUNS}:`,
+    `Three table edits on each side, on a page that has read its own text; the main thread's processor time, medians of ${SHORT_RUNS} and ${LONG_RUNS}:`,
   )
   return PLANS.flatMap(([layout, few, many]) =>
     [false, true].flatMap((isClash) => {
       const name = `${layout}${isClash ? ', with a clash' : ''}`
       const [small, large] = [
-        measure(layout, few, isClash, WARM_UP),
-        measure(layout, sized(many, few), isClash, 0),
+        measure(layout, few, isClash, WARM_UP, SHORT_RUNS),
+        measure(layout, sized(many, few), isClash, 0, LONG_RUNS),
       ]
       const [cost, growth] = [ratio(small.full, small.words), ratio(large.full, small.full)]
       console.log(
