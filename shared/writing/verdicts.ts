@@ -13,7 +13,7 @@ import {
 } from '#shared/plan/verdicts.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import { entryIn, readingOf } from './fields/entry.ts'
-import type { Operation } from './operations.ts'
+import type { Operation, RowRef } from './operations.ts'
 import type { Answer, ReadText, WorkingCopy } from './workingCopy.ts'
 
 /** The key of each verdict that an entry can have. */
@@ -38,13 +38,24 @@ function carriedOver(copy: WorkingCopy): Answer[] {
     )
 }
 
+/** A merge follows a cost that was a goal or an item as that entry. Any other cost is known by its block. */
+function entryTitle(text: ReadText, row: RowRef): string | undefined {
+  if (row.kind === 'cost') {
+    const { costs = [], dropped = [] } = text.plan
+    const wasEntry = dropped.some(({ block }) => block === row.block)
+    return wasEntry ? costs.filter(({ block }) => block === row.block)[row.index]?.title : undefined
+  }
+  const entry = entryIn(text, row)
+  return entry ? readingOf(entry)?.title : undefined
+}
+
 /** What tells a merge that a row was renamed or deleted. */
 export function renameVerdicts(text: ReadText, operation: Operation): Verdicts {
   if (operation.type !== 'set' && operation.type !== 'delete') return {}
   const now = operation.type === 'delete' ? '' : operation.changes.what
-  const entry = now === undefined || operation.entry.kind === 'cost' ? null : entryIn(text, operation.entry)
-  const old = entry && readingOf(entry)?.title
-  return old && now !== undefined ? { [renamedKey(old, withoutLabelled(now))]: 'right' } : {}
+  if (now === undefined) return {}
+  const old = entryTitle(text, operation.entry)
+  return old ? { [renamedKey(old, withoutLabelled(now))]: 'right' } : {}
 }
 
 /** The former owners whom the text still names. */

@@ -2,8 +2,10 @@
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
+import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
-import { type Line, linesWithSums } from '#shared/reading/reader/sums/lines.ts'
+import { claimsOf } from '#shared/reading/reader/sums/claims.ts'
+import { type Line, linesWithSums, withoutDuplicates } from '#shared/reading/reader/sums/lines.ts'
 import { hasPeriod } from '#shared/reading/reader/sums/stated.ts'
 import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
 import type { CostRef, Passage, SumRef } from '../operations.ts'
@@ -44,6 +46,18 @@ export const sumsOfBlock = (text: PlanReading, block: BlockId): PlacedSum[] => b
 /** The sums that share words with a passage. */
 export const sumsAt = (text: PlanReading, { block, start, end }: Passage): PlacedSum[] =>
   sumsOfBlock(text, block).filter(({ words }) => start < end && words.start < end && start < words.end)
+
+/** The sum that gives each goal or item its budget. */
+export const budgetsIn = memoizeWeak((reading: PlanReading): ReadonlyMap<Reading, PlacedSum> => {
+  const { plan, text } = reading
+  const { budgets } = claimsOf(plan, linesWithSums(plan, text), withoutDuplicates(text))
+  const placed = new Map<Reading, PlacedSum>()
+  for (const [{ sum }, entries] of budgets) {
+    const own = sumsOfBlock(reading, sum.block).find((one) => one.sum === sum)
+    if (own) for (const entry of entries) placed.set(entry, own)
+  }
+  return placed
+})
 
 export const costAt = (text: PlanReading, { block, index }: CostRef): PlacedSum | undefined =>
   sumsOfBlock(text, block).filter(({ role }) => role === 'cost')[index]

@@ -15,16 +15,15 @@ import {
 import { overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
-import { frontConflict } from '#shared/text/merge/merging/merge.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
-import { addTo, mapVersions, opposite, SIDES, type Versions } from '#shared/text/merge/node.ts'
-import { withVerdicts } from '#shared/text/verdicts.ts'
-import { type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
+import { addTo, mapVersions, SIDES, type Versions } from '#shared/text/merge/node.ts'
+import { budgetsIn, type PlacedSum, sumsAt, sumsIn, sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
 import { locate } from './locate.ts'
 import { isTouched } from './rowEdits.ts'
 import { hasSameValue, lineOf, type PlanRow, wordsIn } from './rows.ts'
-import type { Version } from './version.ts'
+import { sumConflict } from './sumChoice.ts'
+import { shownText, type Version } from './version.ts'
 import type { Wanted } from './wanted.ts'
 
 type KeyOf = (typeof ENTRY_KEYS)[number]
@@ -44,11 +43,19 @@ const verdictOf = (row: PlanRow | undefined, keyOf: KeyOf): Verdict | undefined 
 const drops = (one: PlanRow | undefined): boolean =>
   [droppedKey, verdictKey].some((keyOf) => verdictOf(one, keyOf) === 'wrong')
 
-/** A row's own sum, or its entry's budget and the sums among its words. */
-function sumsOf({ version, block, entry, sum: own }: PlanRow): PlacedSum[] {
+const rowOf = ({ base, ours, theirs }: Wanted, version: Version): PlanRow | undefined =>
+  [base, ours, theirs].find((row) => row?.version === version)
+
+const budgetOf = ({ entry, version }: PlanRow): PlacedSum | undefined =>
+  entry && budgetsIn(version.text).get(entry)
+
+/** A row's own sum, or its entry's budget and the sums among its words that are no neighbour's budget. */
+function sumsOf(row: PlanRow): PlacedSum[] {
+  const { version, block, entry, sum: own } = row
   if (entry === undefined) return own ? [own] : []
   return lineOf(version, block)
     .flatMap(({ id }) => sumsOfBlock(version.text, id))
+    .filter((sum) => sum.role !== 'entry' || sum === budgetOf(row))
     .filter(
       ({ sum, words }) =>
         sum.amount.value === entry.amount?.value ||
@@ -58,9 +65,8 @@ function sumsOf({ version, block, entry, sum: own }: PlanRow): PlacedSum[] {
 
 /** A label's sum replaces one in the sentence. */
 function ownSums(row: PlanRow): PlacedSum[] {
-  const sums = sumsOf(row)
-  const counted = sums.filter(({ role }) => role === 'entry')
-  return counted.length > 0 ? counted : sums
+  const budget = budgetOf(row)
+  return budget ? [budget] : sumsOf(row)
 }
 
 /**
@@ -126,7 +132,7 @@ function rolesIn(
   /** For the sum that was an entry's budget, that entry's budget in `merged`. */
   const budgets = new Map<PlacedSum, number | undefined>()
   for (const wanted of all) {
-    const old = [wanted.base, wanted.ours, wanted.theirs].find((row) => row?.version === version)
+    const old = rowOf(wanted, version)
     const [before = [], after = []] = [old, found.get(wanted)].map((row) => row && ownSums(row))
     // The decision about a deleted row's sum must not pass to a new sum in its block.
     if (wanted.model === undefined && wanted.isDeleted) for (const sum of before) gone.add(sum)
@@ -159,6 +165,17 @@ function rolesIn(
   )
 }
 
+/** The sums of `merged` whose entries a version shows as costs. Where the rules counted such a sum anyway, no verdict says so. */
+function madeCosts(version: Version, all: readonly Wanted[], merged: Version): PlacedSum[] {
+  return [...locate(all, merged)].flatMap(([wanted, row]) => {
+    const old = rowOf(wanted, version)
+    if (!old || !drops(old)) return []
+    const sum = budgetOf(old)
+    const isCost = sum && sumsAt(shownText(version), sum.words).some(({ role }) => role === 'cost')
+    return (isCost && budgetOf(row)) || []
+  })
+}
+
 /** A side may have decided before it changed a sum's words. Under its own words, only a new decision outweighs that. */
 function rolesOfSide(
   side: Version,
@@ -169,6 +186,7 @@ function rolesOfSide(
   const roles = rolesIn(base, side.verdicts, all, merged)
   for (const [sum, role] of rolesIn(side, side.verdicts, all, merged))
     if (!roles.has(sum) || role !== decidedRole(sum.sum, base.verdicts)) roles.set(sum, role)
+  for (const sum of madeCosts(side, all, merged)) roles.set(sum, 'counted')
   return roles
 }
 
@@ -214,17 +232,6 @@ function replacedVerdicts(all: readonly Wanted[]): Verdicts {
   return Object.fromEntries(sums.flatMap(({ sum }) => Object.entries(sumVerdicts(sum, null))))
 }
 
-/** One conflict for a sum. It is that of the verdict which gives our role, and choosing it withdraws the others. */
-function sumConflict({ sum }: PlacedSum, role: SumRole): Conflict {
-  const [key = ''] = Object.entries(sumVerdicts(sum, role)).find(([, verdict]) => verdict === 'right') ?? []
-  const fronts = {
-    base: {},
-    ours: withVerdicts({}, { [key]: 'right' }),
-    theirs: withVerdicts({}, { [key]: 'wrong' }),
-  }
-  return { ...frontConflict(Object.keys(fronts.ours)[0] ?? '', fronts), block: sum.block, role }
-}
-
 /** The verdicts that `merged` lacks, and the sums about which the sides decided differently. */
 export function mergeDecisions(
   versions: Versions<Version>,
@@ -239,14 +246,6 @@ export function mergeDecisions(
   for (const [sum, role] of rolesIn(versions.ours, versions.base.verdicts, all, merged))
     if (!roles.base.has(sum)) roles.base.set(sum, role)
   const hasRoles = Object.values(roles).some(({ size }) => size > 0)
-  // An entry that became a cost has no decision about its sum if the rules count that anyway.
-  for (const [wanted, row] of hasRoles ? locate(all, merged) : [])
-    for (const side of SIDES.filter(
-      (one) => drops(wanted[one]) && !drops(wanted.base) && wanted[one]?.entry?.amount,
-    ))
-      for (const sum of sumsOf(row))
-        if (!roles[side].has(sum) && roles[opposite(side)].get(sum) === 'leftOut' && !roles.base.get(sum))
-          roles[side].set(sum, 'counted')
   // The conflict about such a row settles its sum too.
   const isInContestedRow = (sum: PlacedSum): boolean =>
     [...locate(all, merged)].some(
@@ -259,7 +258,7 @@ export function mergeDecisions(
     const isWithdrawn = SIDES.some((side) => roles[side].has(sum)) && decidedRole(sum.sum, merged.verdicts)
     if (Object.values(own).some(Boolean) || isWithdrawn) Object.assign(verdicts, sumVerdicts(sum.sum, role))
     if (own.ours !== null && own.ours !== base && own.ours !== role && !isInContestedRow(sum))
-      conflicts.push(sumConflict(sum, own.ours))
+      conflicts.push(sumConflict(merged, sum.sum, own.ours))
   }
   Object.assign(verdicts, keptVerdicts(all, merged, { ...merged.verdicts, ...verdicts }))
   const lacking = Object.entries(verdicts).filter(([key, verdict]) => merged.verdicts[key] !== verdict)

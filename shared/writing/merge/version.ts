@@ -40,6 +40,11 @@ export const blockIn = memoizeWeak(
   ({ text }: Version) => new Map<string, Block>(text.blocks.map((block) => [block.id, block])),
 )
 
+/** A version as its table shows it, with all of its verdicts. */
+export const shownText = memoizeWeak(({ text, verdicts }: Version): PlanReading =>
+  text.reread({ ...text.front, verdicts }, text.blocks),
+)
+
 /** Taking edits back often gives a text that was read a few steps ago. */
 const KEPT_TEXTS = 8
 

@@ -29,6 +29,8 @@ export const Conflict = z.object({
   patch: Change,
   /** Our decision about a sum. `field` has it too, but only together with words that may change. */
   role: z.enum(SUM_ROLES).optional(),
+  /** The sums that `block` had, in order. They tell the contested one from its neighbours after an edit. */
+  sums: z.array(z.object({ title: z.string(), budget: z.string(), isContested: z.boolean() })).optional(),
 })
 export type Conflict = z.infer<typeof Conflict>
 
