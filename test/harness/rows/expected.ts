@@ -123,7 +123,11 @@ function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs
 
   const titles = [ours, theirs].flatMap(({ view }) => view.get(id)?.values.title ?? [])
   const [title = old.values.title, second = title] = titles.filter((one) => one !== old.values.title)
-  const isTitleKnown = title === second && !('kind' in mine) && !('kind' in other)
+  // A neighbour's rename can move a row's time into its title, while the other member replaces that time.
+  const { time = '' } = old.values
+  const gainsOldTime =
+    title.includes(time) && !old.values.title.includes(time) && 'time' in { ...mine, ...other }
+  const isTitleKnown = title === second && !gainsOldTime && !('kind' in mine) && !('kind' in other)
   const { title: _, ...kept } = old.values
   expected.theirs.set(id, { ...kept, ...mine, ...other, ...(isTitleKnown && { title }) })
   expected.ours.set(id, { ...kept, ...other, ...mine, ...(isTitleKnown && { title }) })
@@ -143,8 +147,11 @@ function isTorn(id: string, side: Version, other: Version): boolean {
   return above !== undefined && below !== undefined && comesBefore(other.view, below, above)
 }
 
-/** The order of two rows is known if one member set it, and the other moved neither. */
-function ordersOf(side: Version, other: Version): Expected['order'] {
+/**
+ * The order of two rows is known if one member set it, and the other moved neither. An order that she only put back
+ * leaves no trace in her text, so the other's moves may reverse it.
+ */
+function ordersOf(base: View, side: Version, other: Version): Expected['order'] {
   return side.edits.flatMap((edit): Expected['order'] => {
     if (edit.type !== 'reorder') return []
     const pair: [string, string] = [edit.id, edit.other]
@@ -155,7 +162,11 @@ function ordersOf(side: Version, other: Version): Expected['order'] {
         isTorn(id, side, other) ||
         [side, other].some((one) => moves(one, id, ['time', 'kind'])),
     )
-    return isOpen ? [] : [comesBefore(side.view, ...pair) ? pair : [edit.other, edit.id]]
+    const isPutBack =
+      pair.every((id) => base.has(id)) &&
+      comesBefore(base, ...pair) === comesBefore(side.view, ...pair) &&
+      other.edits.some(({ type }) => type === 'reorder')
+    return isOpen || isPutBack ? [] : [comesBefore(side.view, ...pair) ? pair : [edit.other, edit.id]]
   })
 }
 
@@ -186,7 +197,7 @@ export function expectedOf(
     doubts: new Set(),
     unjudged: new Set(),
     unseen: [],
-    order: [...ordersOf(ours, theirs), ...ordersOf(theirs, ours)],
+    order: [...ordersOf(base, ours, theirs), ...ordersOf(base, theirs, ours)],
   }
   for (const [id, old] of base)
     (ours.view.has(id) && theirs.view.has(id) ? addKept : addDeleted)(expected, id, old, ours, theirs)

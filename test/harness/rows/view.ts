@@ -33,6 +33,8 @@ export type Row = {
   /** Its sum, if that is left out. */
   sum?: SumRef
   months?: readonly number[]
+  /** The later clauses of a dropped row's sentence, which its title had but its quote may lack. */
+  rest?: string
 }
 
 /** By id, in the order of the table. A row that is there twice has a second id, with a #. */
@@ -68,8 +70,11 @@ function listedRows({ plan, blocks }: ReadText): Row[] {
 }
 
 /** The words and sums that the table does not count. */
-const unlistedRows = ({ plan: { dropped = [], budget } }: ReadText): Row[] => [
-  ...dropped.map(({ quote }): Row => ({ values: { kind: 'dropped', title: quote } })),
+const unlistedRows = ({ plan: { dropped = [], budget }, blocks }: ReadText): Row[] => [
+  ...dropped.map(({ block, quote }): Row => {
+    const [, after = ''] = blocks.find(({ id }) => id === block)?.text.split(quote) ?? []
+    return { values: { kind: 'dropped', title: quote }, rest: /^[，,][^。；;.]*/u.exec(after)?.[0] ?? '' }
+  }),
   ...(budget?.leftOut ?? [])
     .filter(({ hasEntry, reason }) => !hasEntry && reason !== 'target')
     .map((sum): Row => {
@@ -105,7 +110,9 @@ export function viewOf(text: ReadText, names: readonly Name[]): View {
     put(row, row.values.kind === 'cost' ? lastOf(row, namesOf(row)) : namesOf(row))
   for (const row of unlistedRows(text)) {
     // Dropped words may be a whole sentence, with the names of rows that still count.
-    const own = namesOf(row).filter(({ id }) => !view.has(id))
+    const [own = []] = [row.values.title, row.rest ?? '']
+      .map((title) => namesOf({ values: { ...row.values, title } }).filter(({ id }) => !view.has(id)))
+      .filter(({ length }) => length > 0)
     const mine = own.filter(({ id }) => id === own[0]?.id)
     if (mine.length > 0) put(row, mine)
   }
