@@ -2,8 +2,15 @@
 import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
 import { addEntry } from './addEntry.ts'
 import { addCost } from './costs/addCost.ts'
-import { deleteSum, reorderCosts, setCost } from './costs/editCost.ts'
-import { changeKindWithSum, countAgain, leaveSumsOut, makeCost, makeEntry } from './costs/entrySums.ts'
+import { reorderCosts, setCost } from './costs/editCost.ts'
+import {
+  changeKindWithSum,
+  countAgain,
+  deleteCost,
+  leaveSumsOut,
+  makeCost,
+  makeEntry,
+} from './costs/entrySums.ts'
 import { setBudget } from './costs/setBudget.ts'
 import { costAt, type PlacedSum, sumsOfBlock } from './costs/sums.ts'
 import { deleteEntry, deleteProse, dropEntry } from './deleteEntry.ts'
@@ -97,7 +104,7 @@ function onCost(copy: WorkingCopy, ref: CostRef, operation: OnRow): Refusal | nu
     const other = costNow(copy, operation.other)
     return other ? reorderCosts(copy, cost, operation.place, other) : 'gone'
   }
-  if (operation.type === 'delete') deleteSum(copy, cost)
+  if (operation.type === 'delete') deleteCost(copy, cost)
   else copy.decideSum(cost.words, 'leftOut')
   return null
 }

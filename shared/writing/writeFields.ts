@@ -92,11 +92,16 @@ export function restoreFields(
 
 /** Gives these entries back the values that later steps took from them, as when the words that they shared are gone. */
 export function keepValues(copy: WorkingCopy, entries: readonly Found[]): void {
-  const listed = entries.filter(
-    ({ reading }) => withoutRejected([reading], copy.first.front.verdicts).length > 0,
-  )
-  for (const before of listed.toSorted((a, b) => b.reading.start - a.reading.start)) {
+  const isListed = ({ reading }: Found): boolean =>
+    withoutRejected([reading], copy.first.front.verdicts).length > 0
+  // A rejected entry keeps only its budget, which may count as a cost.
+  const kept = entries.filter((one) => isListed(one) || one.reading.amount)
+  for (const before of kept.toSorted((a, b) => b.reading.start - a.reading.start)) {
     const now = copy.follow(before)
-    if (now !== undefined) restoreFields(copy, now, before.reading)
+    if (now === undefined) continue
+    const names = differingFields(before.reading, now.reading).filter(
+      (name) => isListed(before) || name === 'budget',
+    )
+    restoreFields(copy, now, before.reading, names)
   }
 }

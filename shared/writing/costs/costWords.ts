@@ -3,10 +3,11 @@ import type { Block } from '#shared/plan/block.ts'
 import { endOfWords } from '#shared/plan/fields.ts'
 import { times } from '#shared/plan/numerals.ts'
 import type { Amount, Sum } from '#shared/plan/plan.ts'
+import { quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
 import { withoutPadding } from '#shared/reading/reader/items/tables.ts'
 import { cellsOf } from '#shared/reading/reader/sums/tableSums.ts'
-import { sentencesIn } from '#shared/reading/reader/text/clauses.ts'
+import { clausesOf, sentencesIn } from '#shared/reading/reader/text/clauses.ts'
 import { currencyKey } from '#shared/reading/reader/values/currencies.ts'
 import { parseMoney } from '#shared/reading/reader/values/money.ts'
 import { printedBudget } from '#shared/reading/render/budgetWords.ts'
@@ -105,15 +106,17 @@ export function fillsLine(text: ReadText, cost: PlacedSum): boolean {
   )
 }
 
+/** Where the first clause after an entry starts. */
+const clauseAfter = (written: string, entry: Reading): number =>
+  clausesOf(written, 'comma').find(({ start }) => start >= quoteSpan(entry).end)?.start ?? Infinity
+
 /** All words of a cost in its block: its sentence, or, if that has other sums, from its title to the last of its parts. */
 export function wordsOfCost(text: ReadText, cost: PlacedSum): Passage {
   const { words, sum } = cost
   const written = text.blocks.find(({ id }) => id === words.block)?.text ?? ''
   const sentence = sentencesIn(written).findLast(({ start }) => start <= words.start) ?? words
-  const starts = [...text.plan.monthly, ...text.plan.goals].flatMap((one) =>
-    one.block === words.block ? one.start : [],
-  )
-  const others = [...neighboursOf(text, cost).map((one) => one.sum.start), ...starts]
+  const entries = [...text.plan.monthly, ...text.plan.goals].filter(({ block }) => block === words.block)
+  const others = [...neighboursOf(text, cost).map((one) => one.sum.start), ...entries.map((one) => one.start)]
   if (cost.line.isRow) return words
   if (others.every((at) => at < sentence.start || at >= sentence.end)) {
     const start = sentence.start + markerLength(written.slice(sentence.start, words.start))
@@ -121,7 +124,10 @@ export function wordsOfCost(text: ReadText, cost: PlacedSum): Passage {
   }
   const parts = sumsOfBlock(text, words.block).filter(({ whole }) => whole?.sum === sum)
   const all = [words, titleOf(cost) ?? words, ...parts.map((part) => part.words)]
-  const [start, end] = [Math.min(...all.map((one) => one.start)), Math.max(...all.map((one) => one.end))]
+  // A title may reach back over the entries before it, whose words are not the cost's.
+  const floors = entries.map((one) => clauseAfter(written, one)).filter((at) => at <= words.start)
+  const start = Math.max(Math.min(...all.map((one) => one.start)), ...floors)
+  const end = Math.max(...all.map((one) => one.end))
   const isOpen = /[（(][^（()）]*$/u.test(written.slice(start, end)) && /[)）]/u.test(written.charAt(end))
   return { ...words, start, end: end + Number(isOpen) }
 }
