@@ -12,7 +12,7 @@ import {
   verdictKey,
   type Verdicts,
 } from '#shared/plan/verdicts.ts'
-import { overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
+import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
@@ -23,7 +23,7 @@ import { locate } from './locate.ts'
 import { isTouched } from './rowEdits.ts'
 import { hasSameValue, lineOf, type PlanRow, wordsIn } from './rows.ts'
 import { sumConflict } from './sumChoice.ts'
-import { shownText, type Version } from './version.ts'
+import { blockIn, shownText, type Version } from './version.ts'
 import type { Wanted } from './wanted.ts'
 
 type KeyOf = (typeof ENTRY_KEYS)[number]
@@ -53,14 +53,14 @@ const budgetOf = ({ entry, version }: PlanRow): PlacedSum | undefined =>
 function sumsOf(row: PlanRow): PlacedSum[] {
   const { version, block, entry, sum: own } = row
   if (entry === undefined) return own ? [own] : []
+  const sentence = sentenceAround(blockIn(version).get(block)?.text ?? '', quoteSpan(entry))
+  const isAmongWords = ({ sum, words }: PlacedSum): boolean => {
+    const repeatsBudget = sum.amount.value === entry.amount?.value
+    return words.block === block ? overlap(words, repeatsBudget ? sentence : quoteSpan(entry)) : repeatsBudget
+  }
   return lineOf(version, block)
     .flatMap(({ id }) => sumsOfBlock(version.text, id))
-    .filter((sum) => sum.role !== 'entry' || sum === budgetOf(row))
-    .filter(
-      ({ sum, words }) =>
-        sum.amount.value === entry.amount?.value ||
-        (words.block === block && overlap(words, quoteSpan(entry))),
-    )
+    .filter((sum) => sum === budgetOf(row) || (sum.role !== 'entry' && isAmongWords(sum)))
 }
 
 /** A label's sum replaces one in the sentence. */
