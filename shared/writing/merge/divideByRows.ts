@@ -64,7 +64,7 @@ function withoutDerived(draft: Draft, changes: Change[]): Change[] {
 function misleads(draft: Draft, change: Change): boolean {
   const { old, followed } = draft
   const rows = rowsOf(old, blockOf(change))
-  const result = rows.length > 1 ? applied(draft, [change]) : undefined
+  const result = rows.length > 0 ? applied(draft, [change]) : undefined
   if (result === undefined) return false
   const alone = follow(old, result)
   return rows.some((row) => {

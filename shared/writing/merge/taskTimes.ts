@@ -63,16 +63,18 @@ const isKnown = (time: string, { from, to }: TaskTime): boolean => time === from
 const wasEdited = ({ entry, version }: PlanRow): boolean =>
   !!entry && ENTRY_KEYS.some((keyOf) => version.verdicts[keyOf(entry)] === 'right')
 
-/** A time that a colleague gave a task, and that the change would override, not reach, or pass on to another task. */
+/** A time that a colleague gave a task, and that the change would override, delete, not reach, or pass on to another task. */
 export function clashingTime({ cell, tasks }: Change, today: Version, result: Version): string | undefined {
   const { times, isTimeCell, repeated = [] } = tasks ?? {}
   if (cell === null || times === undefined) return undefined
   const byTitle = Map.groupBy(rowsIn(today), ({ cells }) => cells.title)
 
-  for (const one of isTimeCell ? times : []) {
+  for (const one of times) {
     const [task, other] = repeated.includes(one.title) ? [] : (byTitle.get(one.title) ?? [])
+    if (!task || other || isKnown(task.cells.time, one)) continue
     const isRedated = one.to !== null && one.to !== one.from
-    if (isRedated && task && !other && !isKnown(task.cells.time, one)) return task.cells.time
+    // The draft's own change of the time cell may be accepted first, and that is no edit of the task that it deletes.
+    if (isTimeCell ? isRedated : one.to === null && wasEdited(task)) return task.cells.time
   }
 
   const earlier = new Map(Array.from(follow(today, result), ([old, row]) => [row, old]))

@@ -631,3 +631,21 @@ test('a budget reaches a task whose deletion by a third member is still a confli
   const third = mergeOnReturn(base.doc, after(base, 4, [set('退休', 'budget', '650元')]), second.doc)
   expect([third.conflicts, base.read(third.doc).plan.monthly[0]?.amount?.value]).toEqual([[], 650])
 })
+
+test('a suggested deletion asks if a colleague has dated its task in the time cell', () => {
+  const base = planWith(schedule('5月|1.评选先进班组¶2.举办合唱比赛', '9月|1.看望退休教师'), '退休教师')
+  const { outcomes, lines } = accepted(base, [set('退休教师', 'time', '9月10日')], [remove('退休教师')])
+  expect(outcomes).toEqual(['changed'])
+  expect(lines.at(-1)).toBe('9月10日|1.看望退休教师')
+})
+
+test('a date that a draft moves from the sentence into a label is one suggestion, and stays', () => {
+  const base = planWith(
+    '## 一、月度安排\n九月份：\n1、9月10日召开教师节茶话会，表彰从教三十年的老教师。',
+    '茶话会',
+  )
+  const words = '召开教师节联欢会，表彰从教三十年的老教师'
+  const { outcomes, lines } = accepted(base, [], [{ id: '茶话会', type: 'rename', words, word: '联欢会' }])
+  expect(lines.at(-1)).toContain('时间：9月10日')
+  expect(outcomes).toEqual(['applied'])
+})
