@@ -640,12 +640,9 @@ test('a suggested deletion asks if a colleague has dated its task in the time ce
 })
 
 test('a date that a draft moves from the sentence into a label is one suggestion, and stays', () => {
-  const base = planWith(
-    '## 一、月度安排\n九月份：\n1、9月10日召开教师节茶话会，表彰从教三十年的老教师。',
-    '茶话会',
-  )
-  const words = '召开教师节联欢会，表彰从教三十年的老教师'
+  const base = planWith('## 一、月度安排\n1、5月1日举办“五.一”劳动节模范茶话会和技能展示。', '茶话会')
+  const words = '举办“五.一”劳动节模范茶话会和联欢会和技能展示'
   const { outcomes, lines } = accepted(base, [], [{ id: '茶话会', type: 'rename', words, word: '联欢会' }])
-  expect(lines.at(-1)).toContain('时间：9月10日')
+  expect(lines.at(-1)).toContain('时间：5月1日')
   expect(outcomes).toEqual(['applied'])
 })
