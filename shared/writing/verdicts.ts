@@ -12,9 +12,11 @@ import {
   type Verdicts,
 } from '#shared/plan/verdicts.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
+import { formerEntry } from './costs/formerEntry.ts'
+import { costAt } from './costs/sums.ts'
 import { entryIn, readingOf } from './fields/entry.ts'
 import type { Operation, RowRef } from './operations.ts'
-import type { Answer, ReadText, WorkingCopy } from './workingCopy.ts'
+import type { Answer, WorkingCopy } from './workingCopy.ts'
 
 /** The key of each verdict that an entry can have. */
 export const ENTRY_KEYS: Answer['keyOf'][] = [
@@ -39,22 +41,21 @@ function carriedOver(copy: WorkingCopy): Answer[] {
 }
 
 /** A merge follows a cost that was a goal or an item as that entry. Any other cost is known by its block. */
-function entryTitle(text: ReadText, row: RowRef): string | undefined {
+function entryTitle(copy: WorkingCopy, row: RowRef): string | undefined {
   if (row.kind === 'cost') {
-    const { costs = [], dropped = [] } = text.plan
-    const wasEntry = dropped.some(({ block }) => block === row.block)
-    return wasEntry ? costs.filter(({ block }) => block === row.block)[row.index]?.title : undefined
+    const cost = costAt(copy.first, row)
+    return cost && formerEntry(copy, cost)?.reading.title
   }
-  const entry = entryIn(text, row)
+  const entry = entryIn(copy.first, row)
   return entry ? readingOf(entry)?.title : undefined
 }
 
 /** What tells a merge that a row was renamed or deleted. */
-export function renameVerdicts(text: ReadText, operation: Operation): Verdicts {
+export function renameVerdicts(copy: WorkingCopy, operation: Operation): Verdicts {
   if (operation.type !== 'set' && operation.type !== 'delete') return {}
   const now = operation.type === 'delete' ? '' : operation.changes.what
   if (now === undefined) return {}
-  const old = entryTitle(text, operation.entry)
+  const old = entryTitle(copy, operation.entry)
   return old ? { [renamedKey(old, withoutLabelled(now))]: 'right' } : {}
 }
 

@@ -82,7 +82,7 @@ function changeOf(
       return refusal === null
     })
     for (const sum of copy.expectedSums.slice(length)) causes.set(sum, index)
-    if (isWritten) Object.assign(answers, renameVerdicts(copy.first, operation))
+    if (isWritten) Object.assign(answers, renameVerdicts(copy, operation))
     if (isWritten && operation.type === 'costsInclude')
       answers[COSTS_INCLUDE_ENTRIES] = operation.entries ? 'right' : 'wrong'
     if (isWritten && operation.type === 'drop' && operation.entry.kind !== 'cost' && operation.entry.span)

@@ -1,4 +1,5 @@
 /** Changes, deletes and reorders costs. */
+import type { Sum } from '#shared/plan/plan.ts'
 import { workingStart } from '#shared/reading/reader/sums/lineSums.ts'
 import { deleteBlock } from '../deleteEntry.ts'
 import type { Changes } from '../fields/rewrite.ts'
@@ -17,12 +18,12 @@ const WORKING = /^ ?[（(][^（()）]*[×*＊][^（()）]*[)）]/u
 export const hasOtherFields = ({ what: _what, budget: _budget, ...others }: Changes): boolean =>
   Object.values(others).some((words) => words.trim() !== '')
 
+/** A cost that was a task is shown with that task's words, not with those just before its sum. */
+export const shownSum = ({ first }: WorkingCopy, { sum }: PlacedSum): Sum =>
+  first.plan.costs?.find(({ block, start }) => block === sum.block && start === sum.start) ?? sum
+
 function setTitle(copy: WorkingCopy, cost: PlacedSum, title: string): void {
-  // A cost that was a task is shown with that task's words, not with those just before its sum.
-  const shown = copy.first.plan.costs?.find(
-    ({ block, start }) => block === cost.sum.block && start === cost.sum.start,
-  )
-  const own = titleOf({ ...cost, sum: shown ?? cost.sum }) ?? titleOf(cost)
+  const own = titleOf({ ...cost, sum: shownSum(copy, cost) }) ?? titleOf(cost)
   const empty = cost.line.blocks.find(({ text }) => text === '')
   const { block, start } = copy.passageNow(cost.words)
   const now = own && copy.passageNow(own)

@@ -1,24 +1,24 @@
 /** What becomes of an entry's sums when it is dropped or made a cost, and of a cost that is made an entry. */
 import { ceilingOf } from '#shared/plan/plan.ts'
-import { decidedRole, withoutRejected } from '#shared/plan/verdicts.ts'
+import { decidedRole } from '#shared/plan/verdicts.ts'
 import { kindOf, overlap, quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { formatAmount } from '#shared/reading/render/notes.ts'
 import { addEntry } from '../addEntry.ts'
 import { changeKind, type ToEntry } from '../changeKind.ts'
-import { deleteEntry, dropEntry, fillsBlock } from '../deleteEntry.ts'
+import { deleteEntry, dropEntry } from '../deleteEntry.ts'
 import { linesOf, writtenSpan } from '../editEntry.ts'
-import { type Entry, entryIn, entryOfSource, placedOf, readingOf } from '../fields/entry.ts'
+import { type Entry, entryIn, placedOf, readingOf } from '../fields/entry.ts'
 import { wordsOfEntry } from '../lists.ts'
 import type { ChangeKind, EntryRef, Passage, Refusal } from '../operations.ts'
 import type { Found, WorkingCopy } from '../workingCopy.ts'
 import { writeFields } from '../writeFields.ts'
-import { fillsLine, titleOf, wordsOfCost } from './costWords.ts'
+import { titleOf, wordsOfCost } from './costWords.ts'
 import { deleteSum } from './editCost.ts'
 import { type PlacedSum, sumsAt, sumsOfBlock } from './sums.ts'
 
 /** The sums in the words of an entry of the caller's text, in its field lines and in its row's cell. */
-function sumsOfEntry(copy: WorkingCopy, entry: Entry): PlacedSum[] {
+export function sumsOfEntry(copy: WorkingCopy, entry: Entry): PlacedSum[] {
   const [{ block, context }, own] = [entry, placedOf(entry)]
   const words = own ? writtenSpan(block, wordsOfEntry(entry, own)) : { start: 0, end: 0 }
   const below = linesOf(copy, block.id)
@@ -31,10 +31,11 @@ function sumsOfEntry(copy: WorkingCopy, entry: Entry): PlacedSum[] {
 }
 
 /** The sum that gives an entry its budget, or a goal its target. */
-function ownSum(copy: WorkingCopy, entry: Entry): PlacedSum | undefined {
+export function ownSum(copy: WorkingCopy, entry: Entry): PlacedSum | undefined {
   const reading = readingOf(entry)
   const value = reading?.amount ? ceilingOf(reading.amount) : reading && 'metric' in reading && reading.value
-  return sumsOfEntry(copy, entry).find(({ sum }) => ceilingOf(sum.amount) === value)
+  const sums = sumsOfEntry(copy, entry).filter(({ sum }) => ceilingOf(sum.amount) === value)
+  return sums.find(({ role }) => role === 'entry' || role === 'cost') ?? sums[0]
 }
 
 /** The sums of a dropped entry are left out, so that they come back neither as costs nor as questions. */
@@ -67,34 +68,6 @@ export function makeCost(copy: WorkingCopy, of: EntryRef | Passage): Refusal | n
   if (now) dropEntry(copy, now)
   copy.decideSum(sum.words, 'cost')
   return null
-}
-
-/** The goal or item that a cost was made from, as it is now. Null if its words also hold another row. */
-function formerEntry(copy: WorkingCopy, cost: PlacedSum): Entry | null {
-  const { first } = copy
-  const source = first.sourceOf(cost.sum.block)
-  const all = copy.firstEntriesIn(cost.sum.block)
-  const listed = withoutRejected(
-    all.map(({ reading }) => reading),
-    first.front.verdicts,
-  )
-  const former = all.find(({ reading, index }) => {
-    if (source === null || listed.some((one) => overlap(quoteSpan(one), quoteSpan(reading)))) return false
-    const entry = { ...entryOfSource(first, source, kindOf(reading)), index }
-    return (
-      ownSum(copy, entry) === cost &&
-      sumsOfEntry(copy, entry).every((one) => one === cost || one.role !== 'cost')
-    )
-  })
-  const now = former && copy.follow(former)
-  return now ? copy.entryOf(now) : null
-}
-
-/** A cost that was a task among others is deleted as that task, with its fields and its number. */
-export function deleteCost(copy: WorkingCopy, cost: PlacedSum): void {
-  const entry = formerEntry(copy, cost)
-  const isAlone = entry !== null && fillsBlock(entry) && fillsLine(copy.first, cost)
-  if (entry === null || isAlone || deleteEntry(copy, entry) !== null) deleteSum(copy, cost)
 }
 
 /**

@@ -207,8 +207,10 @@ function keptVerdicts(all: readonly Wanted[], merged: Version, verdicts: Verdict
       const { entry } = row
       const keys = entry && !drops(own) ? [droppedKey(entry), verdictKey(entry)] : []
       for (const key of keys) if (verdicts[key] === 'wrong') kept[key] = 'right'
-      for (const { sum } of sumsWithin(row)) {
-        const twin = sumsWithin(own).find((one) => one.sum.quote === sum.quote)
+      for (const { sum, isLabelled } of sumsWithin(row)) {
+        // A label may repeat the sum of its sentence.
+        const twins = sumsWithin(own).filter((one) => one.sum.quote === sum.quote)
+        const twin = twins.find((one) => one.isLabelled === isLabelled) ?? twins[0]
         const role = twin && decidedRole(twin.sum, own.version.verdicts)
         if (twin && role !== decidedRole(sum, verdicts)) Object.assign(kept, sumVerdicts(sum, role ?? null))
       }

@@ -95,7 +95,7 @@ export function randomEdit(draw: Draw, { view, names }: Version): Edit | null {
       const [word, old = ''] = [newNames.pop(), ...name.split('+')]
       if (word === undefined) return null
       const extended = words.and(old, word)
-      const whole = kind === 'monthlyItem' ? [words.task(word)] : []
+      const whole = kind === 'monthlyItem' ? [words.task(word)] : kind === 'cost' ? [word] : []
       return {
         id,
         type,

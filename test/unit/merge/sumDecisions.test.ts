@@ -44,6 +44,12 @@ const counted = ({ view }: Version) =>
 const schedule = (may: string): string =>
   `## 一、月程安排${tableOf('时间|工作安排', `5月|${may}`, '9月|1.看望退休教师')}`
 
+const SENTENCES = [
+  '5月举办合唱比赛（经费：700元），6月检查食堂（经费：200元）。',
+  '计划于3月检查食堂（经费：200元），并于5月举办合唱比赛（经费：700元）。',
+  '5月举办合唱比赛，邀请家属参加，经费700元；6月检查食堂，经费200元。',
+]
+
 test.for([
   {
     title: 'a task that became a cost with a new sum still counts in another cell',
@@ -73,10 +79,36 @@ test.for([
     other: [{ id: '合唱', type: 'set', field: 'owners', words: '马超', value: '马超' } satisfies Edit],
     sums: { 合唱: '850' },
   },
+  ...SENTENCES.flatMap((text) => [
+    {
+      title: `a cost that was renamed without its month gets a colleague’s sum: ${text}`,
+      text: `## 一、主要工作\n${text}`,
+      one: [makeCost('合唱'), rename('合唱', '服装费')],
+      other: [budget('合唱', '850元'), move('合唱', 9), budget('食堂', '260元')],
+      sums: { 合唱: '850', 食堂: '260' },
+    },
+    {
+      title: `a task that was renamed and then made a cost gets a colleague’s sum: ${text}`,
+      text: `## 一、主要工作\n${text}`,
+      one: [rename('合唱', '服装费'), makeCost('合唱')],
+      other: [budget('合唱', '850元'), budget('食堂', '260元')],
+      sums: { 合唱: '850', 食堂: '260' },
+    },
+  ]),
 ])('$title', ({ text, one, other, sums }) => {
   for (const { base, ours, theirs } of [apart(text, one, other), apart(text, other, one)]) {
     const { result, questions, faults } = judgeMerge(base, ours, theirs)
     expect({ sums: counted(result), questions, faults }).toEqual({ sums, questions: [], faults: [] })
+  }
+})
+
+test.for(SENTENCES)('a renamed cost against its deletion is one conflict: %s', (text) => {
+  const edits = [makeCost('合唱'), rename('合唱', '服装费')]
+  for (const one of [edits, edits.toReversed()]) {
+    const { base, ours, theirs } = apart(`## 一、主要工作\n${text}`, one, [{ id: '合唱', type: 'delete' }])
+    const { result, mine = result, questions, faults } = judgeMerge(base, ours, theirs)
+    expect([result, mine].map((version) => counted(version)['合唱'])).toEqual(['700', undefined])
+    expect({ asked: questions.length, faults }).toEqual({ asked: 1, faults: [] })
   }
 })
 

@@ -1,4 +1,4 @@
-/** Deleting one row of a sentence or a cell removes its own words, and leaves its neighbours' words and sums. */
+/** Deleting or renaming one row of a sentence or a cell leaves its neighbours' words and sums. */
 import { expect, test } from 'vitest'
 import { costsIn, costWith, entryWith, linesIn, planOf, tableOf, written } from '../../harness/operations.ts'
 
@@ -22,6 +22,35 @@ test.for([
 ] as const)('a cost that was a task goes alone, with its fields: %s', ([body, words, left]) => {
   const text = withCost(body, words)
   expect(linesIn(written(text, { type: 'delete', entry: costWith(text, words) })).at(-1)).toBe(left)
+})
+
+const TWO_TASKS = '## 一、主要工作\n5月举办合唱比赛（经费：700元），6月组织长跑（经费：200元）。'
+
+test.for([
+  [TWO_TASKS, '长跑', '饮用水', '5月举办合唱比赛（经费：700元），饮用水（时间：6月；经费：200元）。'],
+  [
+    '## Calendar\nWe will hold a disco in May and run a quiz in June with a budget of $200.',
+    'quiz',
+    'Prizes',
+    'We will hold a disco in May and Prizes (Date: June; Budget: $200).',
+  ],
+] as const)(
+  'a cost that was a task stays apart under a name with no month: %s',
+  ([body, words, what, line]) => {
+    const text = withCost(body, words)
+    const after = written(text, { type: 'set', entry: costWith(text, words), changes: { what } })
+    expect(linesIn(after).at(-1)).toBe(line)
+    expect(costsIn(after)).toMatchObject([{ title: what, amount: { value: 200 } }])
+    expect(after.plan.monthly.map(({ amount }) => amount)).toEqual(
+      text.plan.monthly.map(({ amount }) => amount),
+    )
+  },
+)
+
+test('such a name cannot be suggested if the task before it would take its words', () => {
+  const text = { ...withCost(TWO_TASKS, '长跑'), isWordsOnly: true }
+  const entry = costWith(text, '长跑')
+  expect(() => written(text, { type: 'set', entry, changes: { what: '饮用水' } })).toThrow('notSuggestible')
 })
 
 test('a cost whose title reaches back over a goal leaves that goal', () => {

@@ -1,0 +1,90 @@
+/** A cost that was a goal or an item still has that entry's words, so it is renamed and deleted as that entry. */
+import { withoutRejected } from '#shared/plan/verdicts.ts'
+import { kindOf, overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
+import { deleteEntry, dropEntry, fillsBlock } from '../deleteEntry.ts'
+import { entryMark } from '../fields/blockText.ts'
+import { type Entry, entryOfSource, wordsOfField } from '../fields/entry.ts'
+import { type Changes, titleWordsOf } from '../fields/event.ts'
+import type { Refusal } from '../operations.ts'
+import { type Found, WorkingCopy } from '../workingCopy.ts'
+import { writeFields } from '../writeFields.ts'
+import { asTitle, fillsLine } from './costWords.ts'
+import { deleteSum, setCost, shownSum } from './editCost.ts'
+import { ownSum, sumsOfEntry } from './entrySums.ts'
+import type { PlacedSum } from './sums.ts'
+
+/** The entry of the caller's text that a cost was made from. Undefined if its words also hold another row. */
+export function formerEntry(copy: WorkingCopy, cost: PlacedSum): Found | undefined {
+  const { first } = copy
+  const source = first.sourceOf(cost.sum.block)
+  const all = copy.firstEntriesIn(cost.sum.block)
+  const listed = withoutRejected(
+    all.map(({ reading }) => reading),
+    first.front.verdicts,
+  )
+  return all.find(({ reading, index }) => {
+    if (source === null || listed.some((one) => overlap(quoteSpan(one), quoteSpan(reading)))) return false
+    const entry = { ...entryOfSource(first, source, kindOf(reading)), index }
+    return (
+      ownSum(copy, entry) === cost &&
+      sumsOfEntry(copy, entry).every((one) => one === cost || one.role !== 'cost')
+    )
+  })
+}
+
+function entryNow(copy: WorkingCopy, former: Found | undefined): Entry | null {
+  const now = former && copy.follow(former)
+  return now ? copy.entryOf(now) : null
+}
+
+/** A cost that was a task among others goes with its fields and its number. */
+export function deleteCost(copy: WorkingCopy, cost: PlacedSum): void {
+  const entry = entryNow(copy, formerEntry(copy, cost))
+  const isAlone = entry !== null && fillsBlock(entry) && fillsLine(copy.first, cost)
+  if (entry === null || isAlone || deleteEntry(copy, entry) !== null) deleteSum(copy, cost)
+}
+
+/** A sum in a later clause becomes a part of the entry's words, or a rename would repeat it in a label. */
+function markWithSum(copy: WorkingCopy, { reading }: Found, { words, isLabelled }: PlacedSum): void {
+  if (isLabelled || words.end <= quoteSpan(reading).end) return
+  const { block, ...all } = copy.passageNow({ ...words, start: reading.start })
+  copy.apply({ type: 'mark', block, ...entryMark(all, kindOf(reading)) })
+}
+
+function renameEntry(copy: WorkingCopy, entry: Entry, old: string, title: string): Refusal | null {
+  const words = titleWordsOf(entry)
+  // A title that reaches beyond the entry's words replaces all of them, and they may have the sum.
+  const changes = words.includes(old)
+    ? { what: words.replace(old, () => title) }
+    : { what: title, budget: wordsOfField(entry, 'budget') ?? '' }
+  const { entry: renamed } = writeFields(copy, entry, changes)
+  const sum = ownSum(new WorkingCopy(copy.read(), copy.newId), renamed)
+  if (sum === undefined) return 'losesRow'
+  copy.expectSum({ words: sum.words, role: 'cost' })
+  return dropEntry(copy, renamed)
+}
+
+/** A new title may lack the month that set a task apart. Its words and its sum would then pass to the task before it. */
+export function changeCost(copy: WorkingCopy, cost: PlacedSum, changes: Changes): Refusal | null {
+  const { what, ...others } = changes
+  const former = what === undefined ? undefined : formerEntry(copy, cost)
+  if (what === undefined || former === undefined) return setCost(copy, cost, changes)
+  const { isWordsOnly = false } = copy.first
+  const before = copy.entriesIn(cost.sum.block)
+  const own = copy.follow(former)?.reading
+  const isIntact = (one: Found): boolean =>
+    one.reading === own || copy.follow(one)?.reading.quote === one.reading.quote
+  let refusal: Refusal | null = null
+  const isDone = copy.attempt(() => {
+    refusal = setCost(copy, cost, changes)
+    if (refusal !== null || copy.entriesIn(cost.sum.block).length >= before.length) return true
+    // A suggestion has no marks or verdicts to keep the entry with, so only its neighbours have to stay.
+    return isWordsOnly && before.every(isIntact)
+  })
+  if (isDone) return refusal
+  if (isWordsOnly) return 'notSuggestible'
+  setCost(copy, cost, others)
+  markWithSum(copy, former, cost)
+  const entry = entryNow(copy, former)
+  return entry ? renameEntry(copy, entry, shownSum(copy, cost).title, asTitle(what)) : 'gone'
+}
