@@ -428,6 +428,7 @@ test.each([
     'Hold a disco',
     'TBC',
     '£280',
+    'Hold a disco (Date: June; Repeats: yearly; Status: TBC; Budget: £280).',
   ],
   [
     '## 一、主要工作\n',
@@ -436,16 +437,17 @@ test.each([
     '举办舞会',
     '待定',
     '280元',
+    '举办舞会（时间：6月；状态：待定；经费：280元）。',
   ],
 ])(
   'renaming a cost that was a long task leaves its other fields: %j',
-  (head, task, stop, name, status, budget) => {
+  (head, task, stop, name, status, budget, line) => {
     const start = planOf(head + task + stop)
     const entry = entryWith(start, task.slice(-4))
     const paid = written(start, { type: 'set', entry, changes: { status, budget } })
     const cost = written(paid, { type: 'kind', of: entry, kind: 'cost' })
     const renamed = written(cost, set(cost, task.slice(-4), { what: name }))
-    expect(linesIn(renamed).at(-1)).toBe(linesIn(cost).at(-1)?.replace(task, name))
+    expect(linesIn(renamed).at(-1)).toBe(line)
     expect(costsOf(renamed)).toEqual([`${name} 280`])
   },
 )
