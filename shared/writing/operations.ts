@@ -27,7 +27,14 @@ export type SumRef = { block: BlockId; start: number }
 export type Passage = Span & { block: BlockId }
 
 /** A new time also moves an item to that month's place in the schedule. A cost has only `what` and `budget`. */
-export type SetFields = { type: 'set'; entry: RowRef; changes: Changes; keepsSentence?: boolean }
+export type SetFields = {
+  type: 'set'
+  entry: RowRef
+  changes: Changes
+  keepsSentence?: boolean
+  /** A cost's new title only replaces the old one, as programs expect, even if that had the month of a former task. */
+  isPlainRename?: boolean
+}
 
 export type AddEntry = {
   type: 'add'

@@ -48,7 +48,7 @@ class Resolver {
     switch (request.type) {
       case 'set': {
         const entry = this.entry(request.entry)
-        return { ...request, entry, changes: changesFor(entry.kind, request.changes) }
+        return { ...request, entry, changes: changesFor(entry.kind, request.changes), isPlainRename: true }
       }
       case 'add':
         if (request.near !== undefined) this.requireBlock(request.near)
