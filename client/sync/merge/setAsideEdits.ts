@@ -23,7 +23,7 @@ import { strayText } from '../yjs/structStore.ts'
 import { docOf } from '../yjs/updates.ts'
 import { commonAncestor } from './commonAncestor.ts'
 import { lastReading } from './lastReading.ts'
-import { undoesOthers } from './undoesOthers.ts'
+import { deletesUnrelated, undoesOthers } from './undoesOthers.ts'
 
 /** One edit that was set aside. `place` is its block id or `front:<key>`; `key` identifies the edit. */
 export type SetAsideEdit = Conflict & { key: string; place: string }
@@ -76,7 +76,7 @@ function addOtherBlocks(kept: Tree, ours: Tree, current: Tree): Tree {
 }
 
 /** `doc` has the record's deleted content. `edits` are its changes to its base, once they have been needed. */
-type Parsed = { doc: Y.Doc; base: Tree | null; ours: Tree; edits?: Conflict[] }
+type Parsed = { doc: Y.Doc; baseDoc: Y.Doc | null; base: Tree | null; ours: Tree; edits?: Conflict[] }
 
 const parsed = new WeakMap<SetAsideRecord['mine'], Parsed>()
 
@@ -85,8 +85,8 @@ function parse(record: SetAsideRecord): Parsed {
   const known = parsed.get(mine)
   if (known !== undefined) return known
   const doc = docOf(mine, { gc: false })
-  const tree = base === null || reason === 'restored' ? null : readTree(docOf(base))
-  const read = { doc, base: tree, ours: readOurs(record, doc) }
+  const baseDoc = base === null || reason === 'restored' ? null : docOf(base)
+  const read = { doc, baseDoc, base: baseDoc && readTree(baseDoc), ours: readOurs(record, doc) }
   parsed.set(mine, read)
   return read
 }
@@ -123,11 +123,13 @@ export function setAsideEdits(record: SetAsideRecord, current: Y.Doc): SetAsideE
   // What a damaged copy lacks or has elsewhere is no edit.
   const isOurs = (edit: Conflict): boolean =>
     reason !== 'diverged' || (edit.ours !== '' && edit.kind !== 'position')
-  const check = reason === 'restored' ? undoesOthers(parse(record).doc, current, ours, now) : undefined
+  const { doc, baseDoc } = parse(record)
+  const check = reason === 'restored' ? undoesOthers(doc, current, ours, now) : undefined
   // After a restore, or when another tab has replaced the copy, the same words may have arrived by another route.
   const mayHaveArrived = reason === 'restored' || reason === 'conflict'
   return listChanges(base, ours, now, check, lastReading.get(current)?.())
     .filter((edit) => isOurs(edit) && !(mayHaveArrived && isExtended(edit)))
+    .filter((edit) => baseDoc === null || !deletesUnrelated(edit, baseDoc, current))
     .map((edit) => {
       const { kind, field, block, before } = edit
       const place = placeOf(edit)

@@ -1,13 +1,13 @@
 /** Checks an edit that is offered after a restore against the two histories, whatever base it was derived from. */
 import * as Y from 'yjs'
-import { describe } from '#shared/text/merge/merging/conflict.ts'
+import { type Conflict, describe } from '#shared/text/merge/merging/conflict.ts'
 import { phrasesNotIn, spaced } from '#shared/text/merge/applying/phrases.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { firstItem } from '#shared/text/yjsInternals.ts'
 
-/** Each text as far as `other` has received it too, with its deleted characters. */
-function sharedText(doc: Y.Doc, other: Y.Doc): string {
+/** The texts of `doc` as far as `other` has received them too, with deleted characters, and what it shows besides. */
+function splitText(doc: Y.Doc, other: Y.Doc): { shared: string; own: string } {
   const texts = new Set(
     [...doc.store.clients.values()]
       .flat()
@@ -15,14 +15,18 @@ function sharedText(doc: Y.Doc, other: Y.Doc): string {
         struct instanceof Y.Item && struct.parent instanceof Y.XmlText ? [struct.parent] : [],
       ),
   )
-  let all = ''
+  let [shared, own] = ['', '']
   for (const text of texts) {
-    for (let item = firstItem(text); item !== null; item = item.right)
-      if (item.content instanceof Y.ContentString)
-        all += item.content.str.slice(0, Math.max(0, Y.getState(other.store, item.id.client) - item.id.clock))
-    all += '\n'
+    for (let item = firstItem(text); item !== null; item = item.right) {
+      if (!(item.content instanceof Y.ContentString)) continue
+      const received = Math.max(0, Y.getState(other.store, item.id.client) - item.id.clock)
+      shared += item.content.str.slice(0, received)
+      if (!item.deleted) own += item.content.str.slice(received)
+    }
+    shared += '\n'
+    own += '\n'
   }
-  return all
+  return { shared, own }
 }
 
 /**
@@ -31,9 +35,20 @@ function sharedText(doc: Y.Doc, other: Y.Doc): string {
  */
 export function undoesOthers(ours: Y.Doc, current: Y.Doc, own: Tree, now: Tree): (change: Change) => boolean {
   // Deleted characters stand among the others, so this text has no word boundaries.
-  const shared = sharedText(ours, current).replaceAll(' ', '')
+  const shared = splitText(ours, current).shared.replaceAll(' ', '')
   const [mine, text] = [spaced(describe(own.body)), spaced(describe(now.body))]
   const isOld = (phrase: string): boolean =>
     shared.includes(phrase.replaceAll(' ', '')) && (!text.includes(phrase) || mine.split(phrase).length === 2)
   return ({ from, to }) => phrasesNotIn(describe(to), describe(from)).some(isOld)
+}
+
+/**
+ * Whether a clash is a deletion of words that a restore has since removed, against new words in their place.
+ * Their writer never saw the deleted ones, so she did not reword them. `base` is the state before the deletion.
+ */
+export function deletesUnrelated(edit: Conflict, base: Y.Doc, current: Y.Doc): boolean {
+  if (edit.kind !== 'text' || edit.ours !== '' || edit.theirs.includes(edit.base)) return false
+  return (
+    splitText(base, current).own.includes(edit.base) && splitText(current, base).own.includes(edit.theirs)
+  )
 }

@@ -58,6 +58,38 @@ test('words that have arrived since another tab replaced the copy are not offere
   expect(setAsideEdits({ ...record(mine), reason: 'conflict' }, now)).toEqual([])
 })
 
+test.for([
+  {
+    title: 'is offered against a colleague’s rewording',
+    isRestored: false,
+    typed: '乙',
+    offers: [['乙', '']],
+  },
+  {
+    title: 'leaves the words that were typed there after a restore',
+    isRestored: true,
+    typed: '乙',
+    offers: [],
+  },
+  {
+    title: 'is offered if its words came back after a restore',
+    isRestored: true,
+    typed: '甲',
+    offers: [['一甲', '一']],
+  },
+])('a refused deletion $title', ({ isRestored, typed, offers }) => {
+  const synced = after((doc) => type(doc, '甲'))
+  const withoutWord = () => {
+    const doc = docOf(synced)
+    ;((body(doc).get(0) as Y.XmlElement).get(0) as Y.XmlText).delete(1, 1)
+    return doc
+  }
+  const now = isRestored ? docOf(base) : withoutWord()
+  type(now, typed)
+  const edits = setAsideEdits(record(Y.encodeStateAsUpdate(withoutWord()), synced), now)
+  expect(edits.map(({ theirs, ours }) => [theirs, ours])).toEqual(offers)
+})
+
 test('a new block is listed and reapplied after its predecessor', () => {
   const mine = after((doc) => addBlock(doc, 1, 'new', '新的一段'))
   const now = docOf(after((doc) => body(doc).delete(2, 1)))
