@@ -53,6 +53,8 @@ scenario({
 
 /** Seeds of the soak that found a fault. A change of the schedule makes them other cases. */
 test.for([
+  [1264, 'a deletion that a restore made needless is not offered against newer words'],
+  [1583, 'work that awaits its merge is not called saved while the store fails'],
   [20261663, 'set-aside work stays stored while the store cannot hold its merge'],
   [20262156, 'a dropped task’s sum does not take a neighbour’s new budget out of the total'],
   [20262439, 'a comment that a restore undid is kept if the store is read only afterwards'],

@@ -13,6 +13,8 @@ import type { Replica } from './replica.ts'
 
 /** Debounce for listing the edits again after the text changed. */
 const QUIET_MS = 300
+/** Delay before a merge is claimed again after the store failed. */
+const RETRY_MS = 5_000
 
 const awaitsMerge = ({ reason, base }: SetAsideRecord): boolean => reason === 'restored' && base !== null
 const logWarning = (cause: unknown): void => console.warn('set aside:', cause)
@@ -34,6 +36,7 @@ export class SetAsideStore {
   private listed = new WeakMap<SetAsideRecord, SetAsideWork['edits']>()
   private watched: Y.Doc | null = null
   private timer: ReturnType<typeof setTimeout> | undefined
+  private retry: ReturnType<typeof setTimeout> | undefined
 
   /** `replica` gives the one whose text is shown and current. `onChange` is called when `pending` may have changed. */
   constructor(db: Idb, replica: () => Replica | null, onChange: () => void) {
@@ -74,6 +77,7 @@ export class SetAsideStore {
 
   /** Follows the text that is shown from now on. */
   watch(doc: Y.Doc | null): void {
+    clearTimeout(this.retry)
     clearTimeout(this.timer)
     this.timer = undefined
     this.watched?.off('update', this.onUpdate)
@@ -131,6 +135,9 @@ export class SetAsideStore {
     const outcome = doc.transact(() => applyChoice(doc, edit, 'ours', options), CHOSEN)
     if (!isSettled(outcome)) return outcome
     const done = edits.some((other) => other !== edit && other.place === edit.place) ? key : edit.place
+    // A merge that is still due would write the edit a second time, so the author chooses the rest too.
+    if (this.records.some((one) => one.id === id && awaitsMerge(one)))
+      void this.change(id, () => ({ base: null }), replica)
     void this.markDone(id, [done], replica)
     await this.refresh()
     return outcome
@@ -179,19 +186,32 @@ export class SetAsideStore {
     if (stored && !broken) await updateSetAside(this.db, id, change).then(this.tellTabs, logWarning)
   }
 
+  /** Takes a record's base, so that only one tab merges it. While the store fails, the work stays pending and is listed. */
+  private async claimBase(id: string): Promise<Uint8Array | null | 'failed'> {
+    try {
+      const claimed = this.unstored.has(id)
+        ? this.records.find((one) => one.id === id)
+        : await updateSetAside(this.db, id, () => ({ base: null }))
+      return claimed?.base ?? null
+    } catch (cause) {
+      logWarning(cause)
+      clearTimeout(this.retry)
+      if (this.watched !== null) this.retry = setTimeout(this.refreshSoon, RETRY_MS)
+      return 'failed'
+    }
+  }
+
   /** After a restore, merges the work that was never synced, once the server's text is here. */
   private async mergeUnsynced(engine: Engine, record: SetAsideRecord): Promise<void> {
     const { id } = record
     if (this.replica()?.connected() !== true || this.merging.has(id)) return
     this.merging.add(id)
     this.compared.delete(id)
-    // Only one tab finds the base. If that tab is closed now, or the store fails, the work is listed instead.
-    const claimed = this.unstored.has(id)
-      ? this.records.find((one) => one.id === id)
-      : await updateSetAside(this.db, id, () => ({ base: null })).catch(logWarning)
-    this.records = this.records.map((one) => (one.id === id ? { ...one, base: null } : one))
-    const [base, replica] = [claimed?.base, this.replica()]
+    const base = await this.claimBase(id)
+    const replica = this.replica()
     try {
+      if (base === 'failed') return
+      this.records = this.records.map((one) => (one.id === id ? { ...one, base: null } : one))
       if (!base || !replica?.mayWrite) return
       const mine = replica.doc.transact(() => engine.mergeUnsynced(base, record, replica.doc), CHOSEN)
       void this.change(id, () => ({ mine }), replica)

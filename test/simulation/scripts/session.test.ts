@@ -263,3 +263,33 @@ test('[L3] an edit that the relay has is not offered when another tab has replac
     await until(() => lineIn(first) === `${LINE}甲乙`)
     expect(setAsideIn(first).flatMap(({ edits }) => edits)).toEqual([])
   }))
+
+test.for([
+  ['is merged once the store works', false],
+  ['stays deleted if its author took it from the list and then deleted it', true],
+] as const)('[O3] unsent work that a full store kept from its merge after a restore %s', ([, isTaken]) =>
+  play(async ({ world, ai, open, until, saved, wait, onServer }) => {
+    const tab = await open(ai)
+    ai.setLink('down')
+    type(tab, '甲')
+    await wait(1_000)
+    world.server.restore()
+    ai.setLink(null)
+    await until(() => tab.editable === null)
+    await until(() => ai.storage.rows.length === 0)
+    ai.storage.outages.add({ fault: 'full', isTextOnly: true })
+    await wait(20_000)
+    const offers = setAsideIn(tab).flatMap(({ id, edits }) => edits.map((edit) => ({ ...edit, id })))
+    expect([tab.status, onServer(), offers.map(({ ours }) => ours)]).toEqual(['broken', LINE, [`${LINE}甲`]])
+    if (isTaken) {
+      for (const { id, key } of offers) void sessionOf(tab).applySetAside(id, key)
+      await until(() => onServer() === `${LINE}甲`)
+      textIn(tab)?.delete(LINE.length, 1)
+    }
+    ai.storage.outages.clear()
+    await saved(tab)
+    await wait(20_000)
+    await open(ai)
+    expect([onServer(), setAsideIn(tab)]).toEqual([isTaken ? LINE : `${LINE}甲`, []])
+  }),
+)
