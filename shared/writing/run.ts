@@ -2,7 +2,7 @@
 import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
 import { addEntry } from './addEntry.ts'
 import { addCost } from './costs/addCost.ts'
-import { reorderCosts, setCost } from './costs/editCost.ts'
+import { reorderCosts } from './costs/editCost.ts'
 import { changeKindWithSum, countAgain, leaveSumsOut, makeCost, makeEntry } from './costs/entrySums.ts'
 import { changeCost, deleteCost } from './costs/formerEntry.ts'
 import { setBudget } from './costs/setBudget.ts'
@@ -91,8 +91,7 @@ const costNow = (copy: WorkingCopy, ref: CostRef): PlacedSum | undefined =>
 function onCost(copy: WorkingCopy, ref: CostRef, operation: OnRow): Refusal | null {
   const cost = costNow(copy, ref)
   if (cost === undefined) return operation.type === 'delete' && costAt(copy.first, ref) ? null : 'gone'
-  if (operation.type === 'set')
-    return (operation.isPlainRename ? setCost : changeCost)(copy, cost, operation.changes)
+  if (operation.type === 'set') return changeCost(copy, cost, operation)
   if (operation.type === 'move') return 'noSuchField'
   if (operation.type === 'reorder') {
     if (operation.other.kind !== 'cost') return 'fixedOrder'

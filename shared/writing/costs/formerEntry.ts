@@ -1,11 +1,12 @@
 /** A cost that was a goal or an item still has that entry's words, so it is renamed and deleted as that entry. */
+import { endOfWords } from '#shared/plan/fields.ts'
 import { withoutRejected } from '#shared/plan/verdicts.ts'
 import { kindOf, overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { deleteEntry, dropEntry, fillsBlock } from '../deleteEntry.ts'
 import { entryMark } from '../fields/blockText.ts'
 import { type Entry, entryOfSource, wordsOfField } from '../fields/entry.ts'
-import { type Changes, titleWordsOf } from '../fields/event.ts'
-import type { Refusal } from '../operations.ts'
+import { titleWordsOf } from '../fields/event.ts'
+import type { Refusal, SetFields } from '../operations.ts'
 import { type Found, WorkingCopy } from '../workingCopy.ts'
 import { writeFields } from '../writeFields.ts'
 import { asTitle, fillsLine } from './costWords.ts'
@@ -44,10 +45,13 @@ export function deleteCost(copy: WorkingCopy, cost: PlacedSum): void {
   if (entry === null || isAlone || deleteEntry(copy, entry) !== null) deleteSum(copy, cost)
 }
 
-/** A sum in a later clause becomes a part of the entry's words, or a rename would repeat it in a label. */
-function markWithSum(copy: WorkingCopy, { reading }: Found, { words, isLabelled }: PlacedSum): void {
-  if (isLabelled || words.end <= quoteSpan(reading).end) return
-  const { block, ...all } = copy.passageNow({ ...words, start: reading.start })
+/** Marks an entry's words, as far as the sum of `cost` unless that is in a label. */
+function markEntry(copy: WorkingCopy, { reading, since }: Found, cost?: PlacedSum): void {
+  const end = Math.max(
+    reading.start + endOfWords(reading.quote),
+    cost && !cost.isLabelled ? cost.words.end : 0,
+  )
+  const { block, ...all } = copy.passageNow({ block: reading.block, start: reading.start, end }, since)
   copy.apply({ type: 'mark', block, ...entryMark(all, kindOf(reading)) })
 }
 
@@ -64,27 +68,48 @@ function renameEntry(copy: WorkingCopy, entry: Entry, old: string, title: string
   return dropEntry(copy, renamed)
 }
 
+const isIntact = (copy: WorkingCopy, one: Found): boolean =>
+  copy.follow(one)?.reading.quote === one.reading.quote
+
+/** Keeps the entry behind a renamed cost without adding words, so that a merge still recognises its row. */
+function markAsFormer(
+  copy: WorkingCopy,
+  former: Found,
+  cost: PlacedSum,
+  neighbours: readonly Found[],
+): boolean {
+  markEntry(copy, former, cost)
+  for (const one of neighbours) if (!isIntact(copy, one)) markEntry(copy, one)
+  const entry = entryNow(copy, former)
+  return entry !== null && dropEntry(copy, entry) === null
+}
+
 /** A new title may lack the month that set a task apart. Its words and its sum would then pass to the task before it. */
-export function changeCost(copy: WorkingCopy, cost: PlacedSum, changes: Changes): Refusal | null {
+export function changeCost(
+  copy: WorkingCopy,
+  cost: PlacedSum,
+  { changes, isPlainRename }: SetFields,
+): Refusal | null {
   const { what, ...others } = changes
   const former = what === undefined ? undefined : formerEntry(copy, cost)
   if (what === undefined || former === undefined) return setCost(copy, cost, changes)
   const { isWordsOnly = false } = copy.first
   const before = copy.entriesIn(cost.sum.block)
   const own = copy.follow(former)?.reading
-  const isIntact = (one: Found): boolean =>
-    one.reading === own || copy.follow(one)?.reading.quote === one.reading.quote
+  const neighbours = before.filter(({ reading }) => reading !== own)
   let refusal: Refusal | null = null
   const isDone = copy.attempt(() => {
     refusal = setCost(copy, cost, changes)
     if (refusal !== null || copy.entriesIn(cost.sum.block).length >= before.length) return true
+    if (isPlainRename && !isWordsOnly) copy.attempt(() => markAsFormer(copy, former, cost, neighbours))
     // A suggestion has no marks or verdicts to keep the entry with, so only its neighbours have to stay.
-    return isWordsOnly && before.every(isIntact)
+    return isPlainRename === true || (isWordsOnly && neighbours.every((one) => isIntact(copy, one)))
   })
   if (isDone) return refusal
   if (isWordsOnly) return 'notSuggestible'
   setCost(copy, cost, others)
-  markWithSum(copy, former, cost)
+  // A sum in a later clause must be a part of the entry's words, or the rename would repeat it in a label.
+  if (!cost.isLabelled && cost.words.end > quoteSpan(former.reading).end) markEntry(copy, former, cost)
   const entry = entryNow(copy, former)
   return entry ? renameEntry(copy, entry, shownSum(copy, cost).title, asTitle(what)) : 'gone'
 }

@@ -15,7 +15,7 @@ export type SetField = 'target' | 'time' | 'frequency' | 'status' | 'owners' | '
 /** What a member means to do to the row `id`. `value` is what its cell should then show. */
 export type Edit = { id: string } & (
   | { type: 'set'; field: SetField; words: string; value: string }
-  | { type: 'rename'; words: string; word: string }
+  | { type: 'rename'; isPlain?: boolean; words: string; word: string }
   | { type: 'move'; month: number }
   | { type: 'reorder'; place: 'before' | 'after'; other: string }
   | { type: 'add'; kind: RowRef['kind']; words: string; near: string; budget?: string; month?: number }
@@ -69,7 +69,9 @@ function operationOf(edit: Edit, view: View, newId: () => BlockId): Operation | 
         entry && { type: 'set', entry, changes: { [edit.field === 'time' ? 'due' : edit.field]: edit.words } }
       )
     case 'rename':
-      return entry && { type: 'set', entry, changes: { what: edit.words } }
+      return (
+        entry && { type: 'set', entry, changes: { what: edit.words }, isPlainRename: edit.isPlain ?? false }
+      )
     case 'move':
       return entry?.kind === 'monthlyItem' ? { type: 'move', entry, months: [edit.month] } : undefined
     case 'reorder': {

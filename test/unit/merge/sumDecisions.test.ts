@@ -15,7 +15,13 @@ const budget = (id: string, words: string): Edit => ({
   words,
   value: words.replace(/\D/gu, ''),
 })
-const rename = (id: string, word: string): Edit => ({ id, type: 'rename', words: word, word })
+const rename = (id: string, word: string, isPlain = false): Edit => ({
+  id,
+  type: 'rename',
+  words: word,
+  word,
+  isPlain,
+})
 const move = (id: string, month: number): Edit => ({ id, type: 'move', month })
 const makeCost = (id: string): Edit => ({ id, type: 'makeCost' })
 const drop = (id: string): Edit => ({ id, type: 'drop' })
@@ -88,6 +94,13 @@ test.for([
       sums: { 合唱: '850', 食堂: '260' },
     },
     {
+      title: `a cost that a program renamed gets a colleague’s sum: ${text}`,
+      text: `## 一、主要工作\n${text}`,
+      one: [makeCost('合唱'), rename('合唱', '服装费', true)],
+      other: [budget('合唱', '850元'), budget('食堂', '260元')],
+      sums: { 合唱: '850', 食堂: '260' },
+    },
+    {
       title: `a task that was renamed and then made a cost gets a colleague’s sum: ${text}`,
       text: `## 一、主要工作\n${text}`,
       one: [rename('合唱', '服装费'), makeCost('合唱')],
@@ -104,7 +117,7 @@ test.for([
 
 test.for(SENTENCES)('a renamed cost against its deletion is one conflict: %s', (text) => {
   const edits = [makeCost('合唱'), rename('合唱', '服装费')]
-  for (const one of [edits, edits.toReversed()]) {
+  for (const one of [edits, edits.toReversed(), edits.with(1, rename('合唱', '服装费', true))]) {
     const { base, ours, theirs } = apart(`## 一、主要工作\n${text}`, one, [{ id: '合唱', type: 'delete' }])
     const { result, mine = result, questions, faults } = judgeMerge(base, ours, theirs)
     expect([result, mine].map((version) => counted(version)['合唱'])).toEqual(['700', undefined])

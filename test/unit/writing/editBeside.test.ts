@@ -61,9 +61,9 @@ test.for([
   ['5月举办合唱比赛，经费700元；6月组织长跑，经费200元。', '5月举办合唱比赛，经费700元；饮用水，经费200元。'],
   [
     '5月举办合唱比赛（经费：700元），6月组织长跑（经费：200元）。',
-    expect.stringContaining('also change monthlyItem 0'),
+    '5月举办合唱比赛（经费：700元），饮用水（经费：200元）。',
   ],
-])('a program’s rename of such a cost adds no label, as in 0.7: %s', ([line, expected]) => {
+])('a program’s rename of such a cost adds no label: %s', ([line, expected]) => {
   const text = withCost(`## 一、主要工作\n${line}`, '长跑')
   const result = writeRequests(
     text,
