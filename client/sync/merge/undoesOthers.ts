@@ -5,6 +5,7 @@ import { phrasesNotIn, spaced } from '#shared/text/merge/applying/phrases.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { firstItem } from '#shared/text/yjsInternals.ts'
+import { editBetween } from '#shared/writing/fields/entry.ts'
 
 /** The texts of `doc` as far as `other` has received them too, with deleted characters, and what it shows besides. */
 function splitText(doc: Y.Doc, other: Y.Doc): { shared: string; own: string } {
@@ -47,8 +48,11 @@ export function undoesOthers(ours: Y.Doc, current: Y.Doc, own: Tree, now: Tree):
  * Their writer never saw the deleted ones, so she did not reword them. `base` is the state before the deletion.
  */
 export function deletesUnrelated(edit: Conflict, base: Y.Doc, current: Y.Doc): boolean {
-  if (edit.kind !== 'text' || edit.ours !== '' || edit.theirs.includes(edit.base)) return false
+  if (edit.kind !== 'text') return false
+  // A clash has whole tokens, so all three versions may have the 元 of a deleted figure.
+  const [deleted, typed] = [editBetween(edit.ours, edit.base), editBetween(edit.ours, edit.theirs)]
+  if (deleted.from < deleted.to || typed.from < typed.to || typed.text.includes(deleted.text)) return false
   return (
-    splitText(base, current).own.includes(edit.base) && splitText(current, base).own.includes(edit.theirs)
+    splitText(base, current).own.includes(deleted.text) && splitText(current, base).own.includes(typed.text)
   )
 }

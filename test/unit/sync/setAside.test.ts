@@ -27,6 +27,7 @@ const applyAll = (aside: SetAsideRecord, now: Y.Doc): void => {
   for (const edit of setAsideEdits(aside, now)) expect(applyChoice(now, edit, 'ours')).toBe('applied')
 }
 const body = (doc: Y.Doc): Y.XmlFragment => doc.getXmlFragment('body')
+const firstText = (doc: Y.Doc): Y.XmlText => (body(doc).get(0) as Y.XmlElement).get(0) as Y.XmlText
 const addBlock = (doc: Y.Doc, at: number, id: string, text: string): void => {
   const element = new Y.XmlElement('paragraph')
   element.setAttribute('id', id)
@@ -81,13 +82,23 @@ test.for([
   const synced = after((doc) => type(doc, '甲'))
   const withoutWord = () => {
     const doc = docOf(synced)
-    ;((body(doc).get(0) as Y.XmlElement).get(0) as Y.XmlText).delete(1, 1)
+    firstText(doc).delete(1, 1)
     return doc
   }
   const now = isRestored ? docOf(base) : withoutWord()
   type(now, typed)
   const edits = setAsideEdits(record(Y.encodeStateAsUpdate(withoutWord()), synced), now)
   expect(edits.map(({ theirs, ours }) => [theirs, ours])).toEqual(offers)
+})
+
+test('a refused deletion of a figure leaves the one that was typed before its unit after a restore', () => {
+  const backup = stateWith('奖品元。')
+  const [mine, now] = [docOf(backup), docOf(backup)]
+  firstText(mine).insert(2, '400')
+  const synced = Y.encodeStateAsUpdate(mine)
+  firstText(mine).delete(2, 3)
+  firstText(now).insert(2, '650')
+  expect(setAsideEdits(record(Y.encodeStateAsUpdate(mine), synced), now)).toEqual([])
 })
 
 test('a new block is listed and reapplied after its predecessor', () => {
