@@ -30,8 +30,8 @@ export type Answer = { about: Found; keyOf: (reading: Reading) => string; verdic
 export type ExpectedSum = {
   words: Passage
   since: number
-  /** `unclaimed` is left out unless an entry has it. Null withdraws a decision. */
-  role: 'cost' | 'entry' | 'stated' | 'subtotal' | 'leftOut' | 'unclaimed' | null
+  /** `unclaimed` is left out unless an entry has it, and `uncounted` if it would be a cost. Null withdraws a decision. */
+  role: 'cost' | 'entry' | 'stated' | 'subtotal' | 'leftOut' | 'unclaimed' | 'uncounted' | null
   /** The author said so, so the verdict is stored even if the rules agree. */
   isDecision?: boolean
   /** No operation is refused for its sake. */

@@ -3,16 +3,17 @@ import { endOfWords } from '#shared/plan/fields.ts'
 import { withoutRejected } from '#shared/plan/verdicts.ts'
 import { kindOf, overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { deleteEntry, dropEntry, fillsBlock } from '../deleteEntry.ts'
+import { writtenSpan } from '../editEntry.ts'
 import { entryMark } from '../fields/blockText.ts'
-import { type Entry, entryOfSource, wordsOfField } from '../fields/entry.ts'
+import { type Entry, entryOfSource, placedOf, wordsOfField } from '../fields/entry.ts'
 import { titleWordsOf } from '../fields/event.ts'
 import type { Refusal, SetFields } from '../operations.ts'
 import { type Found, WorkingCopy } from '../workingCopy.ts'
 import { writeFields } from '../writeFields.ts'
-import { asTitle, fillsLine } from './costWords.ts'
+import { amountWords, asTitle, fillsLine, replacing } from './costWords.ts'
 import { deleteSum, setCost, shownSum } from './editCost.ts'
 import { ownSum, sumsOfEntry } from './entrySums.ts'
-import type { PlacedSum } from './sums.ts'
+import { type PlacedSum, sumsOfBlock } from './sums.ts'
 
 /** The entry of the caller's text that a cost was made from. Undefined if its words also hold another row. */
 export function formerEntry(copy: WorkingCopy, cost: PlacedSum): Found | undefined {
@@ -84,6 +85,25 @@ function markAsFormer(
   return entry !== null && dropEntry(copy, entry) === null
 }
 
+/** 40 at $22 each, $880 in all: a former entry's budget may be the result of its cost, so a new sum replaces both. */
+function setResult(copy: WorkingCopy, cost: PlacedSum, budget: string): void {
+  const result = sumsOfBlock(copy.first, cost.sum.block).find(
+    ({ sum, role }) =>
+      sum.start > cost.sum.start &&
+      role !== 'cost' &&
+      role !== 'entry' &&
+      sum.amount.value === cost.sum.amount.value,
+  )
+  const entry = result && entryNow(copy, formerEntry(copy, cost))
+  const amount = entry && amountWords(copy.first, budget, result.sum)
+  if (!amount) return
+  const words = copy.passageNow(result.words)
+  if (!placedOf(entry)?.spans.budget?.some((span) => overlap(writtenSpan(entry.block, span), words))) return
+  const { end } = copy.passageNow(cost.words)
+  const isAdjacent = /^[，, ]*$/u.test(copy.block(words.block)?.text.slice(end, words.start) ?? '')
+  copy.apply(isAdjacent ? replacing({ ...words, start: end }, '') : replacing(words, amount.words))
+}
+
 /** A new title may lack the month that set a task apart. Its words and its sum would then pass to the task before it. */
 export function changeCost(
   copy: WorkingCopy,
@@ -91,6 +111,7 @@ export function changeCost(
   { changes, isPlainRename }: SetFields,
 ): Refusal | null {
   const { what, ...others } = changes
+  if (changes.budget !== undefined) setResult(copy, cost, changes.budget)
   const former = what === undefined ? undefined : formerEntry(copy, cost)
   if (what === undefined || former === undefined) return setCost(copy, cost, changes)
   const { isWordsOnly = false } = copy.first

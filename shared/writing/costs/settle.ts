@@ -24,10 +24,13 @@ const VERDICT_ROLES = {
   subtotal: 'subtotal',
   leftOut: 'leftOut',
   unclaimed: 'leftOut',
+  uncounted: 'leftOut',
 } as const satisfies Record<string, SumRole>
 
 const isRight = ({ role }: PlacedSum, wanted: ExpectedSum['role']): boolean =>
-  role === wanted || (wanted === 'unclaimed' && (role === 'entry' || role === 'stated'))
+  role === wanted ||
+  (wanted === 'uncounted' && role !== 'cost') ||
+  (wanted === 'unclaimed' && (role === 'entry' || role === 'stated'))
 
 const entriesByBlock = memoizeWeak(({ goals, monthly }: Plan) =>
   Map.groupBy([...goals, ...monthly], ({ block }) => block),

@@ -98,7 +98,7 @@ export function contestsOf(merge: Merge, version: Version, rows: readonly Wanted
     if (!patch) return undefined
     const timed = withTimes(patch, version, chosen, () => follow(version, chosen))
     if (contested === 'row') choices.push(chosen)
-    const { verdicts = {} } = contested === 'row' && !row ? mergeDecisions(merge.versions, all, chosen) : {}
+    const { verdicts = {} } = contested === 'row' && !row ? mergeDecisions({ ...merge, all }, chosen) : {}
     const added = Object.entries(verdicts).filter(([key]) => !(key in version.verdicts))
     const conflict = rowConflict(wanted, contested, row, timed)
     contests.push({ conflict, contested, verdicts: Object.fromEntries(added) })

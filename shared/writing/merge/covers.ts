@@ -9,7 +9,13 @@ import { areTableEdits } from './tableEdits.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 import type { Wanted } from './wanted.ts'
 
-export type Merge = { versioner: Versioner; versions: Versions<Version>; all: readonly Wanted[] }
+export type Merge = {
+  versioner: Versioner
+  versions: Versions<Version>
+  /** The sides that members have seen. A side that is rebuilt from a stored change is none. */
+  models: readonly Version[]
+  all: readonly Wanted[]
+}
 
 type Cover = { ids: Set<string>; rows: Wanted[] }
 

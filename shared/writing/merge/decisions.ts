@@ -16,14 +16,16 @@ import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/field
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
-import { addTo, mapVersions, SIDES, type Versions } from '#shared/text/merge/node.ts'
-import { budgetsIn, type PlacedSum, sumsAt, sumsIn, sumsOfBlock } from '../costs/sums.ts'
+import { addTo, mapVersions, opposite, SIDES, type Versions } from '#shared/text/merge/node.ts'
+import { type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
+import type { Merge } from './covers.ts'
 import { locate } from './locate.ts'
+import { overruledVerdicts } from './overruled.ts'
 import { isTouched } from './rowEdits.ts'
-import { hasSameValue, lineOf, type PlanRow, wordsIn } from './rows.ts'
+import { budgetOf, lineOf, type PlanRow, wordsIn } from './rows.ts'
 import { sumConflict } from './sumChoice.ts'
-import { blockIn, shownText, type Version } from './version.ts'
+import { blockIn, isCostIn, type Version } from './version.ts'
 import type { Wanted } from './wanted.ts'
 
 type KeyOf = (typeof ENTRY_KEYS)[number]
@@ -45,9 +47,6 @@ const drops = (one: PlanRow | undefined): boolean =>
 
 const rowOf = ({ base, ours, theirs }: Wanted, version: Version): PlanRow | undefined =>
   [base, ours, theirs].find((row) => row?.version === version)
-
-const budgetOf = ({ entry, version }: PlanRow): PlacedSum | undefined =>
-  entry && budgetsIn(version.text).get(entry)
 
 /** A row's own sum, or its entry's budget and the sums among its words that are no neighbour's budget. */
 function sumsOf(row: PlanRow): PlacedSum[] {
@@ -170,9 +169,11 @@ function madeCosts(version: Version, all: readonly Wanted[], merged: Version): P
   return [...locate(all, merged)].flatMap(([wanted, row]) => {
     const old = rowOf(wanted, version)
     if (!old || !drops(old)) return []
-    const sum = budgetOf(old)
-    const isCost = sum && sumsAt(shownText(version), sum.words).some(({ role }) => role === 'cost')
-    return (isCost && budgetOf(row)) || []
+    // The sentence may give the budget twice, as a product and as its result.
+    const sums = sumsOf(old).filter(
+      (one) => one === budgetOf(old) || one.sum.amount.value === old.entry?.amount?.value,
+    )
+    return (sums.some((sum) => isCostIn(version, sum)) && budgetOf(row)) || []
   })
 }
 
@@ -219,34 +220,28 @@ function keptVerdicts(all: readonly Wanted[], merged: Version, verdicts: Verdict
   return kept
 }
 
-/** Choosing our side of another field gives our words again, under which a sum that their budget replaced must not count. */
-function replacedVerdicts(all: readonly Wanted[]): Verdicts {
-  const sums = all.flatMap(({ ours, values: { budget }, contested }) => {
-    if (!ours?.entry || !budget || contested.length === 0 || contested.includes('budget')) return []
-    return hasSameValue(ours, budget, 'budget')
-      ? []
-      : sumsOf(ours).filter(
-          ({ sum }) =>
-            decidedRole(sum, ours.version.verdicts) === 'counted' &&
-            sum.amount.value === ours.entry?.amount?.value,
-        )
-  })
-  return Object.fromEntries(sums.flatMap(({ sum }) => Object.entries(sumVerdicts(sum, null))))
-}
-
 /** The verdicts that `merged` lacks, and the sums about which the sides decided differently. */
-export function mergeDecisions(
-  versions: Versions<Version>,
-  all: readonly Wanted[],
-  merged: Version,
-): { verdicts: Verdicts; conflicts: Conflict[] } {
+export function mergeDecisions(merge: Merge, merged: Version): { verdicts: Verdicts; conflicts: Conflict[] } {
+  const { versions, all } = merge
   const conflicts: Conflict[] = []
   if (!Object.values(versions).some(hasVerdicts)) return { verdicts: {}, conflicts }
-  const verdicts = { ...replacedVerdicts(all), ...entryVerdicts(all, merged) }
+  const verdicts = entryVerdicts(all, merged)
   const roles = mapVersions(versions, (version) => rolesOfSide(version, versions.base, all, merged))
   // The base's sum may not be recognised in the merged words. Its decision is then known from our copy of it.
   for (const [sum, role] of rolesIn(versions.ours, versions.base.verdicts, all, merged))
     if (!roles.base.has(sum)) roles.base.set(sum, role)
+  // Dropping a row stores no decision about a budget in a later clause, but still contradicts making it a cost.
+  for (const [wanted, row] of locate(all, merged))
+    for (const side of SIDES) {
+      const sum = drops(wanted[side]) && !drops(wanted.base) && wanted[side]?.entry?.amount && budgetOf(row)
+      if (
+        sum &&
+        !roles[side].has(sum) &&
+        drops(wanted[opposite(side)]) &&
+        roles[opposite(side)].get(sum) === 'counted'
+      )
+        roles[side].set(sum, 'leftOut')
+    }
   const hasRoles = Object.values(roles).some(({ size }) => size > 0)
   // The conflict about such a row settles its sum too.
   const isInContestedRow = (sum: PlacedSum): boolean =>
@@ -263,6 +258,7 @@ export function mergeDecisions(
       conflicts.push(sumConflict(merged, sum.sum, own.ours))
   }
   Object.assign(verdicts, keptVerdicts(all, merged, { ...merged.verdicts, ...verdicts }))
+  Object.assign(verdicts, overruledVerdicts(merge, merged, verdicts))
   const lacking = Object.entries(verdicts).filter(([key, verdict]) => merged.verdicts[key] !== verdict)
   return { verdicts: Object.fromEntries(lacking), conflicts }
 }

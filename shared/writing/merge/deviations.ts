@@ -52,6 +52,9 @@ function otherWords(wanted: Wanted, row: PlanRow): ('what' | 'wording')[] {
   if (openBrackets(row) > Math.max(...expected.map(openBrackets))) return ['what']
   const [{ gist }, gists] = [sentenceIn(row), expected.map((one) => sentenceIn(one).gist)]
   if (gists.includes(gist)) return runsOn(row, expected) ? ['wording'] : []
+  // A value that a label overrules is no longer read, and so becomes a part of the gist.
+  const words = withoutLabelled(sentenceIn(row).words)
+  if (expected.some((one) => withoutLabelled(sentenceIn(one).words) === words)) return ['wording']
   const isOld = wanted.base !== undefined && sentenceIn(wanted.base).gist === gist
   return [isOld || gists.every((one) => similarity(one, gist) < MIN_WORDING) ? 'what' : 'wording']
 }

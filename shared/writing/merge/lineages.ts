@@ -6,7 +6,7 @@ import { sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
 import { guess, trailOf } from './follow.ts'
 import { isEdited, isTouched } from './rowEdits.ts'
-import { fieldsOf, hasSameValue, type PlanRow, rowsIn, wordsOfLine } from './rows.ts'
+import { fieldsOf, hasSameValue, isAside, type PlanRow, rowsIn, wordsOfLine } from './rows.ts'
 import type { Version } from './version.ts'
 
 /** One row in each version that has it. */
@@ -33,9 +33,9 @@ const addedIn = (base: Version, side: Version, known: Map<PlanRow, PlanRow>): Se
   )
 }
 
-/** A left-out sum is no row once an entry's sentence has taken it in. */
+/** A sum that does not count is no row once an entry's sentence has taken it in. */
 const hasFigure = ({ text }: Version, { block, sum: own }: PlanRow): boolean =>
-  sumsOfBlock(text, block).some(({ sum, role }) => role === 'leftOut' && sum.quote === own?.sum.quote)
+  sumsOfBlock(text, block).some((one) => isAside(one) && one.sum.quote === own?.sum.quote)
 
 const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): boolean =>
   !followed.has(row) &&

@@ -42,7 +42,7 @@ const isReplayed = ({ ways }: Dispute): boolean => ways.length > 1
 export class RowMerge {
   readonly versioner: Versioner
   readonly versions: Versions<Version>
-  private readonly models: readonly Version[]
+  readonly models: readonly Version[]
   readonly all: readonly Wanted[]
   /** What the versions bring to a merge of words. */
   private readonly trees: Versions<Tree>
@@ -76,7 +76,7 @@ export class RowMerge {
   }
 
   private withDecisions(version: Version): { version: Version; conflicts: Conflict[] } {
-    const { verdicts, conflicts } = mergeDecisions(this.versions, this.all, version)
+    const { verdicts, conflicts } = mergeDecisions(this, version)
     return { version: this.versioner.apply(version, { steps: [], verdicts }), conflicts }
   }
 

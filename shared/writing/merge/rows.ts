@@ -14,7 +14,7 @@ import type { Cells } from '#shared/reading/table/cells.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { hasSameCells } from '#shared/reading/table/matchRows.ts'
 import { entryRowsOf } from '#shared/reading/table/table.ts'
-import { type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
+import { budgetsIn, isTotalOfLines, type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
 import { entryIn, placedOf } from '../fields/entry.ts'
 import { titleWordsOf } from '../fields/event.ts'
 import { UNDECIDED } from '../fields/fieldWords.ts'
@@ -28,6 +28,14 @@ export type PlanRow = RowRef & { cells: Cells; version: Version; entry?: Reading
 export const fieldsOf = ({ kind }: PlanRow): readonly FieldName[] =>
   kind === 'cost' ? ['budget'] : FIELDS_OF[kind]
 
+/** Whether a sum neither counts nor adds up other lines: it is left out, overruled by a label, or the rate or a part of another. */
+export function isAside(own: PlacedSum): boolean {
+  if (own.role !== 'subtotal') return own.role === 'leftOut'
+  const [first, ...others] = own.line.sums.filter(({ sum }) => sum.block === own.sum.block)
+  const isOverruled = first?.sum === own.sum && others.filter(({ isLabelled }) => isLabelled).length === 1
+  return isTotalOfLines(own) ? isOverruled : others.length > 0
+}
+
 export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
   const { plan, text } = version.text
   const entries = entryRowsOf(plan, text.blocks).map(({ block, kind, index, cells, entry }) => ({
@@ -38,7 +46,7 @@ export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
     version,
     entry,
   }))
-  // A sum that is left out in an entry's sentence or row is among its words, like a budget that a label has replaced.
+  // In an entry's sentence or row, an aside is among its words, like a budget that a label has replaced.
   let taken: ReadonlySet<string> | undefined
   const isTaken = ({ block, start }: Sum): boolean => {
     taken ??= new Set(entries.flatMap((row) => lineOf(version, row.block).map(({ id }) => id)))
@@ -51,7 +59,7 @@ export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
   }
   const counts = new Map<BlockId, number>()
   const sums = sumsIn(version.text)
-    .filter(({ role, sum }) => role !== 'entry' && !(role === 'leftOut' && isTaken(sum)))
+    .filter((one) => one.role !== 'entry' && !(isAside(one) && isTaken(one.sum)))
     .map((sum): PlanRow => {
       const { block } = sum.words
       const index = sum.role === 'cost' ? (counts.get(block) ?? 0) : -1
@@ -60,6 +68,9 @@ export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
     })
   return [...entries, ...sums]
 })
+
+export const budgetOf = ({ entry, version }: PlanRow): PlacedSum | undefined =>
+  entry && budgetsIn(version.text).get(entry)
 
 /** A field as its cell shows it, which the writer also takes. */
 export function wordsIn({ cells, entry, version }: PlanRow, field: FieldName): string {

@@ -12,6 +12,7 @@ import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
 import type { Change } from '../change.ts'
+import { type PlacedSum, sumsAt } from '../costs/sums.ts'
 import { applyToDoc } from '../doc/applyToDoc.ts'
 import type { ReadText } from '../workingCopy.ts'
 import { SharedBlocks } from './sharedBlocks.ts'
@@ -41,9 +42,12 @@ export const blockIn = memoizeWeak(
 )
 
 /** A version as its table shows it, with all of its verdicts. */
-export const shownText = memoizeWeak(({ text, verdicts }: Version): PlanReading =>
+const shownText = memoizeWeak(({ text, verdicts }: Version): PlanReading =>
   text.reread({ ...text.front, verdicts }, text.blocks),
 )
+
+export const isCostIn = (version: Version, { words }: PlacedSum): boolean =>
+  sumsAt(shownText(version), words).some(({ role }) => role === 'cost')
 
 /** Taking edits back often gives a text that was read a few steps ago. */
 const KEPT_TEXTS = 8

@@ -1,7 +1,11 @@
 /** Whether a sum counts follows its own row through a merge, and never passes to a neighbour's sum. */
 import { expect, test } from 'vitest'
+import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
+import type { Operation } from '#shared/writing/operations.ts'
+import { write } from '#shared/writing/write.ts'
+import { testId } from '../../harness/ids.ts'
 import { fork } from '../../harness/merge/replicas.ts'
-import { planOf, tableOf } from '../../harness/operations.ts'
+import { entryWith, planOf, tableOf } from '../../harness/operations.ts'
 import { baseOf } from '../../harness/rows/base.ts'
 import { judgeMerge } from '../../harness/rows/judge.ts'
 import { type Edit, edited, startOf, type Version } from '../../harness/rows/member.ts'
@@ -153,4 +157,109 @@ test('a contested decision about a deleted sum leaves its neighbour alone', () =
   const chosen = fork(4, doc)
   expect(conflicts.map((conflict) => chooseMine(chosen, conflict))).toEqual(['missing'])
   expect(base.read(chosen).plan.monthly[0]?.amount?.value).toBe(700)
+})
+
+const work = (text: string): string => `## 一、主要工作\n${text}`
+const WITH_PARTS = schedule('举办合唱比赛，共900元（服装600元、伴奏300元）')
+const WITH_RESULT = '## Calendar\nMay\n1. Print the choir folders, 30 at $6 each, $180 in all.'
+
+/** A new budget cannot replace these sums where they stand, so it overrules them in a label. */
+const OVERRULED = [
+  ...[
+    work('5月举办合唱比赛，每人150元。'),
+    work('5月举办合唱比赛，每队200元，由各年级组队。'),
+    work('5月举办合唱比赛，教师每人60元，家属每人40元，地点另定。'),
+    WITH_PARTS,
+  ].map((text) => ({
+    text,
+    id: '合唱',
+    names: ['服装费', '联欢会'] as const,
+    sums: ['853元', '977元'] as const,
+  })),
+  ...['## Calendar\nIn May we take the choir on tour, at $15 each for 40 people.', WITH_RESULT].map(
+    (text) => ({
+      text,
+      id: 'choir',
+      names: ['Coach hire', 'Sundries'] as const,
+      sums: ['$853', '$977'] as const,
+    }),
+  ),
+]
+
+test.for(OVERRULED)(
+  'a task that became a cost counts once, with a colleague’s budget: $text',
+  ({ text, id, names: [name], sums: [sum] }) => {
+    const other = [budget(id, sum)]
+    for (const one of [
+      [makeCost(id)],
+      [makeCost(id), rename(id, name)],
+      [makeCost(id), rename(id, name, true)],
+    ])
+      for (const { base, ours, theirs } of [apart(text, one, other), apart(text, other, one)]) {
+        const { result, questions, faults } = judgeMerge(base, ours, theirs)
+        expect({ sums: counted(result), questions, faults }).toEqual({
+          sums: { [id]: '853' },
+          questions: [],
+          faults: [],
+        })
+      }
+  },
+)
+
+test.for(OVERRULED)(
+  'either choice of two names counts the new budget once: $text',
+  ({ text, id, names, sums }) => {
+    const [one, other] = [
+      [makeCost(id), rename(id, names[0])],
+      [budget(id, sums[0]), rename(id, names[1])],
+    ]
+    for (const { base, ours, theirs } of [apart(text, one, other), apart(text, other, one)]) {
+      const { result, mine = result, faults } = judgeMerge(base, ours, theirs)
+      expect([result, mine].map(counted)).toEqual([{ [id]: '853' }, { [id]: '853' }])
+      expect(faults).toEqual([])
+    }
+  },
+)
+
+test.for(OVERRULED.slice(3))(
+  'either choice of two budgets counts only that one: $text',
+  ({ text, id, sums }) => {
+    const [one, other] = [[makeCost(id), budget(id, sums[1])], [budget(id, sums[0])]]
+    for (const { base, ours, theirs } of [apart(text, one, other), apart(text, other, one)]) {
+      const { result, mine = result, faults } = judgeMerge(base, ours, theirs)
+      expect([result, mine].map(counted)).toEqual([theirs, ours].map(counted))
+      expect(faults).toEqual([])
+    }
+  },
+)
+
+test.for(OVERRULED)(
+  'a task that gets a budget and then becomes a cost counts once: $text',
+  ({ text, id, sums }) => {
+    expect(counted(apart(text, [budget(id, sums[0]), makeCost(id)], []).theirs)).toEqual({ [id]: '853' })
+  },
+)
+
+test('a sum that a member counted beside a labelled budget still counts', () => {
+  const { doc, text, read } = baseOf(planOf(work('5月举办合唱比赛，另租车300元（经费：700元）。')))
+  const after = (client: number, operations: Operation[]) => {
+    const own = fork(client, doc)
+    applyToDoc(own, write(text, operations, testId).change, testId)
+    return own
+  }
+  const ours = after(
+    2,
+    (text.plan.budget?.leftOut ?? []).map((sum) => ({ type: 'sum', sum, as: 'cost' })),
+  )
+  const theirs = after(3, [{ type: 'set', entry: entryWith(text, '合唱'), changes: { budget: '853元' } }])
+  const { monthly, costs = [] } = read(mergeOnReturn(doc, ours, theirs).doc).plan
+  expect([...monthly, ...costs].map(({ amount }) => amount?.value)).toEqual([853, 300])
+})
+
+test('dropping a task clashes with making it a cost, also if its sum was in a later clause', () => {
+  const text = work('5月举办合唱比赛，获奖的教职工一人奖励80元。')
+  const { base, ours, theirs } = apart(text, [drop('合唱')], [budget('合唱', '853元'), makeCost('合唱')])
+  const { result, mine = result, faults } = judgeMerge(base, ours, theirs)
+  expect([result, mine].map(counted)).toEqual([{}, { 合唱: '853' }])
+  expect(faults).toEqual([])
 })

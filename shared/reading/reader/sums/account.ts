@@ -103,7 +103,13 @@ function costWithTitle(account: Account, { dropped = [], goals, monthly }: Plan)
     ({ block, title = '' }) =>
       block === sum.block && title !== '' && sum.title.includes(title) && !words.includes(title),
   )
-  const isNamed = sum.title.includes(words) || (words.includes(sum.title) && sum.title !== '')
+  // The found title starts after the previous sum, so it may be only the end of the words: at $5 each, for 40 people.
+  const isCut =
+    sum.title === '' ||
+    account.line.sums.some(
+      ({ sum: one }) => one.block === sum.block && one.start < sum.start && words.includes(one.quote),
+    )
+  const isNamed = sum.title.includes(words) || (words.includes(sum.title) && !isCut)
   const endsInLabel = /[（(][^)）]*$/u.test(sum.title)
   return isNamed && !hasNeighbour && !endsInLabel ? sum : { ...sum, title: withoutEnd(words) }
 }

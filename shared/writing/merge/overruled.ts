@@ -1,0 +1,69 @@
+/**
+ * A labelled budget overrules the sums in its sentence: 每人150元（经费：853元）. A merge may bring back the words under which
+ * such a sum once counted, or make its task a cost. The row must then not count twice.
+ */
+import { judgedBlocks, sumVerdicts, type Verdicts, withoutRejected } from '#shared/plan/verdicts.ts'
+import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
+import { budgetsIn, type PlacedSum, sumsOfBlock } from '../costs/sums.ts'
+import type { Merge } from './covers.ts'
+import { locate } from './locate.ts'
+import { budgetOf, type PlanRow } from './rows.ts'
+import { blockIn, isCostIn, type Version } from './version.ts'
+import type { Wanted } from './wanted.ts'
+
+/** The sums of a row's block that are no entry's budget. */
+function spareSums({ version: { text }, block }: PlanRow): PlacedSum[] {
+  const budgets = new Set(budgetsIn(text).values())
+  return sumsOfBlock(text, block).filter((sum) => !budgets.has(sum))
+}
+
+const hasBudget = (row: PlanRow | undefined, { sum }: PlacedSum): boolean =>
+  row?.entry?.amount?.value === sum.amount.value
+
+const wasBudget = ({ base, ours, theirs }: Wanted, sum: PlacedSum): boolean =>
+  [base, ours, theirs].some((row) => hasBudget(row, sum))
+
+/** The costs that a version shows in addition to a row's own sum. An unlabelled one may stand twice: 40 at $22, $880 in all. */
+const costsBeside = (row: PlanRow): PlacedSum[] =>
+  spareSums(row).filter(
+    (sum) => isCostIn(row.version, sum) && (budgetOf(row)?.isLabelled || !hasBudget(row, sum)),
+  )
+
+/** The sums that a row's label overrules, apart from those that a member saw counted beside her row. */
+function overruledSums({ models }: Merge, wanted: Wanted, row: PlanRow): PlacedSum[] {
+  const { version, block, entry } = row
+  const label = sumsOfBlock(version.text, block).length > 1 ? budgetOf(row) : undefined
+  const seen = [wanted.ours, wanted.theirs].flatMap((one) => (one && models.includes(one.version) ? one : []))
+  if (!entry || !label?.isLabelled || seen.length === 0) return []
+  const sentence = sentenceAround(blockIn(version).get(block)?.text ?? '', quoteSpan(entry))
+  const costs = seen.flatMap(costsBeside)
+  return spareSums(row).filter(
+    (one) =>
+      overlap(
+        one.words,
+        wasBudget(wanted, one) ? sentence : { start: entry.start, end: label.words.start },
+      ) && !costs.some(({ sum }) => sum.quote === one.sum.quote || sum.title === one.sum.title),
+  )
+}
+
+/** The verdicts that stop overruled sums from counting in `merged`, once it has the `added` ones. */
+export function overruledVerdicts(merge: Merge, merged: Version, added: Verdicts): Verdicts {
+  const verdicts: Verdicts = {}
+  let version = { ...merged, verdicts: { ...merged.verdicts, ...added } }
+  const uncount = (sum: PlacedSum, role: 'leftOut' | null): void => {
+    if (!isCostIn(version, sum)) return
+    Object.assign(verdicts, sumVerdicts(sum.sum, role))
+    version = { ...merged, verdicts: { ...version.verdicts, ...verdicts } }
+  }
+  const judged = judgedBlocks(version.verdicts)
+  for (const [wanted, row] of locate(merge.all, merged)) {
+    if (!row.entry || !judged.has(row.block)) continue
+    const isTask = withoutRejected([row.entry], version.verdicts).length > 0
+    for (const sum of overruledSums(merge, wanted, row)) {
+      // Withdrawing a decision makes the table ask. Beside a former task, the rules may count the sum instead.
+      if (isTask || !wasBudget(wanted, sum)) uncount(sum, null)
+      if (!isTask) uncount(sum, 'leftOut')
+    }
+  }
+  return verdicts
+}
