@@ -66,9 +66,9 @@ export function makeCost(copy: WorkingCopy, of: EntryRef | Passage): Refusal | n
   if (sum === undefined) return 'needsAmount'
   const now = entry && 'kind' in of ? copy.entryAt(of) : null
   if (now) dropEntry(copy, now)
-  // Without the entry, the rules might count a sum that its label had overruled.
-  for (const { words, role } of entry && sum.isLabelled ? near : [])
-    if (role === 'leftOut' || role === 'subtotal')
+  // Without the entry, the rules might count the parts of its budget, or a sum that its label had overruled.
+  for (const { words, role } of entry ? near : [])
+    if (role === 'subtotal' || (role === 'leftOut' && sum.isLabelled))
       copy.expectSum({ words, since: 0, role: 'uncounted', isOptional: true })
   copy.decideSum(sum.words, 'cost')
   return null

@@ -85,23 +85,33 @@ function markAsFormer(
   return entry !== null && dropEntry(copy, entry) === null
 }
 
-/** 40 at $22 each, $880 in all: a former entry's budget may be the result of its cost, so a new sum replaces both. */
-function setResult(copy: WorkingCopy, cost: PlacedSum, budget: string): void {
-  const result = sumsOfBlock(copy.first, cost.sum.block).find(
-    ({ sum, role }) =>
-      sum.start > cost.sum.start &&
-      role !== 'cost' &&
-      role !== 'entry' &&
-      sum.amount.value === cost.sum.amount.value,
-  )
-  const entry = result && entryNow(copy, formerEntry(copy, cost))
-  const amount = entry && amountWords(copy.first, budget, result.sum)
-  if (!amount) return
-  const words = copy.passageNow(result.words)
-  if (!placedOf(entry)?.spans.budget?.some((span) => overlap(writtenSpan(entry.block, span), words))) return
-  const { end } = copy.passageNow(cost.words)
-  const isAdjacent = /^[，, ]*$/u.test(copy.block(words.block)?.text.slice(end, words.start) ?? '')
-  copy.apply(isAdjacent ? replacing({ ...words, start: end }, '') : replacing(words, amount.words))
+/** Whether a former entry reads its budget from this sum. */
+function isFormerBudget(copy: WorkingCopy, { words }: PlacedSum): boolean {
+  return copy.entriesIn(words.block).some((found) => {
+    const isListed = withoutRejected([found.reading], copy.first.front.verdicts).length > 0
+    const entry = isListed ? null : copy.entryOf(found)
+    return (
+      entry &&
+      placedOf(entry)?.spans.budget?.some((span) =>
+        overlap(writtenSpan(entry.block, span), copy.passageNow(words)),
+      )
+    )
+  })
+}
+
+/** A former entry's sentence may repeat the cost in its cell, or work it out: 40 at $22 each, $880 in all. A new sum replaces both. */
+function setRepeat(copy: WorkingCopy, cost: PlacedSum, budget: string): void {
+  const { block, start, amount } = cost.sum
+  const repeat = cost.line.blocks
+    .flatMap(({ id }) => sumsOfBlock(copy.first, id))
+    .filter(({ sum }) => sum.amount.value === amount.value && (sum.block !== block || sum.start > start))
+    .find((one) => one.role !== 'cost' && one.role !== 'entry' && isFormerBudget(copy, one))
+  const next = repeat && amountWords(copy.first, budget, repeat.sum)
+  if (!next || next.amount.value === amount.value) return
+  const [words, { end }] = [copy.passageNow(repeat.words), copy.passageNow(cost.words)]
+  const isAdjacent =
+    words.block === block && /^[，, ]*$/u.test(copy.block(block)?.text.slice(end, words.start) ?? '')
+  copy.apply(isAdjacent ? replacing({ ...words, start: end }, '') : replacing(words, next.words))
 }
 
 /** A new title may lack the month that set a task apart. Its words and its sum would then pass to the task before it. */
@@ -111,7 +121,7 @@ export function changeCost(
   { changes, isPlainRename }: SetFields,
 ): Refusal | null {
   const { what, ...others } = changes
-  if (changes.budget !== undefined) setResult(copy, cost, changes.budget)
+  if (changes.budget !== undefined) setRepeat(copy, cost, changes.budget)
   const former = what === undefined ? undefined : formerEntry(copy, cost)
   if (what === undefined || former === undefined) return setCost(copy, cost, changes)
   const { isWordsOnly = false } = copy.first

@@ -169,10 +169,10 @@ function madeCosts(version: Version, all: readonly Wanted[], merged: Version): P
   return [...locate(all, merged)].flatMap(([wanted, row]) => {
     const old = rowOf(wanted, version)
     if (!old || !drops(old)) return []
-    // The sentence may give the budget twice, as a product and as its result.
-    const sums = sumsOf(old).filter(
-      (one) => one === budgetOf(old) || one.sum.amount.value === old.entry?.amount?.value,
-    )
+    // A sentence may give the budget twice, as a product and as its result. A label replaces either.
+    const isRepeat = ({ sum }: PlacedSum): boolean =>
+      !!budgetOf(row)?.isLabelled && sum.amount.value === old.entry?.amount?.value
+    const sums = sumsOf(old).filter((one) => one === budgetOf(old) || isRepeat(one))
     return (sums.some((sum) => isCostIn(version, sum)) && budgetOf(row)) || []
   })
 }

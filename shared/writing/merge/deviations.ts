@@ -6,7 +6,7 @@ import { decidedRole } from '#shared/plan/verdicts.ts'
 import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
-import { rewordersOf, unlabelledLine } from './rowEdits.ts'
+import { isEdited, rewordersOf, unlabelledLine } from './rowEdits.ts'
 import {
   fieldsOf,
   hasSameValue,
@@ -121,6 +121,17 @@ const deviationsIn = memoizeWeak((all: readonly Wanted[]) =>
 const isContestedIn = ({ base, model, contested }: Wanted, block: string): boolean =>
   (model === undefined ? contested.length > 0 : contested.includes('what')) && base?.block === block
 
+/** Whether `row` is only a clause of another, which the labels that two sides put at different places have cut off. */
+function isCutFrom({ base, ours, theirs }: Wanted, row: PlanRow): boolean {
+  const quote = row.entry?.quote ?? ''
+  return (
+    base?.block === row.block &&
+    withoutLabelled(quote) !== quote &&
+    wordsOfLine(base).includes(row.cells.title) &&
+    [ours, theirs].every((side) => side && isEdited(base, side, false))
+  )
+}
+
 function compare(all: readonly Wanted[], version: Version): Deviation[] {
   const found = locate(all, version)
   const own = all.flatMap((wanted) => {
@@ -135,7 +146,9 @@ function compare(all: readonly Wanted[], version: Version): Deviation[] {
     // Both sides may add one row in two places, and a block may hold a row that no version had.
     const isDouble = wanted && (wanted.base ?? wanted.model?.sum?.role === 'stated') && title !== ''
     // The fields or words that one side gave to a row which the other deleted or renamed can make a row of their own.
-    const owner = isDouble ? wanted : row.index >= 0 && all.find((one) => isContestedIn(one, row.block))
+    const owner = isDouble
+      ? wanted
+      : row.index >= 0 && all.find((one) => isContestedIn(one, row.block) || isCutFrom(one, row))
     return owner ? [{ wanted: owner, row, what: 'row' as const }] : []
   })
   const misplaced = missingMoves(all, found).flatMap(({ wanted, other }): Deviation[] => [

@@ -1,5 +1,5 @@
 /**
- * A labelled budget overrules the sums in its sentence: 每人150元（经费：853元）. A merge may bring back the words under which
+ * A budget in a label or a cell overrules the sums in its sentence: 每人150元（经费：853元）. A merge may bring back the words under which
  * such a sum once counted, or make its task a cost. The row must then not count twice.
  */
 import { judgedBlocks, sumVerdicts, type Verdicts, withoutRejected } from '#shared/plan/verdicts.ts'
@@ -7,14 +7,17 @@ import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/field
 import { budgetsIn, type PlacedSum, sumsOfBlock } from '../costs/sums.ts'
 import type { Merge } from './covers.ts'
 import { locate } from './locate.ts'
-import { budgetOf, type PlanRow } from './rows.ts'
+import { budgetOf, lineOf, type PlanRow } from './rows.ts'
 import { blockIn, isCostIn, type Version } from './version.ts'
 import type { Wanted } from './wanted.ts'
 
-/** The sums of a row's block that are no entry's budget. */
-function spareSums({ version: { text }, block }: PlanRow): PlacedSum[] {
-  const budgets = new Set(budgetsIn(text).values())
-  return sumsOfBlock(text, block).filter((sum) => !budgets.has(sum))
+const sumsOfLine = ({ version, block }: PlanRow): PlacedSum[] =>
+  lineOf(version, block).flatMap(({ id }) => sumsOfBlock(version.text, id))
+
+/** The sums of a row's line that are no entry's budget. */
+function spareSums(row: PlanRow): PlacedSum[] {
+  const budgets = new Set(budgetsIn(row.version.text).values())
+  return sumsOfLine(row).filter((sum) => !budgets.has(sum))
 }
 
 const hasBudget = (row: PlanRow | undefined, { sum }: PlacedSum): boolean =>
@@ -23,26 +26,33 @@ const hasBudget = (row: PlanRow | undefined, { sum }: PlacedSum): boolean =>
 const wasBudget = ({ base, ours, theirs }: Wanted, sum: PlacedSum): boolean =>
   [base, ours, theirs].some((row) => hasBudget(row, sum))
 
-/** The costs that a version shows in addition to a row's own sum. An unlabelled one may stand twice: 40 at $22, $880 in all. */
-const costsBeside = (row: PlanRow): PlacedSum[] =>
-  spareSums(row).filter(
-    (sum) => isCostIn(row.version, sum) && (budgetOf(row)?.isLabelled || !hasBudget(row, sum)),
-  )
+/** The costs that a version shows in addition to a row's own. That may be a repeat of its budget: 40 at $22, $880 in all. */
+function costsBeside(row: PlanRow): PlacedSum[] {
+  const own = budgetOf(row)
+  const mayBeRepeat = own !== undefined && !own.isLabelled && !isCostIn(row.version, own)
+  return spareSums(row).filter((sum) => isCostIn(row.version, sum) && !(mayBeRepeat && hasBudget(row, sum)))
+}
 
-/** The sums that a row's label overrules, apart from those that a member saw counted beside her row. */
+/** The sums that a row's budget overrules, apart from those that a member saw counted beside her row. */
 function overruledSums({ models }: Merge, wanted: Wanted, row: PlanRow): PlacedSum[] {
   const { version, block, entry } = row
-  const label = sumsOfBlock(version.text, block).length > 1 ? budgetOf(row) : undefined
+  const own = sumsOfLine(row).length > 1 ? budgetOf(row) : undefined
   const seen = [wanted.ours, wanted.theirs].flatMap((one) => (one && models.includes(one.version) ? one : []))
-  if (!entry || !label?.isLabelled || seen.length === 0) return []
+  if (!entry || !own || seen.length === 0) return []
   const sentence = sentenceAround(blockIn(version).get(block)?.text ?? '', quoteSpan(entry))
+  const isOverruled = (one: PlacedSum): boolean => {
+    if (one.sum.block !== block) return wasBudget(wanted, one)
+    if (own.sum.block !== block) return overlap(one.words, sentence)
+    return (
+      !!own.isLabelled &&
+      overlap(one.words, wasBudget(wanted, one) ? sentence : { start: entry.start, end: own.words.start })
+    )
+  }
   const costs = seen.flatMap(costsBeside)
   return spareSums(row).filter(
     (one) =>
-      overlap(
-        one.words,
-        wasBudget(wanted, one) ? sentence : { start: entry.start, end: label.words.start },
-      ) && !costs.some(({ sum }) => sum.quote === one.sum.quote || sum.title === one.sum.title),
+      isOverruled(one) &&
+      !costs.some(({ sum }) => sum.quote === one.sum.quote || sum.title === one.sum.title),
   )
 }
 

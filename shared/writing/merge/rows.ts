@@ -31,7 +31,7 @@ export const fieldsOf = ({ kind }: PlanRow): readonly FieldName[] =>
 /** Whether a sum neither counts nor adds up other lines: it is left out, overruled by a label, or the rate or a part of another. */
 export function isAside(own: PlacedSum): boolean {
   if (own.role !== 'subtotal') return own.role === 'leftOut'
-  const [first, ...others] = own.line.sums.filter(({ sum }) => sum.block === own.sum.block)
+  const [first, ...others] = own.line.sums
   const isOverruled = first?.sum === own.sum && others.filter(({ isLabelled }) => isLabelled).length === 1
   return isTotalOfLines(own) ? isOverruled : others.length > 0
 }

@@ -160,16 +160,19 @@ test('a contested decision about a deleted sum leaves its neighbour alone', () =
 })
 
 const work = (text: string): string => `## 一、主要工作\n${text}`
+const withCell = (may: string): string =>
+  `## 一、月程安排${tableOf('时间|工作|经费', `5月|${may}`, '9月|看望退休教师|')}`
 const WITH_PARTS = schedule('举办合唱比赛，共900元（服装600元、伴奏300元）')
 const WITH_RESULT = '## Calendar\nMay\n1. Print the choir folders, 30 at $6 each, $180 in all.'
 
-/** A new budget cannot replace these sums where they stand, so it overrules them in a label. */
+/** These tasks have two sums, at the latest when a new budget overrules the old one in a label. */
 const OVERRULED = [
   ...[
     work('5月举办合唱比赛，每人150元。'),
     work('5月举办合唱比赛，每队200元，由各年级组队。'),
     work('5月举办合唱比赛，教师每人60元，家属每人40元，地点另定。'),
     WITH_PARTS,
+    withCell('举办合唱比赛，费用900元|900元'),
   ].map((text) => ({
     text,
     id: '合唱',
@@ -262,4 +265,30 @@ test('dropping a task clashes with making it a cost, also if its sum was in a la
   const { result, mine = result, faults } = judgeMerge(base, ours, theirs)
   expect([result, mine].map(counted)).toEqual([{}, { 合唱: '853' }])
   expect(faults).toEqual([])
+})
+
+test('a sum that a rename moved to its cell does not count beside a colleague’s label', () => {
+  const text = withCell('举办合唱比赛，共900元（服装600元、伴奏300元）|')
+  const { base, ours, theirs } = apart(
+    text,
+    [rename('合唱', '联欢会')],
+    [budget('合唱', '853元'), makeCost('合唱')],
+  )
+  const { result, faults } = judgeMerge(base, ours, theirs)
+  expect({ sums: counted(result), faults }).toEqual({ sums: { 合唱: '853' }, faults: [] })
+})
+
+test('the parts of a task’s budget do not become costs with it', () => {
+  const text = schedule('合唱比赛，共900元（服装费600元，伴奏费300元）')
+  expect(counted(apart(text, [makeCost('合唱')], []).theirs)).toEqual({ 合唱: '900' })
+})
+
+test('labels at two places of a sentence do not cut a second row from it', () => {
+  const { base, ours, theirs } = apart(
+    work('10月安排合唱队集训，每人每天最高40元，为期3天。'),
+    [makeCost('合唱'), rename('合唱', '伙食补贴')],
+    [{ id: '合唱', type: 'set', field: 'owners', words: '马超', value: '马超' }],
+  )
+  const { result, faults } = judgeMerge(base, ours, theirs)
+  expect({ items: result.text.plan.monthly, faults }).toEqual({ items: [], faults: [] })
 })
