@@ -10,7 +10,7 @@ export const isVerdictKey = (key: string): boolean => key.startsWith(PREFIX)
 
 export const isSumVerdictKey = (key: string): boolean => isVerdictKey(key) && isSumKey(key)
 
-/** Such a verdict only accompanies an edit of words, so it is not counted or listed as one. */
+/** Such a verdict only accompanies an edit of words, so it is not listed as one. */
 export const isRenamedVerdictKey = (key: string): boolean =>
   isVerdictKey(key) && isRenamedKey(key.slice(PREFIX.length))
 

@@ -28,7 +28,7 @@ test('[L7] both writers see a conflict until one chooses a version', async () =>
   await phone.sync.says(/待同步 4 处/u)
   await phone.goOnline()
 
-  await phone.conflicts.summary('已合并您的 1 处修改，3 处需要确认').tap()
+  await phone.conflicts.summary('已合并您的修改，3 处需要确认').tap()
   const card = phone.conflicts.card('20家')
   await expect
     .poll(() => card.labels.allInnerTexts())
@@ -56,7 +56,7 @@ test('[L7] both writers see a conflict until one chooses a version', async () =>
   await keep.waitFor()
   await expectAccessible(desk)
   await keep.press('Enter')
-  await phone.shows(/^已合并您的 1 处修改$/u)
+  await phone.shows(/^已合并您的修改$/u)
   for (const device of [desk, phone]) {
     await expectLine(device, '发展会员400人。')
     await expect.poll(() => device.conflicts.markers.count()).toBe(0)

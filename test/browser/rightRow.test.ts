@@ -95,7 +95,7 @@ test('work that is shared out offline and in a spreadsheet is adopted with each 
   await laptop.goOnline()
   await expect.poll(() => desk.editor.lines()).toContain('合计1600元')
   await phone.goOnline()
-  await phone.conflicts.summary('1 处需要确认').tap()
+  await phone.conflicts.summary('已合并您的修改，1 处需要确认').tap()
   const card = phone.conflicts.card('健康体检')
   await expect.poll(() => card.root.innerText()).toMatch(/8,?000.*9,?600/su)
   await card.button('采用').tap()

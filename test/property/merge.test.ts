@@ -97,10 +97,7 @@ test.each([297, 20261698, 20261929])(
 test.each<[string, Merge]>([
   ['Yjs alone', plainYjs],
   ['a merge that hides its conflicts', (...docs) => ({ ...threeWay(...docs), conflicts: [] })],
-  [
-    'a merge that drops our edits',
-    (_base, _ours, theirs) => ({ doc: fork(2, theirs), conflicts: [], merged: 0 }),
-  ],
+  ['a merge that drops our edits', (_base, _ours, theirs) => ({ doc: fork(2, theirs), conflicts: [] })],
 ])('the oracle rejects %s', (_, merge) => {
   const seeds = Array.from({ length: 50 }, (_none, index) => index + 1)
   expect(seeds.some((seed) => runHistory(seed, merge).failure !== null)).toBe(true)

@@ -38,15 +38,15 @@ export function MergeReview({
 
   const shown = conflicts.filter(({ block }) => opened?.block === undefined || block === opened.block)
   if (opened !== null && shown.length === 0) setOpened(null)
-  const merged = summary?.merged ?? 0
+  const hasMerged = Boolean(summary?.merged)
   const undecided = conflicts.filter(({ id }) => summary?.conflicts.includes(id) === true).length
-  const line = words.summary(merged, undecided)
+  const line = words.summary(hasMerged, undecided)
   // On a phone, focusing the text would open the keyboard.
   const textElement = (): HTMLElement | null =>
     matchMedia('(pointer: coarse)').matches ? null : (editor?.view.dom ?? null)
   return (
     <>
-      {merged + undecided > 0 && (
+      {(hasMerged || undecided > 0) && (
         <div className="plan-banner plan-imported merge-summary" data-undecided={undecided > 0}>
           <span role="status">
             {undecided === 0 ? (

@@ -1,8 +1,10 @@
 import * as Y from 'yjs'
 import type { PlanEventBody } from '#shared/record/events.ts'
 import { type Conflict, MAX_CLIENTS } from '#shared/text/merge/merging/conflict.ts'
+import { changedKeys, sameList, sameNode } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
+import { isVerdictKey } from '#shared/text/verdicts.ts'
 import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { itemsSince, type Written } from '../yjs/structStore.ts'
 import { lastReading } from './lastReading.ts'
@@ -10,8 +12,8 @@ import { lastReading } from './lastReading.ts'
 export type MergedBacklog = {
   /** The edits that turn the Yjs result into the merge result; null when they are the same. */
   repair: Uint8Array | null
-  /** How many of our edits took effect. */
-  merged: number
+  /** Whether any of our edits took effect. */
+  hasMerged: boolean
   conflicts: PlanEventBody[]
 }
 
@@ -26,7 +28,12 @@ export function mergeBacklog(
   const baseClocks = Y.decodeStateVector(Y.encodeStateVector(base))
   for (const update of updates) Y.applyUpdate(base, update)
   const known = lastReading.get(ours)?.()
-  const { tree, conflicts, merged } = mergePlans(baseTree, readTree(ours), readTree(base), known)
+  const theirs = readTree(base)
+  const { tree, conflicts } = mergePlans(baseTree, readTree(ours), theirs, known)
+  // A conflict may store verdicts for its other choice, which are no merged edit.
+  const hasMerged =
+    !sameList(tree.body, theirs.body, sameNode) ||
+    changedKeys(tree.front, theirs.front).some((key) => conflicts.length === 0 || !isVerdictKey(key))
   const written = conflicts.length === 0 ? [] : itemsSince(base, baseClocks)
 
   // With our edits too, the document is what Yjs alone would give.
@@ -37,7 +44,7 @@ export function mergeBacklog(
   base.transact(() => writeTree(base, tree))
   return {
     repair: repairs.length === 0 ? null : Y.mergeUpdates(repairs),
-    merged,
+    hasMerged,
     conflicts: conflicts.map((conflict) => ({
       kind: 'conflict-opened',
       conflict: { ...conflict, clients: writersOf(conflict, written) },

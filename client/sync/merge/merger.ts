@@ -72,13 +72,13 @@ function merge(replica: Replica, fetched: Fetched): Received {
   if (base === null) return replica.applyFetched(fetched)
 
   const isDeletedByThem = deletionsSince(base, fetched)
-  const { repair, merged, conflicts } = mergeBacklog(base, doc, fetched.updates, replica.repairClient)
+  const { repair, hasMerged, conflicts } = mergeBacklog(base, doc, fetched.updates, replica.repairClient)
   const added = fetched.updates.map((update) => settledRow(update))
   if (repair !== null)
     added.push({ key: newId(), update: repair, pending: true, places: [], exclusive: true })
   const events = conflicts.map((body) => ({ id: EventId.parse(newId()), body }))
-  const isWorthTelling = events.length > 0 || (fetched.wasOffline && merged > 0)
+  const isWorthTelling = events.length > 0 || (fetched.wasOffline && hasMerged)
   doc.once('beforeTransaction', ({ meta }) => meta.set(DELETED_BY_THEM, isDeletedByThem))
-  replica.applyMerge(added, isWorthTelling ? addMerge(copy.report, merged, events) : copy.report)
+  replica.applyMerge(added, isWorthTelling ? addMerge(copy.report, hasMerged, events) : copy.report)
   return repair === null ? 'applied' : 'repaired'
 }

@@ -2,7 +2,7 @@ import type { EventId } from '#shared/plan/ids.ts'
 import type { ProposedEvent } from '#shared/record/events.ts'
 import { resultOf } from './idb.ts'
 
-/** How many of this person's edits a merge applied, and the conflicts that it opened. */
+/** The conflicts that a merge opened. `merged` is above 0 if it applied any of this person's edits; 0.7 stored a count there. */
 export type MergeSummary = { merged: number; conflicts: readonly EventId[] }
 
 /** What merges leave to be done. It is stored in the transaction that stores the merged text. */
@@ -25,13 +25,16 @@ export function writeReport(tx: IDBTransaction, report: MergeReport): void {
   tx.objectStore('meta').put(report, KEY)
 }
 
-/** Adds a merge to a report. A retry merges the same edits again, so their count is replaced. */
+/** Adds a merge to a report. A retry merges the same edits again, so `merged` is replaced. */
 export const addMerge = (
   report: MergeReport,
-  merged: number,
+  hasMerged: boolean,
   events: readonly ProposedEvent[],
 ): MergeReport => ({
-  summary: { merged, conflicts: [...(report.summary?.conflicts ?? []), ...events.map(({ id }) => id)] },
+  summary: {
+    merged: Number(hasMerged),
+    conflicts: [...(report.summary?.conflicts ?? []), ...events.map(({ id }) => id)],
+  },
   events: [...report.events, ...events],
 })
 

@@ -117,7 +117,7 @@ export function applyToPlan(
   const renames = renamesOf(changes)
   const base = withOwnVerdicts(known?.base ?? today)
   const ours = withOwnVerdicts(known?.ours ?? versioner.read(written), renames)
-  const report = { conflicts: [], merged: 0, tree: written }
+  const report = { conflicts: [], tree: written }
   const force = (): Tree =>
     new RowMerge(versioner, { base, ours: today, theirs: ours }, [today]).run(report).tree
   const mergeWords = (): Report & { tree: Tree } => {

@@ -5,15 +5,7 @@
 import type { Verdicts } from '#shared/plan/verdicts.ts'
 import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import {
-  mapVersions,
-  sameList,
-  sameNode,
-  sameValue,
-  type Side,
-  SIDES,
-  type Versions,
-} from '#shared/text/merge/node.ts'
+import { mapVersions, sameValue, type Side, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { blockConflict, contestsOf } from './choices.ts'
 import { canReplay, coverOf, hasTableEdits, isNewProse, isRight, keepsRemarks } from './covers.ts'
@@ -178,19 +170,11 @@ export class RowMerge {
         ...subjects.keys(),
         ...decisions,
       ]
-      const written = disputes.filter(
-        (one) => isReplayed(one) && one.rows.every((row) => row.contested.length === 0),
-      )
-      // The words may have merged an edit that is now a conflict.
-      const isWithheld =
-        conflicts.length > 0 && sameList(version.tree.body, versions.theirs.tree.body, sameNode)
-      const count = isWithheld ? 0 : Math.max(first.merged - subjects.size, result.merged + written.length)
       return {
         tree: versioner.apply(version, { steps: [], verdicts }).tree,
         conflicts,
         subjects,
         isReplayed: mayBeSettled || disputes.some(isReplayed),
-        merged: count,
       }
     }
   }

@@ -21,15 +21,14 @@ export type Merge = (base: Y.Doc, ours: Y.Doc, theirs: Y.Doc) => Report & { doc:
 export const plainYjs: Merge = (_base, ours, theirs) => ({
   doc: fork(ours.clientID, ours, theirs),
   conflicts: [],
-  merged: 0,
 })
 
 /** What a returning client does: take the server's updates, then write the repair. */
 export const threeWay: Merge = (base, ours, theirs) => {
-  const { tree, conflicts, merged } = mergePlans(readTree(base), readTree(ours), readTree(theirs))
+  const { tree, conflicts } = mergePlans(readTree(base), readTree(ours), readTree(theirs))
   const doc = fork(ours.clientID, ours, theirs)
   writeTree(doc, tree)
-  return { doc, conflicts, merged }
+  return { doc, conflicts }
 }
 
 /** Writes the changes unless something is in their way. */

@@ -68,7 +68,7 @@ const intoTable: Edit = (editor) => {
 
 describe('conflicts', () => {
   test('show whole figures in context, and the other edits in the block still merge', () => {
-    const { doc, conflicts, merged } = merge(
+    const { doc, conflicts } = merge(
       replace('20家', '25家'),
       all(replace('20家', '30家'), replace('300', '500')),
     )
@@ -76,7 +76,6 @@ describe('conflicts', () => {
       { kind: 'text', base: '20家', theirs: '25家', ours: '30家', before: '新建工会组织' },
     ])
     expect(shown(doc).textContent).toContain('25家，发展会员500人')
-    expect(merged).toBe(1)
   })
 
   test('in one block are decided separately, even after it was split and moved', () => {

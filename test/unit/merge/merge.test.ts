@@ -98,10 +98,9 @@ describe('independent edits merge as if made in turn, whoever is first', () => {
     ['a cell in a moved table', replace('王强', '赵敏'), moveBefore('时间', '加强')],
     ['merged cells and a column', addColumn('时间', '地点'), mergeCells],
   ])('%s', (_, one, other) => {
-    for (const { doc, conflicts, merged } of [merge(one, other), merge(other, one)]) {
+    for (const { doc, conflicts } of [merge(one, other), merge(other, one)]) {
       expect(outline(doc)).toEqual(sequential(one, other))
       expect(conflicts).toEqual([])
-      expect(merged).toBeGreaterThan(0)
     }
   })
 })

@@ -1,5 +1,6 @@
 /** Whether a sum counts follows its own row through a merge, and never passes to a neighbour's sum. */
 import { expect, test } from 'vitest'
+import * as Y from 'yjs'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { write } from '#shared/writing/write.ts'
@@ -9,7 +10,7 @@ import { entryWith, planOf, tableOf } from '../../harness/operations.ts'
 import { baseOf } from '../../harness/rows/base.ts'
 import { judgeMerge } from '../../harness/rows/judge.ts'
 import { type Edit, edited, startOf, type Version } from '../../harness/rows/member.ts'
-import { chooseMine, mergeOnReturn } from '../../harness/rows/product.ts'
+import { chooseMine, mergeOnReturn, mergeUpdate } from '../../harness/rows/product.ts'
 import { viewOf } from '../../harness/rows/view.ts'
 
 const budget = (id: string, words: string): Edit => ({
@@ -291,4 +292,19 @@ test('labels at two places of a sentence do not cut a second row from it', () =>
   )
   const { result, faults } = judgeMerge(base, ours, theirs)
   expect({ items: result.text.plan.monthly, faults }).toEqual({ items: [], faults: [] })
+})
+
+test.each([
+  ['another row’s budget', budget('春游', '500元'), budget('慰问', '900元'), true],
+  ['a decision alone', budget('春游', '500元'), makeCost('慰问'), true],
+  ['the same budget', budget('春游', '500元'), budget('春游', '500元'), false],
+  ['a contested budget', budget('春游', '500元'), budget('春游', '900元'), false],
+  ['a contested deletion', budget('办公费', '600元'), { id: '办公费', type: 'delete' } as const, false],
+])('a device says that it merged only if an edit took effect: %s', (_name, first, second, hasMerged) => {
+  const text =
+    '计划\n一、月度安排\n四月份：\n1、组织春游\n2、慰问职工，每人80元\n二、经费预算\n1、办公费500元\n2、报刊费800元'
+  const { base, ours, theirs } = apart(text, [first], [second])
+  expect(mergeUpdate(fork(99, base.doc), ours.doc, Y.encodeStateAsUpdate(theirs.doc)).hasMerged).toBe(
+    hasMerged,
+  )
 })

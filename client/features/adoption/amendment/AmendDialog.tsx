@@ -54,12 +54,11 @@ export function LateEdits({ mayCarry, session }: PlanProps & { mayCarry: boolean
     ({ reason }) => reason === 'plan-frozen',
   )
   const task = useTask()
-  const count = work.flatMap(({ edits }) => edits).length
-  if (count === 0) return null
+  if (work.every(({ edits }) => edits.length === 0)) return null
 
   return (
     <div className="plan-banner">
-      <span role="status">{words.kept(count)}</span>
+      <span role="status">{words.kept}</span>
       {mayCarry && (
         <Button disabled={task.isRunning} onClick={() => task.run(() => amend(me, session, work))}>
           {words.carry}

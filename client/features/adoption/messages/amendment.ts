@@ -11,13 +11,13 @@ export const amendmentWords = messages({
     redline: '修订对照',
     whole: '显示全文',
     unchanged: '与原稿相比还没有改动。',
-    kept: (count: number) => `您有 ${count} 处修改没赶上表决，可以带入修订稿。`,
+    kept: '您有修改没赶上表决，可以带入修订稿。',
     carry: '带入修订稿',
   },
   'zh-Hant': {
     startBody: '將以通過稿為底稿新增一份修訂稿。修訂稿表決通過之前，仍以目前的通過稿為準。',
     unchanged: '與原稿相比還沒有變動。',
-    kept: (count) => `您有 ${count} 處修改未趕上表決，可以帶入修訂稿。`,
+    kept: '您有修改未趕上表決，可以帶入修訂稿。',
   },
   en: {
     start: 'Amend',
@@ -28,7 +28,7 @@ export const amendmentWords = messages({
     redline: 'Changes to the original',
     whole: 'Show the whole text',
     unchanged: 'Nothing has changed yet.',
-    kept: (count) => `${count} of your edits missed the vote. You can carry them into an amendment.`,
+    kept: 'Some of your edits missed the vote. You can carry them into an amendment.',
     carry: 'Carry into an amendment',
   },
 })

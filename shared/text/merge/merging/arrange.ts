@@ -111,7 +111,7 @@ export function arrange(
   const isVoid = (key: string): boolean =>
     index.theirs.has(key) && wasMoved(key, 'ours') && !sameMonth(index.ours.get(key)?.node, nodes.get(key))
   orders.ours = orders.ours.filter((key) => !isVoid(key))
-  const { keys, contested, moved } = mergeOrder(orders, {
+  const { keys, contested } = mergeOrder(orders, {
     wasMoved,
     isHeading: (key) => nodes.get(key)?.type === NODES.heading,
     continues: (previous, key) => sameMonth(nodes.get(previous), nodes.get(key)),
@@ -120,5 +120,5 @@ export function arrange(
     const node = nodes.get(key)
     return node === undefined ? [] : [{ key, node }, ...(tails.get(key) ?? []).flatMap(withTail)]
   }
-  return { blocks: fitNeighbours(keys.flatMap(withTail), lines, index), contested, moved }
+  return { blocks: fitNeighbours(keys.flatMap(withTail), lines, index), contested }
 }

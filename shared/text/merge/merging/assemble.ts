@@ -1,6 +1,6 @@
 /** Gives merged text its block types, attributes and children. */
 import { NODES } from '../../schema.ts'
-import { copyValues, isReshaped, mergeShape } from '../attributes.ts'
+import { copyValues, mergeShape } from '../attributes.ts'
 import type { Merged } from '../matching/clusters.ts'
 import { createConflict, describeValue, type Report } from './conflict.ts'
 import type { Script } from './hunks.ts'
@@ -23,7 +23,6 @@ export function mergeNode(
     const details = { kind: 'attribute', field, ...mapVersions(values, describeValue) } as const
     report.conflicts.push(createConflict(details, [node], [{ ...node, ...alternative }]))
   }
-  if (isReshaped({ ...nodes.theirs, children }, node)) report.merged++
   return node
 }
 

@@ -132,7 +132,7 @@ function positionConflict(
   return conflict
 }
 
-type ClusterMerge = { outcomes: Outcome[]; found: [Conflict, Cluster][]; merged: number }
+type ClusterMerge = { outcomes: Outcome[]; found: [Conflict, Cluster][] }
 
 /** Merges each cluster. If a word fails the count, it starts again with the word's blocks as one conflict. */
 function mergeClusters(
@@ -141,7 +141,7 @@ function mergeClusters(
   groups: readonly Line[][] = [],
 ): ClusterMerge {
   const misaligned = new Set(groups.flat())
-  const report: Report = { conflicts: [], merged: 0 }
+  const report: Report = { conflicts: [] }
   const merge = (cluster: Cluster): Merged[] => {
     if (cluster.base.some((line) => misaligned.has(line))) return keepTheirs(cluster, report)
     const [[ours], [theirs]] = [cluster.ours, cluster.theirs]
@@ -159,9 +159,7 @@ function mergeClusters(
   const more = findMisaligned(outcomes, report.conflicts).filter((group) =>
     group.some((line) => !misaligned.has(line)),
   )
-  return more.length > 0
-    ? mergeClusters(lines, duplicates, [...groups, ...more])
-    : { outcomes, found, merged: report.merged }
+  return more.length > 0 ? mergeClusters(lines, duplicates, [...groups, ...more]) : { outcomes, found }
 }
 
 export function mergeBlocks(nodes: Versions<readonly Node[]>, report: Report): readonly Node[] {
@@ -169,8 +167,8 @@ export function mergeBlocks(nodes: Versions<readonly Node[]>, report: Report): r
   const lines = alignVersions(nodes)
   const duplicates = findDuplicates(lines)
   for (const [ours, theirs] of duplicates) ours.key = theirs.key
-  const { outcomes, found, merged } = mergeClusters(lines, duplicates)
-  const { blocks, contested, moved } = arrange(lines, outcomes)
+  const { outcomes, found } = mergeClusters(lines, duplicates)
+  const { blocks, contested } = arrange(lines, outcomes)
   const result = new Map(blocks.map(({ key, node }) => [key, node]))
   for (const [conflict, cluster] of found) {
     const side = cluster.ours.length > 0 ? 'ours' : 'theirs'
@@ -179,6 +177,5 @@ export function mergeBlocks(nodes: Versions<readonly Node[]>, report: Report): r
     report.conflicts.push(conflict)
   }
   for (const keys of contested) report.conflicts.push(positionConflict(keys, lines, result))
-  report.merged += merged + moved.length
   return nodesOf(blocks)
 }

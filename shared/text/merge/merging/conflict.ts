@@ -34,8 +34,8 @@ export const Conflict = z.object({
 })
 export type Conflict = z.infer<typeof Conflict>
 
-/** What a merge accumulates: its conflicts, and how many of our changes took effect. */
-export type Report = { conflicts: Conflict[]; merged: number }
+/** What a merge accumulates. */
+export type Report = { conflicts: Conflict[] }
 
 export const blockOf = (node: Node | undefined): BlockId | null =>
   BlockId.safeParse(node && idsOf(node)[0]).data ?? null

@@ -134,7 +134,6 @@ export function mergeFields(
       const differs = values.ours !== values.base && values.ours !== values.theirs
       const isContested = differs && values.theirs !== values.base
       if (isContested) contests.push({ id, field, fields, clause })
-      else if (differs) report.merged += 1
       next = mapVersions(next, (node) =>
         withField(node, field, fields[differs && !isContested ? 'ours' : 'theirs'], clause),
       )

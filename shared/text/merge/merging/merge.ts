@@ -1,12 +1,11 @@
 import { NODES } from '../../schema.ts'
-import { isRenamedVerdictKey } from '../../verdicts.ts'
 import { mergeValues } from '../attributes.ts'
 import { mergeBlocks } from './blocks.ts'
 import { type Conflict, createConflict, describeValue, type Report } from './conflict.ts'
 import { joinListConflicts } from './listConflicts.ts'
 import { mergeNumbered } from './listNumbers.ts'
 import { mergeFields } from './fields.ts'
-import { type Attrs, changedKeys, createNode, mapVersions, textOf, type Versions } from '../node.ts'
+import { type Attrs, createNode, mapVersions, textOf, type Versions } from '../node.ts'
 import { rebaseSubstitutions } from './rebase.ts'
 import type { Tree } from '../tree.ts'
 
@@ -24,15 +23,12 @@ export type MergedWords = Report & { tree: Tree; bodies: Versions<Tree['body']> 
 export function mergeTrees(base: Tree, ours: Tree, theirs: Tree): MergedWords {
   const fronts = mapVersions({ base, ours, theirs }, ({ front }) => front)
   const { values: front, contested } = mergeValues(fronts)
-  const { bodies, merged } = rebaseSubstitutions(mapVersions({ base, ours, theirs }, ({ body }) => body))
-  const report = {
-    conflicts: contested.map((field) => frontConflict(field, fronts)),
-    merged: merged + changedKeys(theirs.front, front).filter((key) => !isRenamedVerdictKey(key)).length,
-  }
+  const bodies = rebaseSubstitutions(mapVersions({ base, ours, theirs }, ({ body }) => body))
+  const report = { conflicts: contested.map((field) => frontConflict(field, fronts)) }
   const body = mergeFields(bodies, report, (rebased) =>
     mergeNumbered(rebased, (numbered) => mergeBlocks(numbered, report)),
   )
-  return { ...report, conflicts: joinListConflicts(report.conflicts, body), tree: { front, body }, bodies }
+  return { conflicts: joinListConflicts(report.conflicts, body), tree: { front, body }, bodies }
 }
 
 /** The same for one sentence. */

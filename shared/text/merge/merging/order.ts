@@ -15,8 +15,6 @@ export type Order = {
   keys: string[]
   /** Runs of keys that we moved in vain. */
   contested: string[][]
-  /** Our other moves, except those that `wasMoved` reported. */
-  moved: string[][]
 }
 
 /** Keys that one side moved together, and the key now before them. */
@@ -135,6 +133,5 @@ export function mergeOrder(versions: Versions<readonly string[]>, hints: OrderHi
       sameList(other.keys, move.keys)
     )
   })
-  const plain = ours.filter((move) => !contested.includes(move) && size(at(move.keys, 0), 'ours') > 0)
-  return { keys, contested: contested.map((move) => move.keys), moved: plain.map((move) => move.keys) }
+  return { keys, contested: contested.map((move) => move.keys) }
 }

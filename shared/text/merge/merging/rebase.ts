@@ -112,14 +112,13 @@ function spliceAll(nodes: Body, splices: ReadonlyMap<Node, Splice[]>): Body {
   )
 }
 
-function rebase(bodies: Versions<Body>, side: Side): { bodies: Versions<Body>; count: number } {
+function rebase(bodies: Versions<Body>, side: Side): Versions<Body> {
   const other = opposite(side)
   const base = textBlocks(bodies.base)
   const substitutions = findSubstitutions(base, textBlocks(bodies[side]))
-  if (substitutions.length === 0) return { bodies, count: 0 }
+  if (substitutions.length === 0) return bodies
   const fates = new Fates(base, textBlocks(bodies[other]))
   const [inBase, inOther] = [new Map<Node, Splice[]>(), new Map<Node, Splice[]>()]
-  let count = 0
   for (const substitution of substitutions) {
     for (const change of substitution.changes) {
       const place = fates.locate(substitution, change)
@@ -135,21 +134,9 @@ function rebase(bodies: Versions<Body>, side: Side): { bodies: Versions<Body>; c
       addTo(inBase, change.base, splice(change.offset))
       if (place === 'gone') continue
       addTo(inOther, place.node, splice(place.offset))
-      count++
     }
   }
-  return {
-    bodies: { ...bodies, base: spliceAll(bodies.base, inBase), [other]: spliceAll(bodies[other], inOther) },
-    count,
-  }
+  return { ...bodies, base: spliceAll(bodies.base, inBase), [other]: spliceAll(bodies[other], inOther) }
 }
 
-/** `merged` counts our replacements, which no longer show as changes. */
-export function rebaseSubstitutions(bodies: Versions<Body>): { bodies: Versions<Body>; merged: number } {
-  let result = { bodies, merged: 0 }
-  for (const side of SIDES) {
-    const { bodies: rebased, count } = rebase(result.bodies, side)
-    result = { bodies: rebased, merged: side === 'ours' ? count : 0 }
-  }
-  return result
-}
+export const rebaseSubstitutions = (bodies: Versions<Body>): Versions<Body> => SIDES.reduce(rebase, bodies)

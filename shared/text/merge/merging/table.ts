@@ -52,7 +52,7 @@ function pairCells(from: readonly Cell[], to: readonly Cell[]): Map<Cell, Cell |
 }
 
 class TableMerge {
-  readonly report: Report = { conflicts: [], merged: 0 }
+  readonly report: Report = { conflicts: [] }
   private readonly table: Node
   private readonly grids: Versions<Grid>
   private readonly originals: Map<Cell, Cell | undefined>
@@ -98,12 +98,8 @@ class TableMerge {
         (cell) => this.isEdited(cell) && this.isRemoved(cell, axis, deleter),
       )
       if (isContested) this.contested.push({ axis, key })
-      else if (deleter === 'ours') this.report.merged++
       if (!isContested || deleter === 'theirs') dropped.add(key)
     }
-    this.report.merged += this.grids.ours[axis].filter(
-      ({ key }) => !trackOf(this.grids.base, axis, key),
-    ).length
     return this.order(axis, (key) => !dropped.has(key))
   }
 
@@ -213,12 +209,9 @@ export function mergeTable(
   mergeBlocks: MergeBlocks,
   report: Report,
 ): readonly Node[] {
+  if (sameNode(tables.base, tables.theirs)) return tables.ours.children
   const merge = new TableMerge(tables)
   const rows = merge.run(mergeBlocks)
-  if (sameNode(tables.base, tables.theirs)) {
-    report.merged += merge.report.merged
-    return tables.ours.children
-  }
   if (rows === null) {
     report.conflicts.push(
       createConflict({ kind: 'table', ...mapVersions(tables, textOf) }, [tables.theirs], [tables.ours]),
@@ -226,6 +219,5 @@ export function mergeTable(
     return tables.theirs.children
   }
   pushAll(report.conflicts, merge.report.conflicts)
-  report.merged += merge.report.merged
   return rows
 }

@@ -174,11 +174,7 @@ function mergeHunks(cluster: Cluster, mergeChildren: MergeChildren): (Report & {
     if (blocks?.some(({ node }) => isImage(node) && node.runs.length > 0)) return null
     return blocks === null || inventsToken(cluster, blocks) ? null : blocks
   }
-  const report: Report = {
-    conflicts: [],
-    merged: script.hunks.ours.filter((hunk) => !contested.has(hunk)).length,
-  }
-
+  const report: Report = { conflicts: [] }
   const blocks = build(accepted, report)
   if (blocks === null) return null
   for (const group of groups) {
@@ -186,7 +182,7 @@ function mergeHunks(cluster: Cluster, mergeChildren: MergeChildren): (Report & {
       ...accepted.filter((hunk) => !group.includes(hunk)),
       ...group.filter(({ side }) => side === 'ours'),
     ]
-    const alternative = build(chosen, { conflicts: [], merged: 0 })
+    const alternative = build(chosen, { conflicts: [] })
     if (alternative === null) return null
     report.conflicts.push(textConflict(script, group, nodesOf(blocks), nodesOf(alternative)))
   }
@@ -200,7 +196,7 @@ export function clusterConflict(cluster: Cluster): Conflict {
   return createConflict({ kind, ...mapVersions(nodes, describe) }, nodes.theirs, nodes.ours)
 }
 
-export const differs = (a: readonly Merged[], b: readonly Merged[]): boolean =>
+const differs = (a: readonly Merged[], b: readonly Merged[]): boolean =>
   !sameList(nodesOf(a), nodesOf(b), sameContent)
 
 /** Keeps their blocks, and reports ours as one conflict. */
@@ -212,10 +208,7 @@ export function keepTheirs(cluster: Cluster, report: Report): Merged[] {
 export function mergeCluster(cluster: Cluster, mergeChildren: MergeChildren, report: Report): Merged[] {
   if (isUnchanged(cluster, 'ours')) return cluster.theirs
   const hasChildren = cluster.base.some(({ node }) => node.children.length > 0)
-  if (isUnchanged(cluster, 'theirs') && !hasChildren) {
-    if (differs(cluster.base, cluster.ours)) report.merged += createScript(cluster)?.hunks.ours.length || 1
-    return cluster.ours
-  }
+  if (isUnchanged(cluster, 'theirs') && !hasChildren) return cluster.ours
   const result = mergeHunks(cluster, mergeChildren)
   const deletesTable = hasChildren && SIDES.some((side) => cluster[side].length === 0)
   // A text conflict could not show the image.
@@ -226,8 +219,5 @@ export function mergeCluster(cluster: Cluster, mergeChildren: MergeChildren, rep
   if (result === null || hidesImage || (deletesTable && result.conflicts.length > 0))
     return keepTheirs(cluster, report)
   pushAll(report.conflicts, result.conflicts)
-  // Marks and rearranged text are changes without a hunk.
-  report.merged +=
-    result.merged || Number(result.conflicts.length === 0 && differs(cluster.base, cluster.ours))
   return result.blocks
 }
