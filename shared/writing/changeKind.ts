@@ -173,9 +173,13 @@ export function changeKind(copy: WorkingCopy, operation: ToEntry): Refusal | nul
     )
     restoreFields(copy, now, replaced, lost)
   } else if (now && touched.length === 0) dropInherited(copy, now)
+  // Once all of an item block is marked, each part has the fields that follow it, which were the whole item's.
+  const isWholeItem = ({ reading }: Found): boolean => 'task' in reading && reading.source === 'block'
+  const isDivided =
+    kind === 'monthlyItem' && before.some(isWholeItem) && !copy.entriesIn(words.block).some(isWholeItem)
   keepValues(
     copy,
-    before.filter((one) => !isInWords(one)),
+    before.filter((one) => !isInWords(one) && !(isDivided && 'task' in one.reading)),
   )
   return null
 }

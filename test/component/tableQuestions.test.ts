@@ -60,6 +60,29 @@ test('[R5] a heading that may start with a list number, and a missing month, tak
   await table.button(/处待确认/u).waitFor({ state: 'detached' })
 })
 
+test('[R5] a line that names another time is moved, divided or kept in one click', async () => {
+  const { table } = await mountTable(
+    `${SCHEDULE}三月：\n1、5月中旬举办歌会\n2、暑期开办托管班\n3、举办讲座，10月组织登山\n四月：\n1、棋赛`,
+  )
+  await table.row('歌会').text('这项工作列在3月，句中却写了“5月中旬”。').waitFor()
+  await table.row('歌会').answer('移到5月')
+  await table.row('托管班').answer('保持原样')
+  await table.row('讲座').answer('分成两项')
+  await expect.poll(() => table.group('10月').titles()).toEqual(['组织登山'])
+  await table.button(/处待确认/u).waitFor({ state: 'detached' })
+})
+
+test('[R5] one answer settles all empty date cells of a table', async () => {
+  const { table } = await mountTable(
+    '# Plan 2027\n\n|Month|Task|Lead|\n|---|---|---|\n|March|Quiz|Ann|\n||Walk|Raj|\n||Dance|Raj|',
+    { language: 'en' },
+  )
+  expect(await table.row('Walk').answers()).toEqual(['Same as above', 'Date not decided'])
+  expect(await table.row('Dance').answers()).toEqual([])
+  await table.row('Walk').answer('Same as above')
+  await table.button(/to decide/u).waitFor({ state: 'detached' })
+})
+
 test('[R14] one click counts a sum that may be an item’s budget, or leaves it out', async () => {
   const { table } = await mountTable(
     'Plan 2027\n## Schedule\nMarch:\n1. AGM in the hall. Hall hire is £45.\n2. Picnic (Budget: £5 a head)',

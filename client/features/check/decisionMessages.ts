@@ -9,6 +9,8 @@ export const decisionWords = messages({
     asks: {
       doubt: '这个数字是多少？',
       months: '在哪几个月？',
+      'own-time': '句中写的时间和所在的月份不同。',
+      inherited: '空着的时间和前一项相同吗？',
       amount: '金额对吗？',
       undated: '在哪个月？',
       budget: '这笔经费要计入吗？',
@@ -29,6 +31,8 @@ export const decisionWords = messages({
     asks: {
       doubt: 'What is this figure?',
       months: 'In which months?',
+      'own-time': 'Its words name another time than the month it is under.',
+      inherited: 'Does an empty date cell repeat the one above?',
       amount: 'Is the sum right?',
       undated: 'In which month?',
       budget: 'Should its budget be counted?',

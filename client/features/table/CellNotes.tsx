@@ -13,6 +13,7 @@ import type { DataColumn } from './cursor.ts'
 import { tableWords } from './messages.ts'
 import { OfferedOwner } from './ownerOffers/OfferedOwner.tsx'
 import { reviewWords } from './review/messages.ts'
+import { monthQuestionText } from './review/monthAnswers.ts'
 import { answersTo } from './review/rowAnswers.ts'
 import type { RowNotes } from './rowNotes.ts'
 import type { ShownRow } from './rows.ts'
@@ -53,11 +54,12 @@ function Questions({ notes: { questions = [] }, canJudge }: CellNotesProps) {
   return questions.map((question) => {
     const { kind, entry } = question
     const doubt = kind === 'undated' || (kind === 'budget' && !isDoubtful(entry)) ? null : entry.doubt
+    const why = doubt ? reading.why(doubt.reason, doubt.readings) : asks[kind]
     const all = answersTo(question)
     const offered = all.filter(({ isVerdict }) => canJudge || !isVerdict)
     return (
       <small key={kind} className="text-warn task-doubt task-question">
-        <span>{doubt ? reading.why(doubt.reason, doubt.readings) : asks[kind]}</span>
+        <span>{'keeps' in question ? monthQuestionText(question) : why}</span>
         {offered.map(({ label }) => (
           <CellButton key={label} action="answer" data-question={kind} data-label={label}>
             {label}

@@ -6,6 +6,7 @@ import type { Amount } from '#shared/plan/plan.ts'
 import { withoutStruck } from '../reader/text/struck.ts'
 import { type Decision, decisionsOf } from '../table/decisions.ts'
 import type { ReadPlan } from '../table/leftovers.ts'
+import { monthKey } from '../table/monthQuestions.ts'
 import { excessOf, taskTableOf } from '../table/table.ts'
 import type { ProofFinding } from './finding.ts'
 
@@ -50,6 +51,13 @@ export function placesToCheck(
       reason === 'overall' && !isDecided ? block : [],
     ),
   )
+  const timed = new Set(decisions.flatMap(({ kind, block }) => (kind === 'own-time' ? block : [])))
+  const isTimeAsked = ({ kind, block }: Finding): boolean =>
+    (kind === 'month-differs' || kind === 'festival-month') &&
+    (timed.has(block) ||
+      text.plan.monthly.some(
+        (item) => item.block === block && text.front?.verdicts?.[monthKey(item)] === 'right',
+      ))
   const isAsked = ({ kind, block }: Finding): boolean =>
     kind === 'doubt' ? asked.has(block) : kind.startsWith('goal-no-') && offered.has(block)
   const [excess, sum] = [excessOf(table), text.plan.budget?.stated]
@@ -59,7 +67,7 @@ export function placesToCheck(
         ? { kind: 'overspent', block: sum.block, quote: sum.quote, stated: sum.amount, excess }
         : null,
     decisions,
-    findings: withOneYearPerMask(findings).filter((finding) => !isAsked(finding)),
+    findings: withOneYearPerMask(findings).filter((finding) => !isAsked(finding) && !isTimeAsked(finding)),
     proofs: proofs.filter(({ kind, block }) => kind !== 'total' || !totals.has(block)),
   }
 }

@@ -11,7 +11,7 @@ import { langOfBlocks } from '#shared/plan/lang.ts'
 import { mastheadOf } from '#shared/plan/masthead.ts'
 import { type BlockLabel, blockLabels, memoizedBlockLabels } from '#shared/plan/numbering.ts'
 import type { MonthlyItem, Plan, Section } from '#shared/plan/plan.ts'
-import { notesLostDash, withoutRejected } from '#shared/plan/verdicts.ts'
+import { notesLostDash, verdictKey, withoutRejected } from '#shared/plan/verdicts.ts'
 import { type BlockRun, type PlanText, readRun, type SectionCounts } from './blockRun.ts'
 import { droppedIn } from './dropped.ts'
 import { withDates } from './entryDates.ts'
@@ -26,6 +26,7 @@ import { applyPeriod } from './items/applyPeriod.ts'
 import { cellContexts, isSameCellContext } from './items/cells.ts'
 import { EVENT_LINES } from './items/eventTime.ts'
 import { flagAmbiguousMonths } from './items/monthDoubts.ts'
+import { withoutTableNotes } from './items/tableNotes.ts'
 import { withCurrency } from './phrases/amounts.ts'
 import { conventionsOf } from './phrases/conventions.ts'
 import { type BlockContext, type BlockReading, readBlock } from './readBlock.ts'
@@ -141,7 +142,11 @@ function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
     // A summary's dates and figures are results, not commitments.
     ...(front.summary && { goals: [], monthly: [] }),
   }
-  const dated = withDates(plan, text)
+  const all = withDates(plan, text)
+  const isConfirmed = (item: MonthlyItem): boolean =>
+    isEntered(item) || front.verdicts?.[verdictKey(item)] === 'right'
+  const dated =
+    cells.size === 0 ? all : { ...all, monthly: withoutTableNotes(all.monthly, isInTable, isConfirmed) }
   return front.summary ? dated : withSums(dated, text, front.verdicts)
 }
 

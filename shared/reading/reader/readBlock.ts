@@ -308,7 +308,7 @@ function proseItems(
   if (block.kind === 'heading') return headingItems(block, text, context)
   if (context.cell !== null) return itemsInCell(text, context.cell)
   if (/[\t|｜]/u.test(text) && isTotalRow(text)) return []
-  const items = itemsInProse(text, context.stageMonths, context.dateOrder).map((item) =>
+  const items = itemsInProse(text, context.stageMonths, context.dateOrder, context.firstMonth).map((item) =>
     withDay(item, context.day),
   )
   if (items.length === 0 && context.recurrence !== null) return [routineItem(text, context.recurrence)]

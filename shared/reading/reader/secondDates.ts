@@ -25,6 +25,20 @@ const SAYS_WHEN =
 const SCHEDULES =
   /(?:(?:安排|[定放改]|推迟|延期|提前|调整)[在于为到至]|\b(?:(?:set|scheduled|planned) for|(?:moved|postponed) to|(?:takes? place|held) [io]n) )$/iu
 
+const followsScheduling = (text: string, { start }: Span): boolean =>
+  SCHEDULES.test(toSimplified(text.slice(Math.max(0, start - 16), start)))
+
+/** Whether a time says when the work of its sentence is done. An aside, a former date or a name does not. */
+export function saysWhen(text: string, sentence: Span, { start, end }: Span): boolean {
+  const masked = maskOldDates(maskAsides(toSimplified(text.slice(sentence.start, sentence.end))))
+  const at = start - sentence.start
+  return (
+    masked.startsWith(toSimplified(text.slice(start, end)), at) &&
+    (SAYS_WHEN.test(masked.slice(0, at)) || followsScheduling(text, { start, end })) &&
+    text[end] !== '的'
+  )
+}
+
 export function withSecondDates<T extends { goals: Goal[]; monthly: MonthlyItem[] }>(
   text: string,
   reading: T,
@@ -32,16 +46,14 @@ export function withSecondDates<T extends { goals: Goal[]; monthly: MonthlyItem[
 ): T {
   const read = new Set([...reading.goals, ...reading.monthly].flatMap(monthsOf))
   if (read.size === 0) return reading
-  const isScheduled = ({ start }: Span): boolean =>
-    SCHEDULES.test(toSimplified(text.slice(Math.max(0, start - 16), start)))
   const times = timesIn(text, conventions).filter((found, at, all) => {
     const { months, dates } = found.time
     if (!months?.length || dates[0]?.isFestival) return false
     const earlier = all[at - 1]
     const redates =
       earlier !== undefined &&
-      isScheduled(found) &&
-      !isScheduled(earlier) &&
+      followsScheduling(text, found) &&
+      !followsScheduling(text, earlier) &&
       earlier.time.months?.some((month) => read.has(month) && !months.includes(month)) &&
       !/[。；;.]/u.test(text.slice(earlier.end, found.start))
     return redates || !months.some((month) => read.has(month))
@@ -53,13 +65,7 @@ export function withSecondDates<T extends { goals: Goal[]; monthly: MonthlyItem[
   const unread = times.slice(0, MAX_TIMES).flatMap(({ start, end }) => {
     const sentence = sentences.find((one) => start < one.end)
     if (sentence === undefined || fields.some(({ from, to }) => from <= start && start < to)) return []
-    const masked = maskOldDates(maskAsides(toSimplified(text.slice(sentence.start, sentence.end))))
-    const [words, at] = [text.slice(start, end), start - sentence.start]
-    const isDate =
-      masked.startsWith(toSimplified(words), at) &&
-      (SAYS_WHEN.test(masked.slice(0, at)) || isScheduled({ start, end })) &&
-      text[end] !== '的'
-    return isDate ? { ...sentence, words } : []
+    return saysWhen(text, sentence, { start, end }) ? { ...sentence, words: text.slice(start, end) } : []
   })
   const flag = <E extends Entry>(entry: E): E => {
     const isOpen =

@@ -7,6 +7,7 @@ import { type EntryQuestion, entryQuestions } from '../reader/questions.ts'
 import { isDoubtful } from '../reader/sums/entryCost.ts'
 import { withoutStruck } from '../reader/text/struck.ts'
 import { type Leftover, leftoversOf, type ReadPlan } from './leftovers.ts'
+import { type MonthQuestion, monthQuestionsOf } from './monthQuestions.ts'
 import { type TaskRow, type TaskTable, taskTableOf } from './table.ts'
 
 type Place = { block: BlockId; quote: string; start: number }
@@ -17,7 +18,7 @@ type Place = { block: BlockId; quote: string; start: number }
  */
 export type RowQuestion = { row: string } & (
   | EntryQuestion
-  | (Place & { entry: Entry } & ({ kind: 'budget'; sum: LeftOutSum } | { kind: 'other' }))
+  | (Place & { entry: Entry } & ({ kind: 'budget'; sum: LeftOutSum } | { kind: 'other' } | MonthQuestion))
 )
 
 /** `combination` asks whether the costs include the entries' budgets. */
@@ -54,6 +55,7 @@ function sumsByRow({ plan, blocks }: ReadPlan, rows: readonly TaskRow[]): Map<Ta
 /** A reading from prose stands without being confirmed, so only its doubts are asked about. */
 export function rowQuestionsOf(text: ReadPlan, { rows }: TaskTable): RowQuestion[] {
   const sums = sumsByRow(text, rows)
+  const months = monthQuestionsOf(text, rows)
   return rows.flatMap((one): RowQuestion[] => {
     const { entry, key: row } = one
     const sum = sums.get(one)
@@ -61,10 +63,13 @@ export function rowQuestionsOf(text: ReadPlan, { rows }: TaskTable): RowQuestion
     const own = entryQuestions(entry).map((question) => ({ ...question, row }))
     const undated = own.filter(({ kind }) => kind === 'undated')
     const doubts = own.filter(({ kind }) => kind !== 'undated')
-    // The answer about the sum settles a doubt about it too.
-    const hasDoubt = entry.doubt !== null && !(sum && isDoubtful(entry))
+    const month = months.get(one)
+    // The answer about the sum or the time settles a doubt about it too.
+    const asksDate = month?.kind === 'own-time' && entry.doubt?.reason === 'two-dates'
+    const hasDoubt = entry.doubt !== null && !(sum && isDoubtful(entry)) && !asksDate
     return [
       ...(!hasDoubt ? [] : doubts.length > 0 ? doubts : [{ ...place, kind: 'other' as const }]),
+      ...(month ? [{ ...place, ...month }] : []),
       ...undated,
       ...(sum ? [{ ...place, kind: 'budget' as const, sum }] : []),
     ]

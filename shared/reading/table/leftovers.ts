@@ -9,6 +9,7 @@ import { markerLength } from '../reader/items/proseTask.ts'
 import { clausesOf, type Span } from '../reader/text/clauses.ts'
 import { type LiveBlock, withoutStruck } from '../reader/text/struck.ts'
 import { figuresIn } from '../reader/values/figures.ts'
+import { datedHeadings } from './datedHeadings.ts'
 import { lostItems } from './lostItems.ts'
 
 export type ReadPlan = { plan: Plan; blocks: readonly Block[]; front?: Front | undefined }
@@ -139,7 +140,10 @@ export function leftoversOf(text: ReadPlan, asked: ReadonlySet<Sum>): Leftover[]
     }
   }
   const listed = new Set(lines.map(({ block }) => block))
-  for (const passage of front ? lostItems(plan, blocks, front) : [])
+  for (const passage of [
+    ...(front ? lostItems(plan, blocks, front) : []),
+    ...datedHeadings(plan, blocks, front),
+  ])
     if (!listed.has(passage.block)) lines.push(passageLine('lines', passage))
   const { leftOut = [], subtotals = [], stated = null } = plan.budget ?? {}
   for (const sum of leftOut) if (!sum.isDecided && !asked.has(sum)) lines.push(lineOf(sum, passages.get(sum)))

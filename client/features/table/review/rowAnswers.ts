@@ -11,6 +11,7 @@ import { readingWords } from '../../../i18n/readings.ts'
 import { exactWords } from '../../fieldEditor/readingText.ts'
 import { saveEntries } from '../../fieldEditor/saveEntries.ts'
 import { reviewWords } from './messages.ts'
+import { monthAnswers } from './monthAnswers.ts'
 import { isAsWritten, keepAsRead, noteLostDash, writeChoice } from './writeChoice.ts'
 
 /** A row's question, with the months that an undated item can be given and the plan's word for none yet. */
@@ -21,11 +22,12 @@ export type RowAnswer = {
   label: string
   /** It stores a verdict or a correction, which a suggestion cannot carry. */
   isVerdict?: boolean
-} & ({ operation: Operation } | { run: (editor: Editor, anchor: HTMLElement) => void })
+} & ({ operation: Operation | Operation[] } | { run: (editor: Editor, anchor: HTMLElement) => void })
 
 /** The field of the form that settles a question. */
 function fieldOf({ kind, entry }: RowQuestion): FixField | null {
   if (kind === 'budget' || kind === 'amount') return 'amount'
+  if (kind === 'own-time') return 'months'
   const name = DOUBTED[entry.doubt?.reason ?? '']
   if (name === 'due') return 'task' in entry ? 'months' : 'deadline'
   return FIX_FIELDS.find((field) => LABELLED_AS[field] === name) ?? (kind === 'doubt' ? 'figure' : null)
@@ -42,6 +44,8 @@ export function answersTo(question: AskedInRow): RowAnswer[] {
       requestFix(anchor, ref, fieldOf(question))
     },
   })
+  if (question.kind === 'inherited') return monthAnswers(question)
+  if (question.kind === 'own-time') return [...monthAnswers(question), form()]
   if (question.kind === 'other' || (question.kind === 'doubt' && question.choices.length === 0))
     return [{ label: words.asShown, isVerdict: true, run: (editor) => keepAsRead(editor, entry) }, form()]
   if (question.kind === 'undated')

@@ -59,7 +59,8 @@ export function answerInRow(
       if (!answer || !editor || !cell) throw new Refused(messagesNow(reviewWords).changed(row.cells.title))
       // The pressed button goes away, so its cell takes the focus and anchors a form.
       cell.focus({ preventScroll: true })
-      if ('operation' in answer) commit([{ operation: answer.operation, title: row.cells.title }])
+      if ('operation' in answer)
+        commit([answer.operation].flat().map((operation) => ({ operation, title: row.cells.title })))
       else answer.run(editor, cell)
       return ''
     },

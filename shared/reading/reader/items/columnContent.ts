@@ -52,6 +52,36 @@ export const DAY_AND_MONTH = /^(\d\d?)(?:\/|[-.](?=\d\d?[-.]))(\d\d?)(?:[-./](?:
 
 export const isDate = (text: string): boolean => isDateCell(text) || DAY_AND_MONTH.test(text)
 
+const NUMBER_PAIR = /^(\d\d?)\s?[-—–－.．]\s?(\d\d?)$/u
+
+/** 5—1, 5—2, 6—1: most numbers follow the one above or start the next group, so they count sub-items. */
+function holdsSerials({ cells }: Column): boolean {
+  const pairs = cells.flatMap(({ text }) => {
+    const match = NUMBER_PAIR.exec(text.trim())
+    return match ? { group: Number(match[1]), number: Number(match[2]) } : []
+  })
+  const following = pairs.filter(
+    ({ group, number }, at) => group === pairs[at - 1]?.group && number - 1 === pairs[at - 1]?.number,
+  )
+  const first = pairs.filter(({ number }) => number === 1)
+  return following.length > 0 && (following.length + first.length) * 2 > cells.length
+}
+
+/** Whether a column that is not named as the time only looks like dates: serial numbers, or 3-5 beside a time column. */
+const holdsNumbers = (column: Column, all: readonly Column[]): boolean =>
+  columnOf(column.name) !== 'month' &&
+  (holdsSerials(column) ||
+    (shareOf(column, (text) => NUMBER_PAIR.test(text)) > 0.5 &&
+      all.some(({ name, cells }) => columnOf(name) === 'month' && cells.length > 0)))
+
+/** 子项目 | (empty), above 1—1 | 征集提案: a header that lost its merge names the words after the numbers too. */
+export const withSharedNames = (columns: readonly Column[]): Column[] =>
+  columns.map((column, at) => {
+    const left = columns[at - 1]
+    const isShared = left && column.name === '' && columnOf(left.name) === 'task' && holdsSerials(left)
+    return isShared ? { ...column, name: left.name } : column
+  })
+
 const holdsDates = (column: Column): boolean => shareOf(column, isDate) >= 0.5 || holdsDays(column)
 
 /** Under this header, a bare number is a school week. */
@@ -125,7 +155,14 @@ function textColumn(open: readonly Column[]): Column[] {
 
 /** Of the columns that could hold tasks, those that do. */
 function taskColumns(all: readonly Column[]): Column[] {
-  const open = all.filter((column) => shareOf(column, (text) => NUMBER.test(text)) < 1)
+  const serials = all.slice(0, -1).find(holdsSerials)
+  // 民主管理 | 1—1 | 征集提案: a column before the numbers, with fewer cells, names their groups.
+  const isGroup = ({ cells }: Column, at: number): boolean =>
+    serials !== undefined && at < all.indexOf(serials) && cells.length < serials.cells.length
+  const open = all.filter(
+    (column, at) =>
+      shareOf(column, (text) => NUMBER.test(text)) < 1 && column !== serials && !isGroup(column, at),
+  )
   const named = open.filter(({ name }) => columnOf(name) === 'task')
   const fields = open.filter(isField)
   if (fields.length > 1) return [...new Set([...named, ...fields])]
@@ -152,7 +189,12 @@ export function rolesOf(columns: readonly Column[], hasMonthRows: boolean): Colu
       hint === 'task' ||
       (hint !== 'amount' && !/序号|编号|备注/u.test(column.name) && !isPersonalDate(column.name))
     if (column.name === '' && shareOf(column, (text) => AMOUNT.test(text)) > 0.5) return 'amount'
-    return mayBeTime && column.cells.length > 0 && holdsDates(column) ? 'month' : hint
+    if (mayBeTime && column.cells.length > 0 && holdsDates(column) && !holdsNumbers(column, columns))
+      return 'month'
+    // People | 40: figures name nobody.
+    return hint === 'owner' && shareOf(column, (text) => /^\P{L}*\d\P{L}*[人元]?$/u.test(text)) > 0.5
+      ? 'other'
+      : hint
   })
   if (!hasMonthRows && !roles.includes('month')) {
     const week = columns.findIndex(({ name }) => WEEK_COLUMN.test(name))

@@ -2,6 +2,9 @@
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { clausesOf, type Span, trimSpan } from '../text/clauses.ts'
 import type { MonthPhrase } from '../phrases/dates.ts'
+import { POSSESSIVE } from '../phrases/english.ts'
+import { timesIn } from '../phrases/times.ts'
+import { ENGLISH_QUARTER } from '../values/time/yearParts.ts'
 import { repetitionIn } from '../phrases/recurrence.ts'
 import { MAX_MONTHS, MAX_TIMES } from './datedItems.ts'
 import { itemOf, type ItemReading, trimTask } from './items.ts'
@@ -17,6 +20,22 @@ const BEFORE_LAST_DATE = /(?:\s?[-–—:,]|\b(?:in|on|during))\s?$/iu
 const TIME_LABEL = /^(?:(?:due |target )?dates?|when|due|deadline)$/iu
 /** … and again in October. */
 const SAME_TASK = withFlags('i', pattern`^(?:(?:again|also|${PREPOSITIONS}) )*$`)
+
+const AFTER_PREPOSITION = withFlags('i', pattern`\b(?!for|from|on)${PREPOSITIONS} (?:the )?$`)
+
+/** By the end of Q2: the quarters that date work. In "the Q2 report" one only names a thing. */
+export function quarterDates(sentence: string, firstMonth: number): MonthPhrase[] {
+  if (!ENGLISH_QUARTER.test(sentence)) return []
+  return timesIn(sentence, { firstMonth }).flatMap(({ start, end, time: { months, part, deadline } }) => {
+    const [before, own] = [sentence.slice(Math.max(0, start - 16), start), sentence.slice(start, end)]
+    const isDate = ENGLISH_QUARTER.test(own) && AFTER_PREPOSITION.test(before) && !/the Q/u.test(before + own)
+    // Sales fell in Q4 2026: a quarter with its year may be past, unless it is a deadline.
+    const mayBePast = /\d{4}/u.test(own) && !/\b(?:by|before) /iu.test(before)
+    return isDate && !mayBePast && months?.length
+      ? { start, end, words: own, time: null, months, part, deadline }
+      : []
+  })
+}
 
 /** Where each task starts and ends, with its date. A date that no link separates from the last is part of that task. */
 function divide(sentence: string, start: number, [first, ...later]: readonly MonthPhrase[]): Task[] {
@@ -45,7 +64,7 @@ function taskOf(sentence: string, { start, end, date }: Task): string {
     sentence.slice(start, date.start).replace(/^and /u, ''),
     sentence.slice(date.end, end),
   ]
-  if (LEAD_IN.test(before)) return trimTask(after.replace(/^\s?[-–—]/u, ''))
+  if (LEAD_IN.test(before) && !POSSESSIVE.test(after)) return trimTask(after.replace(/^\s?[-–—]/u, ''))
   const isLast = BEFORE_LAST_DATE.test(before) && /^[\s.]*$|^ \(/u.test(after)
   return trimTask(
     isLast

@@ -5,6 +5,7 @@ import { amountIn } from '../phrases/amounts.ts'
 import { type Span, trimTrailing } from '../text/clauses.ts'
 import { clockIn, withoutDetailLines } from '../phrases/clock.ts'
 import { datesIn, type MonthPhrase, monthPhrases } from '../phrases/dates.ts'
+import { POSSESSIVE } from '../phrases/english.ts'
 import { festivalIn, festivalMonth } from '../phrases/festivals.ts'
 import { ownersInCell, peopleIn } from '../phrases/people.ts'
 import { type Frequency, frequencyPhrase, type Recurrence } from '../phrases/recurrence.ts'
@@ -192,6 +193,7 @@ export function withoutLeadingMonth(text: string): string {
   const [phrase] = monthPhrases(text.slice(0, 60))
   if (!isLeading(text, phrase)) return text.replace(LEADING_PART, '')
   const rest = text.slice(endOfHour(text, phrase))
+  if (POSSESSIVE.test(rest)) return text
   const conjunction = /^[和与與及、](?:[上下]半年)?/u.exec(rest)?.[0].length ?? 0
   const after = rest.slice(conjunction)
   if (conjunction > 0 && datesIn(after.slice(0, 40))[0]?.start === 0) return withoutLeadingMonth(after)

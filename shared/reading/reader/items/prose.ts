@@ -20,7 +20,7 @@ import {
   ONLY_BRACKETS,
 } from './bracketTimes.ts'
 import { datedItems, MAX_MONTHS, MAX_TIMES } from './datedItems.ts'
-import { englishItems } from './englishItems.ts'
+import { englishItems, quarterDates } from './englishItems.ts'
 import { itemOf, type ItemReading } from './items.ts'
 import { markerLength, MIN_TASK_LENGTH, SCHOOL_WEEK } from './proseTask.ts'
 import { recurringItems } from './recurringWork.ts'
@@ -134,6 +134,7 @@ export function itemsInProse(
   text: string,
   stageMonths: readonly number[] = [],
   order: DateOrder | null = null,
+  firstMonth = 1,
 ): ItemReading[] {
   if (isPastReport(text) || HOLIDAY_LIST.test(toSimplified(text)) || isMonthHeaderRow(text)) return []
   const stage = runInStage(text)
@@ -172,7 +173,7 @@ export function itemsInProse(
           ? itemsAtTimes(sentence, times, order)
           : inherited.length > 0 && sentence.length >= MIN_TASK_LENGTH && !isRunInHeading(text, span)
             ? [inheritedItem(sentence, inherited)]
-            : undatedItems(sentence, masked, order)
+            : undatedItems(sentence, masked, order, firstMonth)
     return found.map((item) => ({
       ...item,
       ...(people === null || item.owner !== null ? {} : people),
@@ -192,11 +193,28 @@ function itemsAtTimes(sentence: string, times: readonly Time[], order: DateOrder
   )
 }
 
-/** Recurring work, or else a task whose date is kept as words, as it is in a field: July or August. */
-function undatedItems(sentence: string, masked: string, order: DateOrder | null): ItemReading[] {
+/** 秋季开展一次登山: a season dates work that is counted, but gives it no month. */
+const LEADING_SEASON = /^[春夏秋冬]季(?=[^，,。；;]{0,6}[一1两2][次场期])/u
+
+function leadingSeason(sentence: string): Span | undefined {
+  const start = markerLength(sentence)
+  const season = LEADING_SEASON.exec(sentence.slice(start))?.[0]
+  return season === undefined ? undefined : { start, end: start + season.length }
+}
+
+/** Recurring work, or else a task of a quarter, or one whose date is kept as words, as in a field: July or August. */
+function undatedItems(
+  sentence: string,
+  masked: string,
+  order: DateOrder | null,
+  firstMonth: number,
+): ItemReading[] {
   const recurring = recurringItems(sentence)
-  const [date] = recurring.length > 0 ? [] : datesIn(masked, order)
-  if (date === undefined || sentence.length - (date.end - date.start) < MIN_TASK_LENGTH) return recurring
+  if (recurring.length > 0) return recurring
+  const quarters = quarterDates(masked, firstMonth)
+  if (quarters.length > 0) return englishItems(sentence, quarters)
+  const date = datesIn(masked, order)[0] ?? leadingSeason(masked)
+  if (date === undefined || sentence.length - (date.end - date.start) < MIN_TASK_LENGTH) return []
   return [{ ...inheritedItem(sentence, []), words: { due: sentence.slice(date.start, date.end) } }]
 }
 

@@ -1,6 +1,14 @@
 /** The table model. Tables from every format become cell blocks; this finds their header and column roles. */
 import { type Block, CELL_COLUMNS, type ColumnRole } from '#shared/plan/block.ts'
-import { type Column, hasText, isDate, isDateCell, rolesOf, timeOfCell } from './columnContent.ts'
+import {
+  type Column,
+  hasText,
+  isDate,
+  isDateCell,
+  rolesOf,
+  timeOfCell,
+  withSharedNames,
+} from './columnContent.ts'
 import { columnOf, columnsOf, isColumnName, withoutPadding } from './tables.ts'
 
 /** A row's cells by column, left to right. A merged cell appears in every position it covers. */
@@ -72,7 +80,7 @@ export function columnsOfTable({
 }: Omit<TableLayout, 'columns' | 'isSchedule'>): Column[] {
   const names = cellsOfRow(grid[header])
   const rows = grid.slice(firstDataRow, firstDataRow + SAMPLE_ROWS).filter((row) => !monthRowCell(row))
-  return names.map((name, at) => {
+  const columns = names.map((name, at) => {
     const width = name.cell?.columns ?? 1
     const cells = [...new Set(rows.flatMap((row) => (row.size < names.length ? [] : (row.get(at) ?? []))))]
     return {
@@ -80,6 +88,7 @@ export function columnsOfTable({
       cells: cells.filter((one) => hasText(one) && (one.cell?.columns ?? 1) <= width),
     }
   })
+  return withSharedNames(columns)
 }
 
 const holdsDate = (cell: Block | undefined): boolean =>

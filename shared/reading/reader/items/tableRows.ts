@@ -29,6 +29,8 @@ export type ScheduleRow = {
   cellsFor: (role: ColumnRole) => Block[]
   /** Null above the table's first time. */
   time: RowTime | null
+  /** Its time cell is empty, and its time is that of the row above. */
+  isInherited: boolean
   /** The index of the schedule's first column. */
   from: number
 }
@@ -85,7 +87,10 @@ const END_COLUMN = /^(?:[结結]束|[终終]止|end\b)/iu
 /** A time that the reader does not know (开学典礼后) is at most this long. */
 const MAX_TIME_NAME = 5
 
-/** An empty or merged time cell repeats the time above. Headers, totals and subheadings are left out. */
+/**
+ * An empty or merged time cell repeats the time above. A day that follows its task (Fair | 5 June) groups no rows, so an
+ * empty cell does not repeat that. Headers, totals and subheadings are left out.
+ */
 function rowsOfGroup(layout: TableLayout, from: number, to: number): ScheduleRow[] {
   const rows: ScheduleRow[] = []
   const { grid, firstDataRow } = layout
@@ -103,13 +108,14 @@ function rowsOfGroup(layout: TableLayout, from: number, to: number): ScheduleRow
       ? /^\d+\/\d+$/u
       : null
   let time: RowTime | null = null
+  let monthRowTime: RowTime | null = null
   let lastMonth: number | undefined
   for (const [index, row] of grid.entries()) {
     if (index < firstDataRow) continue
     const cells = isFullWidth ? cellsOfRow(row) : cellsOfRow(row).slice(from, to)
     const monthRow = isFullWidth ? monthRowCell(row) : undefined
     if (monthRow !== undefined) {
-      time = rowTimeOf(monthRow.text)
+      time = monthRowTime = rowTimeOf(monthRow.text)
       lastMonth = time?.months.at(-1)
       continue
     }
@@ -127,8 +133,9 @@ function rowsOfGroup(layout: TableLayout, from: number, to: number): ScheduleRow
     const texts = times.map(({ text }) => text.trim())
     // The header, repeated on a new page.
     if (texts.some((text) => timeOfCell(text) === null && columnOf(text) === 'month')) continue
+    const isEmpty = texts.every((text) => text === '') && !times.some(hasStruck)
     if (texts.length === 1 && undated?.test(texts.join())) time = NO_TIME
-    else if (texts.some((text) => text !== '') || times.some(hasStruck)) {
+    else if (!isEmpty) {
       const own =
         (isRange && rowTimeOf(texts.filter((text) => !EMPTY_CELL.test(text)).join('至'))) ||
         texts.reduce(narrowed, null)
@@ -138,7 +145,15 @@ function rowsOfGroup(layout: TableLayout, from: number, to: number): ScheduleRow
       time = { ...time, words: texts.filter((text) => !EMPTY_CELL.test(text)).join(isRange ? ' – ' : ' ') }
       if (own !== null) lastMonth = own.months.at(-1)
     } else if (isGroupRow(row, grid[index + 1])) continue
-    if (!cells.some(({ text }) => isTotalRow(text))) rows.push({ index, cells, cellsFor, time, from })
+    else if (
+      time?.day &&
+      isTimeAfterTask(columns) &&
+      cellsFor('task').some(({ cell }) => cell?.row === index)
+    )
+      time = monthRowTime ?? NO_TIME
+    const isInherited = isEmpty && time?.months.join() !== monthRowTime?.months.join()
+    if (!cells.some(({ text }) => isTotalRow(text)))
+      rows.push({ index, cells, cellsFor, time, isInherited, from })
   }
   return rows
 }

@@ -32,6 +32,9 @@ const BEFORE_A_MONTH = words`in by of during until till before after from to thr
 const MAY_BEFORE = withFlags('i', pattern`(?:\b${BEFORE_A_MONTH}|early|late|mid|[-–/(|,])\s?$`)
 const MAY_AFTER = pattern`^(?:\s{2}|\t|\s*(?:$|[:：;|,.()\d–—-])|${[RANGE, LIST]}${MONTH})`
 
+/** November's dinner: the month is a part of the task's name. */
+export const POSSESSIVE = /^['’]s\b/iu
+
 function namedDates(text: string): DateWords[] {
   return [...text.matchAll(ONE_DATE)].flatMap((match) => {
     const [phrase, dayBefore, dayAfter] = match

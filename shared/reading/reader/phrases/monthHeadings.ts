@@ -2,6 +2,7 @@
 import type { Part } from '#shared/plan/plan.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import { type MonthPhrase, monthPhrases } from './dates.ts'
+import { POSSESSIVE } from './english.ts'
 import { DECORATIONS, namedPeriodAt } from './quarters.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 
@@ -30,6 +31,7 @@ export function leadingMonth(line: string, isInSchedule: boolean): MonthHeading 
   const [first] = monthPhrases(line.slice(0, 40))
   if (first === undefined || first.start !== 0 || first.time !== null || first.end === line.length)
     return null
+  if (POSSESSIVE.test(line.slice(first.end))) return null
   const phrase = line.slice(0, first.end)
   const separator =
     /^(?:前后|左右|[期之]?[间間](?![接隔断歇])|之?前(?![往期后台沿]))?[：:，,、\s]*/u.exec(

@@ -13,18 +13,21 @@ const NAMED_PERIODS = [
   { name: /寒假(?:期间|期間)?/u, months: [1, 2] },
 ].map(({ name, months }) => [pattern`^(?=[^A-Za-z])${name}`, months] as const)
 
+const YEAR_BEFORE_QUARTER = /^20\d\d[ /年-]?(?=Q)/iu
 const AFTER_ENGLISH_QUARTER = /^(?: 20\d\d(?:[/–-]\d{2,4})?)?(?: ?\(([^()]{3,40})\))?/u
 
 /** The quarter that starts a text, in a year from `firstMonth`. Months in brackets decide: Q1 (Apr–Jun). */
 export function englishQuarter(
-  text: string,
+  written: string,
   firstMonth = 1,
 ): { end: number; months: number[]; part: null } | null {
+  const year = YEAR_BEFORE_QUARTER.exec(written)?.[0] ?? ''
+  const text = written.slice(year.length)
   const match = ENGLISH_QUARTER.exec(text)
   if (match?.index !== 0) return null
   const [after = '', note = ''] = AFTER_ENGLISH_QUARTER.exec(text.slice(match[0].length)) ?? []
   const months = monthPhrases(note)[0]?.months ?? quarterMonths(match[0], firstMonth)
-  return { end: match[0].length + after.length, months, part: null }
+  return { end: year.length + match[0].length + after.length, months, part: null }
 }
 
 /** The named period that starts a line, with its months: 第一季度, 暑假, 上半年. */

@@ -39,9 +39,17 @@ const STARTS_INTERVAL = pattern`(?<![第上下本当前后近用期个半${DIGIT
 /** An interval without 每. 三月 and 二季度 are dates, and 两周内 is a deadline. */
 const BARE = pattern`${STARTS_INTERVAL}(?:半年|
   (?![二三四2-4]季|(?![一1两]月)[-—–~～至到${DIGITS}]{1,5}月)${LENGTH}${UNIT}(?![份内后前之以]|的?时间))`
+/**
+ * A unit that is a word of its own, unlike the end of 秋季 or 安全月. After other words, its count must follow
+ * at once (办好学期一次的大会), or end the clause (坚持周检查一次).
+ */
+const LONE_UNIT = pattern`${STARTS_INTERVAL}${[
+  pattern`(?<!\p{Script=Han})${UNIT}|季度|${UNIT}(?=${TIMES})(?<!季)`,
+  pattern`[周月](?=${ONCE}(?!\p{Script=Han}))`,
+]}`
 /** Only the words after a bare interval make it a frequency: 两周一次, 一月组织一次, 一季一评, 月例会. */
 const COUNTED = oneOf(
-  pattern`${[BARE, pattern`${STARTS_INTERVAL}${UNIT}`]}(?=${ONCE})`,
+  pattern`${[BARE, LONE_UNIT]}(?=${ONCE})`,
   // 一月组织两次 is twice in January.
   pattern`${BARE}(?=${TIMES})|(?![一1][月季])${BARE}(?=${VERB_AND_TIMES})`,
   pattern`(?<![第月上下${DIGITS}])${LENGTH}[天日年](?=${TIMES})`,

@@ -1,0 +1,58 @@
+/** The times that a task's own words give it, including those from which the reader takes no month. */
+import { fieldsIn } from '#shared/plan/fields.ts'
+import { lunarMonths } from '#shared/plan/lunar.ts'
+import type { Period } from '#shared/plan/plan.ts'
+import { statedSeasons } from '../proofreading/contradictions/statements.ts'
+import { overlap } from '../reader/fields/spans.ts'
+import { MAX_TIMES } from '../reader/items/datedItems.ts'
+import { namedPeriodAt } from '../reader/phrases/quarters.ts'
+import { timesIn } from '../reader/phrases/times.ts'
+import { saysWhen } from '../reader/secondDates.ts'
+import { sentencesIn, type Span } from '../reader/text/clauses.ts'
+import type { TimeConventions } from '../reader/values/time.ts'
+
+type Months = readonly number[]
+/** Work at this time can be in any of the months that it `allows`. `choices` are the likely ones. */
+export type OwnTime = Span & { allows: Months; choices: readonly Months[] }
+
+/** "Over the summer" is a time, and "Summer fair" a name. */
+const BEFORE_SEASON = /\b(?:(?:in|over|during|by|end of)(?: the)?(?: early| late)?|this) $/iu
+
+/** 国庆节前 may be in September, and 暑假后 too. */
+function withNeighbours(months: Months, words: string): Months {
+  const steps = [0, ...(/前|before/iu.test(words) ? [-1] : []), ...(/[后後]/u.test(words) ? [1] : [])]
+  return months.flatMap((month) => steps.map((step) => ((month + step + 11) % 12) + 1))
+}
+
+export function ownTimesIn(text: string, period: Period, conventions: TimeConventions): OwnTime[] {
+  const isTime = (span: Span): boolean => {
+    const sentence = sentencesIn(text).find(({ end }) => span.start < end)
+    return sentence !== undefined && saysWhen(text, sentence, span)
+  }
+  const read = timesIn(text, conventions).slice(0, MAX_TIMES)
+  const dates = read.filter(isTime).map(({ start, end, time }): OwnTime => {
+    const months = time.months?.length ? time.months : lunarMonths(text.slice(start, end), period)
+    if (!time.dates[0]?.isFestival) return { start, end, allows: months, choices: [months] }
+    const allows = withNeighbours(months, text.slice(start, end + 1))
+    return { start, end, allows, choices: [...new Set(allows)].map((month) => [month]) }
+  })
+  const seasons = statedSeasons(text, read)
+    .slice(0, MAX_TIMES)
+    .flatMap((season): OwnTime[] => {
+      const { start, end, words } = season
+      // The single character of 春游 is a part of a name.
+      const isWhen = /^[a-z]/iu.test(words)
+        ? BEFORE_SEASON.test(text.slice(0, start))
+        : words.length > 1 && isTime(season)
+      if (!isWhen || season.field !== 'due') return []
+      const holiday = namedPeriodAt(words)?.months
+      const months = holiday ?? season.readings[0]?.months ?? []
+      const choices = [...(holiday ? [holiday] : []), ...months.map((month) => [month])]
+      return [{ start, end, allows: withNeighbours(months, text.charAt(end)), choices }]
+    })
+  return [...dates, ...seasons].filter(
+    (time) =>
+      time.allows.length > 0 &&
+      !fieldsIn(text).some(({ from, to }) => overlap(time, { start: from, end: to })),
+  )
+}
