@@ -56,7 +56,7 @@ const SENTENCE_END =
 /** Prose that follows a value and is about something else: 负责人：王芳，6月底前完成. */
 const OTHER_CLAUSE: Partial<Record<FieldName, RegExp>> = {
   owners:
-    /[，,；;。] ?(?:[^，,；;。.:：（()）\n]{0,24}?(?:\d[月日元万萬人名次%]|\d [A-Z]|[\p{Sc}每]|[月年][份初中底前]|待定|完成)|[由负負]|(?:who|which|with|by|to|but|from)\b)/uy,
+    /[，,；;。] ?(?:(?:[^，,；;。.:：（()）\n]|(?<=\d)[.,](?=\d)){0,24}?(?:\d[月日元万萬人名次%]|\d [A-Z]|[\p{Sc}每]|[月年][份初中底前]|待定|完成)|[由负負]|(?:who|which|with|by|to|but|from)\b)/uy,
   due: /[，,；;。] ?(?:[由在]\D{2}|地[点點]|[经經][费費]|[预預]算|led by|budget)/uy,
   budget: /[，,；;。] ?(?:由[^\d，,；;。]{2,16}(?:[负負][责責]|[牵牽][头頭])|led by)/uy,
 }

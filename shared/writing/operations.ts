@@ -49,6 +49,8 @@ export type AddEntry = {
   near?: BlockId | undefined
   /** The block with the author's cursor. The entry follows it, unless that would disorder a schedule. */
   cursor?: BlockId | undefined
+  /** The budget section gets its balance lines (costs/balance.ts), and a plan's first cost comes on top of its tasks. */
+  addsUp?: boolean
 }
 
 /** Removes the row's words from the plan. */
@@ -80,14 +82,20 @@ export type ChangeKind = {
   months?: readonly number[]
 }
 
-/** Says what a sum of money is. The text stays as it is. */
-export type DecideSum = { type: 'sum'; sum: SumRef; as: 'cost' | 'stated' | 'subtotal' | 'leftOut' }
+/** Says what a sum of money is. The text stays as it is, unless there is a `total`. */
+export type DecideSum = {
+  type: 'sum'
+  sum: SumRef
+  as: 'cost' | 'stated' | 'subtotal' | 'leftOut'
+  /** What a cost comes to if its words are a rate, or were only partly read. It is written after them. */
+  total?: string
+}
 
 /** Answers whether the costs include the budgets of the goals and items. */
 export type IncludeEntries = { type: 'costsInclude'; entries: boolean }
 
 /** Sets the total budget to these words: 5万元, £2,400. '' clears it. */
-export type SetBudget = { type: 'budget'; words: string }
+export type SetBudget = { type: 'budget'; words: string } & Pick<AddEntry, 'addsUp'>
 
 export type Operation =
   | SetFields

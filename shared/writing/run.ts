@@ -7,6 +7,7 @@ import { changeKindWithSum, countAgain, leaveSumsOut, makeCost, makeEntry } from
 import { changeCost, deleteCost } from './costs/formerEntry.ts'
 import { setBudget } from './costs/setBudget.ts'
 import { costAt, type PlacedSum, sumsOfBlock } from './costs/sums.ts'
+import { countAs } from './costs/typedSum.ts'
 import { deleteEntry, deleteProse, dropEntry } from './deleteEntry.ts'
 import { type Entry, entryIn, entryOfSource } from './fields/entry.ts'
 import type { ChangeKind, CostRef, DecideSum, EntryRef, Operation, Refusal, SetFields } from './operations.ts'
@@ -103,12 +104,13 @@ function onCost(copy: WorkingCopy, ref: CostRef, operation: OnRow): Refusal | nu
   return null
 }
 
-function decide(copy: WorkingCopy, { sum: { block, start }, as }: DecideSum): Refusal | null {
+function decide(copy: WorkingCopy, { sum: { block, start }, as, total }: DecideSum): Refusal | null {
   const sum = ifLeft(
     copy,
     sumsOfBlock(copy.first, block).find((one) => one.sum.start === start),
   )
   if (sum === undefined) return 'gone'
+  if (as === 'cost' && total !== undefined) return countAs(copy, sum, total)
   copy.decideSum(sum.words, as)
   return null
 }

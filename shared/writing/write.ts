@@ -2,8 +2,10 @@
 import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { COSTS_INCLUDE_ENTRIES, type Verdicts } from '#shared/plan/verdicts.ts'
+import { balanceLines } from '#shared/reading/budget/balance.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { applyChange, type Change, type Text } from './change.ts'
+import { balanceSteps } from './costs/balance.ts'
 import { fillsLine } from './costs/costWords.ts'
 import { settleSums } from './costs/settle.ts'
 import { costAt } from './costs/sums.ts'
@@ -65,6 +67,26 @@ function inWritingOrder(copy: WorkingCopy, operations: readonly Operation[]): [n
 /** A text with its reading. An editor has one already, and passes that. */
 export const readText = (text: Text): ReadText => ({ ...text, ...makeReader()(text.front, text.blocks) })
 
+/**
+ * Brings the balance lines up to date, and returns the verdict that they need. It comes last, because the change's
+ * other `verdicts` decide what counts.
+ */
+function followBalance(copy: WorkingCopy, written: readonly Operation[], verdicts: Verdicts): Verdicts {
+  const { first, blocks } = copy
+  const adding = written.filter(
+    (one) => (one.type === 'budget' || (one.type === 'add' && one.kind === 'cost')) && one.addsUp,
+  )
+  if (written.length === 0 || adding.length + balanceLines(first.plan).length === 0) return {}
+  // Costs that the text had before may still repeat the tasks.
+  const isFirstCost = first.plan.costs === undefined && adding.some(({ type }) => type === 'add')
+  const answer: Verdicts = isFirstCost ? { [COSTS_INCLUDE_ENTRIES]: 'wrong' } : {}
+  const front = { ...first.front, verdicts: { ...first.front.verdicts, ...answer, ...verdicts } }
+  const text = { ...first, front, blocks, ...first.reread(front, blocks) }
+  for (const step of balanceSteps(text, [first.plan], copy.newId, { addsMissing: adding.length > 0 }))
+    copy.apply(step)
+  return first.isWordsOnly ? {} : answer
+}
+
 /** Writes the operations that are not `refused` yet, and adds to those. Null if one turned out wrong only at the end. */
 function changeOf(
   copy: WorkingCopy,
@@ -94,11 +116,14 @@ function changeOf(
   const ofEntries = verdictsAfter(copy)
   const sums = settleSums(copy, ofEntries)
   for (const [sum, refusal] of sums.refused) refused.set(causes.get(sum) ?? 0, refusal)
+  if (sums.refused.size > 0) return null
+  const verdicts = { ...ofEntries, ...sums.verdicts, ...answers }
+  const written = operations.filter((_, index) => !refused.has(index))
+  const ofBalance = followBalance(copy, written, verdicts)
   const { verdicts: stored = {} } = copy.first.front
-  const added = Object.entries({ ...ofEntries, ...sums.verdicts, ...answers }).filter(
+  const added = Object.entries({ ...ofBalance, ...verdicts }).filter(
     ([key, verdict]) => stored[key] !== verdict,
   )
-  if (sums.refused.size > 0) return null
   const { steps } = copy
   return { steps, verdicts: Object.fromEntries(added), ...(firstDerived < steps.length && { firstDerived }) }
 }

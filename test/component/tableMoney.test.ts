@@ -70,9 +70,54 @@ test('a cost is edited in its cells and added with ＋, and words without a sum 
   await table.editor.text('= 100元').waitFor()
   expect(await violationsInBoth(table.grid)).toEqual([])
   await plan.press('Enter')
-  await expect.poll(() => table.focused()).toBe('打印纸 title')
+  await table.row('打印纸').root.waitFor()
+  await plan.press('Escape')
+  await expect.poll(() => table.focused()).toContain('add')
   expect(await table.group('其他经费').titles()).toEqual(['节日慰问品', '乒乓球台', '打印纸'])
   expect((await plan.editor.lines()).join()).toContain('乒乓球台：9000元')
+})
+
+test('Enter after a new cost opens the next, and the costs are added to the tasks without a question', async () => {
+  const plan = await mountTable(BOTH.replace(/1、节日.*\n.*\n/u, ''))
+  const { table } = plan
+  await table.button('添加到其他经费').click()
+  for (const [title, sum] of Object.entries({ 报刊: '600', 器材: '16500' })) {
+    await plan.type(title)
+    await plan.press('Tab')
+    await plan.type(sum)
+    await plan.press('Enter')
+  }
+  await expect.poll(() => table.total.textContent()).toBe('已安排 20,100元 / 总预算20,000元 超出100元')
+  await plan.press('Escape')
+  expect((await plan.editor.lines()).join()).toMatch(
+    /各项任务经费.{5}：3000元,报刊：600元,器材：16500元,超出预算的经费：100元/u,
+  )
+  await plan.press('ControlOrMeta+z')
+  await expect
+    .poll(async () => (await plan.editor.lines()).join())
+    .toContain('报刊：600元,尚未安排的经费：16400元')
+})
+
+test('costs that are too small to include the tasks may still repeat one', async () => {
+  const { table } = await mountTable(BOTH.replace('经费：3000元', '经费：16000元'))
+  await table.button('有，去删掉重复的').click()
+  await expect.poll(() => table.grid.locator(':focus').textContent()).toContain('其他经费')
+  await table.button('没有重复，合计31,000元').click()
+  await expect.poll(() => table.total.textContent()).toContain('已安排 31,000元')
+  expect(await table.button('更改').count()).toBe(0)
+})
+
+test('a sum that was only partly read is typed in its offer', async () => {
+  const plan = await mountTable('2027年工作计划\n一、经费预算\n饮水：80元/5桶/周')
+  const { table } = plan
+  await table.button('填写总额…').click()
+  const input = table.popover.root.getByRole('textbox')
+  await input.press('Enter')
+  await table.popover.root.getByText('请写一个确定的金额').waitFor()
+  await input.fill('80×12')
+  await plan.press('Enter')
+  await expect.poll(() => table.total.textContent()).toBe('已安排 960元 ')
+  expect((await plan.editor.lines()).join()).toContain('饮水：80元/5桶/周（经费：960元）')
 })
 
 test('the total budget is typed and cleared in the head, and overspending leads the last look', async () => {

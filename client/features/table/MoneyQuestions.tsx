@@ -18,7 +18,9 @@ import { tableOf } from './rows.ts'
 /** Null for those who cannot decide. */
 type Decide = ((operation: Operation) => void) | null
 
-function Combination({ table, decide, note }: { table: TaskTable; decide: Decide; note: string }) {
+type CombinationProps = { table: TaskTable; decide: Decide; note: string; onFindCosts: () => void }
+
+function Combination({ table, decide, note, onFindCosts }: CombinationProps) {
   const words = useMessages(moneyWords)
   const { list } = useMessages(readingWords)
   const [isChanging, setChanging] = useState(false)
@@ -27,18 +29,18 @@ function Combination({ table, decide, note }: { table: TaskTable; decide: Decide
   const costs = table.costs.map(({ amount }) => amount)
   if (entries.length === 0 || costs.length === 0) return null
   const text = (amounts: readonly Amount[]): string => list(sumsOf(amounts).map(sumText))
+  const canInclude = covers(costs, entries)
   if (combination !== 'undecided' && !(isChanging && decide))
     return (
       <p className="soft task-money">
         {words[combination](text(entries), text(costs))}{' '}
-        {decide && (
+        {decide && canInclude && (
           <Button variant="link" onClick={() => setChanging(true)}>
             {words.changeAnswer}
           </Button>
         )}
       </p>
     )
-  const canInclude = covers(costs, entries)
   const answer = (includes: boolean, name: string) =>
     decide && (
       <Button
@@ -58,7 +60,12 @@ function Combination({ table, decide, note }: { table: TaskTable; decide: Decide
         {words[canInclude ? 'question' : 'cannotInclude'](text(entries), text(costs))} {note}
       </p>
       {canInclude && answer(true, words.include(text(costs)))}
-      {answer(false, words.add(text([...entries, ...costs])))}
+      {answer(false, words[canInclude ? 'add' : 'noRepeats'](text([...entries, ...costs])))}
+      {decide && !canInclude && (
+        <Button small onClick={onFindCosts}>
+          {words.findRepeats}
+        </Button>
+      )}
     </div>
   )
 }
@@ -76,5 +83,6 @@ export function MoneyQuestions({ editor, typed, selection }: GridContext) {
           if (selection.cursor) selection.moveTo(selection.cursor, false)
         }
       : null
-  return <Combination {...{ table, decide, note }} />
+  const onFindCosts = (): void => selection.moveTo({ group: 'costs', row: '', column: 'title' })
+  return <Combination {...{ table, decide, note, onFindCosts }} />
 }

@@ -54,7 +54,7 @@ export function StatedBudgetForm({
     if (words === initial) return close()
     const isSeen = stated === initial || (obstacle?.reason === 'conflict' && obstacle.theirs === stated)
     if (!isSeen) return setObstacle({ reason: 'conflict', theirs: stated })
-    const reason = runOperations(editor, [{ type: 'budget', words }]).get(0)
+    const reason = runOperations(editor, [{ type: 'budget', words, addsUp: true }]).get(0)
     if (reason !== undefined) return setObstacle({ reason })
     planStoreOf(editor).flush()
     close()

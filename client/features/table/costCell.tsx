@@ -42,7 +42,13 @@ export function costCell({ editor, text, row, block, column, label, latest }: Co
 
   const write = (words: string, budget: string, overrides: string | undefined): Obstacle | null => {
     if (row === undefined)
-      return saveOperation(editor, { type: 'add', id: block, kind: 'cost', changes: { what: words, budget } })
+      return saveOperation(editor, {
+        type: 'add',
+        id: block,
+        kind: 'cost',
+        changes: { what: words, budget },
+        addsUp: true,
+      })
     const [now] = latest([row])
     if (now?.kind !== 'cost') return { reason: 'gone' }
     const theirs = now.cells[column]

@@ -22,7 +22,11 @@ export const moneyWords = messages({
     question: (entries: string, costs: string) =>
       `目标和工作的经费共${entries}，其他经费共${costs}。其他经费里包括前者吗？`,
     cannotInclude: (entries: string, costs: string) =>
-      `目标和工作的经费共${entries}，其他经费共${costs}，包括不了前者。有重复的请先删去，再相加。`,
+      `目标和工作的经费共${entries}，其他经费共${costs}。两边有重复的吗？`,
+    noRepeats: (total: string) => `没有重复，合计${total}`,
+    findRepeats: '有，去删掉重复的',
+    wholeSum: '这笔经费的总额',
+    wholeSumHint: '写在原文后面，原文不变',
     include: (total: string) => `已包括，合计${total}`,
     add: (total: string) => `不包括，合计${total}`,
     included: (entries: string) => `其他经费已包括目标和工作的${entries}，合计不再相加。`,
@@ -59,7 +63,11 @@ export const moneyWords = messages({
     question: (entries, costs) =>
       `The goals and work come to ${entries}, and the other costs to ${costs}. Do the costs include the goals and work?`,
     cannotInclude: (entries, costs) =>
-      `The goals and work come to ${entries}, which the other costs of ${costs} cannot include. Delete any cost that is listed twice, then add the two.`,
+      `The goals and work come to ${entries}, and the other costs to ${costs}. Is anything listed in both?`,
+    noRepeats: (total) => `No: ${total} in all`,
+    findRepeats: 'Yes: find it in the costs',
+    wholeSum: 'What this cost comes to',
+    wholeSumHint: 'It is added after your words, which stay',
     include: (total) => `Included: ${total} in all`,
     add: (total) => `Not included: ${total} in all`,
     included: (entries) =>

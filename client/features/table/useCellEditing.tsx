@@ -8,7 +8,7 @@ import type { CostRef } from '#shared/writing/operations.ts'
 import { requestEntry } from '../../editor/format/entries.ts'
 import type { EntryRef, NewEntry } from '../../editor/readings/fixRequest.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
-import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { typedPlanOf, type TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { newBlockId } from '../../editor/schema/ids.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -113,6 +113,10 @@ export function useCellEditing({
       reset()
       selection.moveTo(next || at)
     })
+    // Costs are typed as a list. With the cursor on the new row, the next name would replace its own.
+    const now = editor && typedPlanOf(editor.state)
+    if (now && open && isSaved && newRow?.kind === 'cost' && move === 'ArrowDown')
+      setOpen({ ...open, typed: now, newRow: { ...newRow, block: newBlockId() } })
   }
   const contentOf = (): CellContent | null => {
     if (!editor || !ref || !column) return null

@@ -2,6 +2,7 @@
 import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
+import { balanceLines } from '#shared/reading/budget/balance.ts'
 import { sectionKind } from '#shared/reading/reader/front/sections.ts'
 import { isTotalRow } from '#shared/reading/reader/items/tables.ts'
 import { sumsOf } from '#shared/reading/reader/sums/add.ts'
@@ -38,7 +39,7 @@ function addSection(copy: WorkingCopy): void {
 }
 
 /** The indexes of the budget section's blocks, after its heading. */
-function budgetRange({ blocks }: WorkingCopy): readonly [from: number, to: number] {
+export function budgetRange({ blocks }: WorkingCopy): readonly [from: number, to: number] {
   const headings = blocks.filter(headsBudget)
   const heading = headings.find(({ level }) => level === 1) ?? headings[0]
   return heading ? sectionAround(blocks, blocks.indexOf(heading)) : [0, 0]
@@ -88,7 +89,7 @@ export function addToEmptyTable(
   return figure?.id ?? id
 }
 
-/** Adds a paragraph at the section's start, or at its end but before its total. */
+/** Adds a paragraph at the section's start, or at its end but before its total or what is not yet allotted. */
 export function addToBudgetSection(
   copy: WorkingCopy,
   id: BlockId,
@@ -99,7 +100,10 @@ export function addToBudgetSection(
   const { blocks } = copy
   const [from, to] = budgetRange(copy)
   const totals = new Set(sumsIn(copy.first).flatMap((one) => (isTotalOfLines(one) ? one.sum.block : [])))
-  const total = blocks.slice(from, to).findLast((one) => totals.has(one.id) && one.kind === 'paragraph')
+  const [rest] = balanceLines(copy.first.plan, 'rest')
+  const paragraphs = blocks.slice(from, to).filter(({ kind }) => kind === 'paragraph')
+  const total =
+    paragraphs.findLast((one) => totals.has(one.id)) ?? paragraphs.find((one) => one.id === rest?.block)
   const before = place === 'start' ? blocks[from] : (total ?? blocks[Math.max(from, endOf(blocks, to))])
   const line: Block = { id, kind: 'paragraph', text, lead: null, tail: null }
   copy.apply({ type: 'insert', blocks: [line], before: before?.id ?? null })

@@ -82,9 +82,10 @@ export function titleOf(cost: PlacedSum): Passage | null {
 }
 
 /** The other sums of its line or row, apart from those that only explain it. */
-const neighboursOf = (text: ReadText, { line, sum }: PlacedSum): PlacedSum[] =>
+const neighboursOf = (text: ReadText, { line, sum, overrules }: PlacedSum): PlacedSum[] =>
   line.blocks
     .flatMap(({ id }) => sumsOfBlock(text, id))
+    .filter((one) => one.sum !== overrules?.sum)
     .filter(
       (one) => one.sum !== sum && one.whole?.sum !== sum && one.shape !== 'part' && one.shape !== 'rate',
     )
@@ -123,7 +124,8 @@ export function wordsOfCost(text: ReadText, cost: PlacedSum): Passage {
     return { ...words, start, end: Math.max(words.end, endOfWords(written.slice(0, sentence.end))) }
   }
   const parts = sumsOfBlock(text, words.block).filter(({ whole }) => whole?.sum === sum)
-  const all = [words, titleOf(cost) ?? words, ...parts.map((part) => part.words)]
+  const overruled = sumsOfBlock(text, words.block).find((one) => one.sum === cost.overrules?.sum)
+  const all = [words, titleOf(overruled ?? cost) ?? words, ...parts.map((part) => part.words)]
   // A title may reach back over the entries before it, whose words are not the cost's.
   const floors = entries.map((one) => clauseAfter(written, one)).filter((at) => at <= words.start)
   const start = Math.max(Math.min(...all.map((one) => one.start)), ...floors)

@@ -10,6 +10,7 @@ import { deleteRow } from '../tableRows.ts'
 import type { WorkingCopy } from '../workingCopy.ts'
 import { amountWords, asTitle, colonFor, fillsLine, replacing, titleOf, wordsOfCost } from './costWords.ts'
 import type { PlacedSum } from './sums.ts'
+import { countAs } from './typedSum.ts'
 
 /** The （100元×40人） after a sum, which a new amount would contradict. */
 const WORKING = /^ ?[（(][^（()）]*[×*＊][^（()）]*[)）]/u
@@ -41,6 +42,10 @@ export function setCost(copy: WorkingCopy, cost: PlacedSum, changes: Changes): R
   if (hasOtherFields(changes)) return 'noSuchField'
   if (title === '' && changes.what !== undefined) return 'needsWhat'
   if (amount === null) return 'needsAmount'
+  if (amount && amount.words !== cost.sum.quote && cost.shape === 'partial') {
+    if (title !== cost.sum.title) setTitle(copy, cost, title)
+    return countAs(copy, cost, amount.words)
+  }
   const { length } = copy.steps
   if (amount && amount.words !== cost.sum.quote) {
     const words = copy.passageNow(cost.words)

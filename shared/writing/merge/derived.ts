@@ -1,15 +1,17 @@
-/** Works out what follows from a merged text's rows: each 小计 and 合计, and the row numbers (序号). */
+/** Works out what follows from a merged text's rows: each 小计 and 合计, the balance lines, and the row numbers (序号). */
 import type { Block } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { balanceLines } from '#shared/reading/budget/balance.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
 import type { Step } from '../change.ts'
+import { balanceSteps, rightBalanceBlocks } from '../costs/balance.ts'
 import { replacing } from '../costs/costWords.ts'
 import type { PlacedSum } from '../costs/sums.ts'
 import { isListed, rightTotals, totalEdits } from '../costs/totals.ts'
 import { sequencesOf, withSerial } from '../serials.ts'
 import type { Lineage } from './lineages.ts'
 import { type PlanRow, rowsIn, serialsIn } from './rows.ts'
-import { blockIn, type Version, type Versioner } from './version.ts'
+import { blockIn, shownText, type Version, type Versioner } from './version.ts'
 
 const totalsIn = memoizeWeak(({ text }: Version) => rightTotals(text))
 
@@ -79,13 +81,19 @@ function serialSteps(merged: Version, models: readonly Version[]): Step[] {
   })
 }
 
-/** What was right in the `models` is right in the result. With `keepsTotals`, only the rows are counted again. */
-export function withDerived(
-  versioner: Versioner,
-  merged: Version,
-  models: readonly Version[],
-  { keepsTotals = false } = {},
-): Version {
-  const steps = [...(keepsTotals ? [] : totalSteps(merged, models)), ...serialSteps(merged, models)]
-  return versioner.apply(merged, { steps, verdicts: {} })
+const hasBalance = ({ text }: Version): boolean => balanceLines(text.plan).length > 0
+
+/** The blocks of a version's balance lines that are right. */
+export const balanceIn = memoizeWeak((version: Version): string[] =>
+  hasBalance(version) ? rightBalanceBlocks(shownText(version).plan) : [],
+)
+
+/** What was right in the `models` is right in the result. */
+export function withDerived(versioner: Versioner, merged: Version, models: readonly Version[]): Version {
+  const steps = [...totalSteps(merged, models), ...serialSteps(merged, models)]
+  const totalled = versioner.apply(merged, { steps, verdicts: {} })
+  if (!hasBalance(totalled)) return totalled
+  const plans = models.map((model) => shownText(model).plan)
+  const balanced = balanceSteps(shownText(totalled), plans, versioner.newId)
+  return versioner.apply(totalled, { steps: balanced, verdicts: {} })
 }

@@ -8,7 +8,7 @@ import { idsOf, ownText, sameList, sameNode, withoutSource } from '#shared/text/
 import { type Body, firstIds, hasId, isHeading } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { rightTotals } from '../costs/totals.ts'
-import { withDerived } from './derived.ts'
+import { balanceIn, withDerived } from './derived.ts'
 import { follow, isRenamedTo, type Trail, trailOf } from './follow.ts'
 import { differingCells, isTable } from './revert.ts'
 import { patchBetween } from './rowConflicts.ts'
@@ -48,6 +48,7 @@ function withoutDerived(draft: Draft, changes: Change[]): Change[] {
   const { versioner, old, now } = draft
   const derived = new Set([
     ...serialsIn(old),
+    ...balanceIn(old),
     ...rightTotals(old.text).right.map(({ total }) => total.sum.block),
   ])
   const others = changes.filter((change) => !derived.has(blockOf(change) ?? ''))

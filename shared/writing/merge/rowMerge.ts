@@ -146,7 +146,8 @@ export class RowMerge {
   run(first: Report & { tree: Tree }): Merged {
     const { versioner, versions, all, trees } = this
     const mayBeSettled =
-      first.conflicts.length > 0 && (trees.base !== versions.base.tree || trees.ours !== versions.ours.tree)
+      first.conflicts.length > 0 &&
+      (trees.base !== versions.base.tree || SIDES.some((side) => trees[side] !== versions[side].tree))
     const words = mayBeSettled ? mergeTrees(trees.base, trees.ours, trees.theirs) : first
     const merged = this.readMerged(words.tree)
     const disputes = findDisputes({ versioner, versions, all, merged }, words.conflicts)

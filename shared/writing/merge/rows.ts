@@ -6,6 +6,7 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { bareWords } from '#shared/plan/similarity.ts'
+import { balanceKindOf } from '#shared/reading/budget/balance.ts'
 import { fieldLinesBelow } from '#shared/reading/reader/fields/readFields.ts'
 import { hasField, overlap, quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import { FIELDS_OF, valuesIn } from '#shared/reading/reader/fields/values.ts'
@@ -60,6 +61,8 @@ export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
   const counts = new Map<BlockId, number>()
   const sums = sumsIn(version.text)
     .filter((one) => one.role !== 'entry' && !(isAside(one) && isTaken(one.sum)))
+    // A balance line is worked out from the rows (derived.ts).
+    .filter(({ role, sum }) => role !== 'subtotal' || !balanceKindOf(sum))
     .map((sum): PlanRow => {
       const { block } = sum.words
       const index = sum.role === 'cost' ? (counts.get(block) ?? 0) : -1

@@ -1,10 +1,12 @@
 /** What the rows settle is kept out of the merge of words, where it would be a conflict that may take in a neighbour. */
 import { verdictKey } from '#shared/plan/verdicts.ts'
+import { balanceLines } from '#shared/reading/budget/balance.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { mergeNumbered } from '#shared/text/merge/merging/listNumbers.ts'
 import { idsOf, type Node, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
+import { balanceIn } from './derived.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { reshapedIds } from './reshaped.ts'
@@ -21,13 +23,30 @@ function aroundSum({ version, block, sum }: PlanRow): string {
   return sum ? text.slice(0, sum.words.start) + text.slice(sum.words.end) : text
 }
 
-/** Our text without our figures in the totals that both sides changed. */
-function withBaseTotals({ base, ours }: Versions<Version>, all: readonly Wanted[]): Tree {
-  const ids = all.filter(isTotal).flatMap(({ base: old, ours: own, theirs }) => {
+/** A balance line's block without its label and its figure, which both follow from the rows. */
+function aroundBalance(version: Version, id: string): string | undefined {
+  const line = balanceLines(version.text.plan).find(({ block }) => block === id)
+  return line && blockIn(version).get(id)?.text.replace(line.title, '').replace(line.quote, '')
+}
+
+/** The balance lines that only followed a side's rows, where the other side changed or removed them. */
+const followedLines = (base: Version, side: Version, other: Version): string[] =>
+  balanceIn(side).filter(
+    (id) =>
+      aroundBalance(side, id) === aroundBalance(base, id) &&
+      [side, other].every((one) => blockIn(one).get(id)?.text !== blockIn(base).get(id)?.text),
+  )
+
+/** The blocks of the totals whose figures both sides changed. */
+const changedTotals = (all: readonly Wanted[]): string[] =>
+  all.filter(isTotal).flatMap(({ base: old, ours: own, theirs }) => {
     if (!old || !own || !theirs || own.block !== old.block || aroundSum(own) !== aroundSum(old)) return []
     return [own, theirs].every(({ cells }) => cells.budget !== old.cells.budget) ? old.block : []
   })
-  if (ids.length === 0) return ours.tree
+
+/** A side's text with these blocks as the base has them. */
+function withBaseBlocks(base: Version, side: Version, ids: readonly string[]): Tree {
+  if (ids.length === 0) return side.tree
   const within = (nodes: readonly Node[]): Node[] => nodes.flatMap((node) => [node, ...within(node.children)])
   const old = new Map(within(base.tree.body).map((node) => [`${node.type} ${idsOf(node)[0]}`, node]))
   const restored = (node: Node): Node => {
@@ -36,7 +55,7 @@ function withBaseTotals({ base, ours }: Versions<Version>, all: readonly Wanted[
     if (twin) return { ...twin, attrs: node.attrs }
     return node.children.length === 0 ? node : { ...node, children: node.children.map(restored) }
   }
-  return { ...ours.tree, body: ours.tree.body.map(restored) }
+  return { ...side.tree, body: side.tree.body.map(restored) }
 }
 
 /** The base without the blocks of rows that both sides deleted. A side's new block there would count as an edit. */
@@ -57,11 +76,14 @@ function withoutDeletedByBoth({ base, ours, theirs }: Versions<Version>, all: re
   return { ...base.tree, body: mergeNumbered(bodies, (counted) => counted.base.filter(stays)) }
 }
 
-export const withoutSettled = (versions: Versions<Version>, all: readonly Wanted[]): Versions<Tree> => ({
-  base: withoutDeletedByBoth(versions, all),
-  ours: withBaseTotals(versions, all),
-  theirs: versions.theirs.tree,
-})
+export function withoutSettled(versions: Versions<Version>, all: readonly Wanted[]): Versions<Tree> {
+  const { base, ours, theirs } = versions
+  return {
+    base: withoutDeletedByBoth(versions, all),
+    ours: withBaseBlocks(base, ours, [...changedTotals(all), ...followedLines(base, ours, theirs)]),
+    theirs: withBaseBlocks(base, theirs, followedLines(base, theirs, ours)),
+  }
+}
 
 /** An edit confirms its row, which is no objection to a colleague's dropping it. */
 const isConfirmation = ({ base, ours, theirs }: Wanted, field: string): boolean =>

@@ -42,9 +42,10 @@ export const blockIn = memoizeWeak(
 )
 
 /** A version as its table shows it, with all of its verdicts. */
-const shownText = memoizeWeak(({ text, verdicts }: Version): PlanReading =>
-  text.reread({ ...text.front, verdicts }, text.blocks),
-)
+export const shownText = memoizeWeak(({ text, verdicts }: Version): ReadText => {
+  const front = { ...text.front, verdicts }
+  return { ...text, front, ...text.reread(front, text.blocks) }
+})
 
 export const isCostIn = (version: Version, { words }: PlacedSum): boolean =>
   sumsAt(shownText(version), words).some(({ role }) => role === 'cost')

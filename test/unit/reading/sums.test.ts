@@ -338,3 +338,33 @@ test('a text that 0.6 froze still gives its fingerprint', () => {
   expect(costs).toHaveLength(1)
   expect(freeze(doc, released).fingerprint).toBe(released)
 })
+
+test.each([
+  zh('一、活动安排', '4月：健步走', '各项开支不超过9000元。'),
+  zh('一、活动安排', '4月：健步走', '工作经费控制在9000元以内'),
+  en('Schedule', 'April: Hold a quiz', 'Total expenditure must not go above £9,000.'),
+  en('Budget', 'We will spend at most £9,000.'),
+  en('Budget', 'Our costs should stay under £9,000.'),
+])('limit %# on all spending is no cost, and is offered as the total budget', (text) => {
+  expect(accountOf(text)).toMatchObject({ total: null, leftOut: ['9000 overall'] })
+})
+
+test('a limit on one task or one cost is still counted', () => {
+  expect(accountOf(zh('一、活动安排', '4月：健步走，经费控制在900元以内。')).total).toBe(900)
+  expect(accountOf(inBudget('奖品费用不超过900元')).total).toBe(900)
+})
+
+test('a sum with its working counts like one without', () => {
+  expect(accountOf(inBudget('车票：20张×40元=800元', '1.午餐：500元', '2.饮水：20元')).total).toBe(1320)
+  expect(accountOf(zh('一、活动安排', '4月：参观，门票：20张×40元=800元')).total).toBe(800)
+  expect(accountOf(zh('一、活动安排', '4月：参观，门票：20张×40元=900元')).total).toBeNull()
+})
+
+test.each([
+  ['预算720.5元', 720.5],
+  ['经费1.2万元', 12_000],
+  ['经费1,200元', 1200],
+])('%s after an owner is no second owner', (words, value) => {
+  const { plan } = zh('一、活动安排', `6月：举办棋赛，负责人：李红，${words}。`)
+  expect(plan.monthly).toMatchObject([{ owners: ['李红'], amount: { value } }])
+})

@@ -133,7 +133,17 @@ function addOperation(
   if (group.kind === 'recurring' && !changes.frequency && !changes.due)
     throw new Refused(words.needsFrequency(title))
   const place = opened?.adding && { months: opened.adding.months, near: opened.adding.after }
-  return { title, operation: { type: 'add', id: newRow.block, kind: newRow.kind, changes, ...place } }
+  return {
+    title,
+    operation: {
+      type: 'add',
+      id: newRow.block,
+      kind: newRow.kind,
+      changes,
+      ...place,
+      ...(newRow.kind === 'cost' && { addsUp: true }),
+    },
+  }
 }
 
 /** Writes the paste as one undo step. A cell that a colleague has edited since she pasted keeps that edit. */

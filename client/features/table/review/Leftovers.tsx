@@ -21,6 +21,7 @@ import {
 } from './leftoverAnswers.ts'
 import { LineWords } from './LineWords.tsx'
 import { reviewWords } from './messages.ts'
+import { TypedSumForm } from './TypedSumForm.tsx'
 import './review.css'
 
 type Props = {
@@ -102,6 +103,7 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
   const lines = decisionsIn(typed).filter(isLeftover)
   const { shown, moreButton } = usePaged(lines)
   const [ticks, setTicks] = useState<ReadonlySet<string>>(new Set())
+  const [typing, setTyping] = useState<{ line: SumLine; anchor: HTMLElement } | null>(null)
   const lastTicked = useRef('')
   const canDecide = editor !== null && !typed.isWordsOnly
   const tickable = canDecide ? lines.filter(({ kind }) => kind !== 'column') : []
@@ -119,10 +121,10 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
     if (summary) summary.focus()
     else if (selection.cursor) selection.moveTo(selection.cursor, false)
   })
-  const answer = (own: readonly Leftover[], name: AnswerName): void => {
+  const answer = (own: readonly Leftover[], name: AnswerName, total?: string): void => {
     const index = lines.findIndex(({ key }) => key === own[0]?.key)
     answered.current = { index: index < 0 ? lines.length : index, typed }
-    answerLeftovers(grid, own, name)
+    answerLeftovers(grid, own, name, total)
   }
   const tick = (line: Leftover, isOn: boolean, isRange: boolean): void => {
     const own = tickable.indexOf(line)
@@ -135,7 +137,9 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
   }
   const labelOf = (name: AnswerName, [line, other]: readonly Leftover[]): string => {
     if (line === undefined || other !== undefined) return words.answers[name]
-    if (name === 'correct' && line.kind === 'wrong-total') return words.correctTo(sumText(line.parts))
+    // A balance line at 0 may turn from a rest into an excess, whose sum is another.
+    if (name === 'correct' && line.kind === 'wrong-total' && line.parts.value > 0)
+      return words.correctTo(sumText(line.parts))
     return name === 'dismiss' && reasonOf(line) === 'target' ? words.onlyTarget : words.answers[name]
   }
   const buttons = (own: readonly Leftover[], describedBy: string, onDone?: () => void): ReactNode => (
@@ -146,7 +150,10 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
           small
           variant={index === 0 ? 'secondary' : 'quiet'}
           aria-describedby={describedBy}
-          onClick={() => {
+          aria-haspopup={name === 'total' ? 'dialog' : undefined}
+          onClick={({ currentTarget: anchor }) => {
+            const [line] = own
+            if (name === 'total' && line?.kind === 'sum') return setTyping({ line, anchor })
             answer(own, name)
             onDone?.()
           }}
@@ -227,6 +234,15 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
           </ul>
           {moreButton}
         </section>
+      )}
+      {typing && (
+        <TypedSumForm
+          typed={typed}
+          sum={typing.line.sum}
+          anchor={typing.anchor}
+          onCount={(total) => answer([typing.line], 'total', total)}
+          onClose={() => setTyping(null)}
+        />
       )}
       <SettledSums
         lines={settledIn(typed)}

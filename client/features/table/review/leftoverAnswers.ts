@@ -6,6 +6,7 @@ import { showAmount } from '#shared/reading/render/notes.ts'
 import { type Decision, decisionsOf } from '#shared/reading/table/decisions.ts'
 import { type Leftover, settledSums } from '#shared/reading/table/leftovers.ts'
 import type { Step } from '#shared/writing/change.ts'
+import { balanceEdit } from '#shared/writing/costs/balance.ts'
 import { withValue } from '#shared/writing/costs/costWords.ts'
 import type { DecideSum, Operation } from '#shared/writing/operations.ts'
 import { applyToEditor, runOperations } from '../../../editor/commands/write.ts'
@@ -29,8 +30,9 @@ const DATE_ORDERS = ['monthFirst', 'dayFirst'] as const
 
 const decide = (sum: Sum, as: DecideSum['as']): Operation => ({ type: 'sum', sum, as })
 
-/** What each answer to a line does, in the order in which they are offered. */
-function effectsOf(line: Leftover, { plan, blocks }: TypedPlanState): [AnswerName, Operation | Step][] {
+/** What each answer to a line does, in the order in which they are offered. `total` is the sum that was typed. */
+function effectsOf(line: Leftover, typed: TypedPlanState, total = ''): [AnswerName, Operation | Step][] {
+  const { plan, blocks } = typed
   if (line.kind === 'column') return []
   const { block } = line
   if (line.kind === 'wrong-total') {
@@ -40,7 +42,7 @@ function effectsOf(line: Leftover, { plan, blocks }: TypedPlanState): [AnswerNam
     // Struck words inside the figure leave no one range to replace.
     if (blocks.find(({ id }) => id === block)?.text.slice(from, to) !== sum.quote) return [keep]
     const text = (parts.valueMax === null && withValue(sum, parts.value)) || showAmount(parts, plan.lang)
-    return [['correct', { type: 'edit', block, from, to, text }], keep]
+    return [['correct', balanceEdit(typed, sum) ?? { type: 'edit', block, from, to, text }], keep]
   }
   const asEntry: [AnswerName, Operation][] = []
   if (line.passage !== null && line.kind !== 'unread') {
@@ -63,14 +65,17 @@ function effectsOf(line: Leftover, { plan, blocks }: TypedPlanState): [AnswerNam
     return [['dismiss', { type: 'mark', block, from, to, readAs }], ...asEntry]
   }
   const { sum } = line
-  // Only a change of its words can give such a sum the right amount.
-  if ('reason' in sum && sum.reason === 'partial') return [['dismiss', decide(sum, 'leftOut')], ...asEntry]
+  const reason = 'reason' in sum ? sum.reason : ''
+  const typing: [AnswerName, Operation] = ['total', { type: 'sum', sum, as: 'cost', total }]
+  // The figure that was read is not the amount, so it cannot be counted as it stands.
+  if (reason === 'partial') return [['dismiss', decide(sum, 'leftOut')], typing, ...asEntry]
   const stated: [AnswerName, Operation] = ['stated', decide(sum, 'stated')]
-  const isOverall = 'reason' in sum && sum.reason === 'overall'
+  const isOverall = reason === 'overall'
   return [
     ...(isOverall ? [stated] : []),
     ['dismiss', decide(sum, 'leftOut')],
     ['cost', decide(sum, 'cost')],
+    ...(reason === 'rate' ? [typing] : []),
     ...(isOverall ? [] : [stated]),
     ['subtotal', decide(sum, 'subtotal')],
     ...asEntry,
@@ -82,7 +87,7 @@ export function answersFor(lines: readonly Leftover[], typed: TypedPlanState): A
   const [first = [], ...others] = lines.map((line) => effectsOf(line, typed).map(([name]) => name))
   return first.filter(
     (name) =>
-      others.every((names) => name !== 'stated' && names.includes(name)) &&
+      others.every((names) => name !== 'stated' && name !== 'total' && names.includes(name)) &&
       (!typed.isWordsOnly || name === 'correct'),
   )
 }
@@ -106,7 +111,12 @@ function leaveOutTargets(editor: Editor, lines: readonly Leftover[]): void {
 }
 
 /** Answers the lines as the editor has them now. If a colleague has changed one of them, none is answered. */
-export function answerLeftovers(grid: GridContext, lines: readonly Leftover[], answer: AnswerName): void {
+export function answerLeftovers(
+  grid: GridContext,
+  lines: readonly Leftover[],
+  answer: AnswerName,
+  total?: string,
+): void {
   const words = messagesNow(reviewWords)
   const { editor } = grid
   if (editor === null) return
@@ -117,7 +127,7 @@ export function answerLeftovers(grid: GridContext, lines: readonly Leftover[], a
       const byKey = new Map(all.map((line) => [line.key, line]))
       const effects = lines.map(({ key, quote: title }) => {
         const now = byKey.get(key)
-        const effect = now && effectsOf(now, typed).find(([name]) => name === answer)?.[1]
+        const effect = now && effectsOf(now, typed, total).find(([name]) => name === answer)?.[1]
         if (effect === undefined) throw new Refused(words.changed(title))
         return { effect, title }
       })

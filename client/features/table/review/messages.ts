@@ -20,6 +20,7 @@ export const reviewWords = messages({
     answers: {
       dismiss: '不列入',
       cost: '经费',
+      total: '填写总额…',
       stated: '总预算',
       subtotal: '小计',
       goal: '目标',
@@ -37,7 +38,7 @@ export const reviewWords = messages({
       rate: '单价',
       target: '目标里的数字',
       overall: '像是总预算',
-      partial: '金额没读全，请在正文里改写',
+      partial: '金额没读全',
     },
     wrongTotal: (written: string, parts: string) => `合计写的是${written}，各项相加是${parts}`,
     answered: (count: number) => `已处理${count}处。`,
@@ -80,6 +81,7 @@ export const reviewWords = messages({
     answers: {
       dismiss: 'Leave out',
       cost: 'Cost',
+      total: 'Enter the total…',
       stated: 'Total budget',
       subtotal: 'Subtotal',
       goal: 'Goal',
@@ -97,7 +99,7 @@ export const reviewWords = messages({
       rate: 'a rate',
       target: 'a goal’s figure',
       overall: 'may be the total budget',
-      partial: 'only partly understood; reword it in the text',
+      partial: 'only partly understood',
     },
     wrongTotal: (written, parts) => `The total says ${written}, and its parts come to ${parts}`,
     answered: (count) => `Decided ${plural(count, 'place')}.`,

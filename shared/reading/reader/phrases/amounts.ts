@@ -78,8 +78,35 @@ export function figureDoubt(text: string, sum: Sum): MonthlyItem['doubt'] {
   return lostDashDoubt(written) ?? partial ?? secondSumDoubt(text, sum.amount)
 }
 
+/** /4筒/月, 每筒: a rate that the grammar stopped at. In 300元/场地200元 the slash only parts two costs. */
+const UNREAD_RATE = /^(?: ?[/／] ?\d|[/／每](?!\p{L}{2,8}[:： ]{0,2}\p{Sc}?\d)\p{L})/u
+
+/** Whether a value goes on beyond the words that were read: 150元/2次/月, 每筒200元, 5 400元. */
+export function isCutShort(text: string, { start, end, role }: Sum): boolean {
+  const [before, quote] = [text.slice(Math.max(0, start - 5), start), text.slice(start, end)]
+  const isPrice = role === 'sum' && !/[×xX*＊=＝]/u.test(quote)
+  return (
+    UNREAD_RATE.test(text.slice(end, end + 16)) ||
+    (isPrice && /每\d{0,3}\p{Script=Han}$/u.test(before)) ||
+    (/(?<![\da-z./-])\d{1,3} $/iu.test(before) && /^\d{3}(?!\d)/u.test(quote))
+  )
+}
+
+/** 门票：30张×60元=1800元: the words that govern a result stand before its working. */
+function withWorking(text: string, sum: Sum): Sum {
+  const working = sumsIn(text).findLast(({ end }) => end <= sum.start)
+  return working && /^ ?[=＝] ?$/u.test(text.slice(working.end, sum.start))
+    ? { ...sum, start: working.start, role: 'sum' }
+    : sum
+}
+
 /** Why a person should look at the amount of a sentence: its figure may be wrong, or may not be the work's budget. */
 export function amountDoubt(text: string): MonthlyItem['doubt'] {
   const [sum] = moneyIn(text)
-  return sum === undefined ? null : (figureDoubt(text, sum) ?? spendingDoubt(text, sum))
+  if (sum === undefined) return null
+  // This is no part of `figureDoubt`, which also reads the totals of adopted plans.
+  const cut = isCutShort(text, sum) ? { reason: 'partial', readings: [String(sum.amount.value)] } : null
+  return (
+    figureDoubt(text, sum) ?? cut ?? (spendingDoubt(text, withWorking(text, sum)) && spendingDoubt(text, sum))
+  )
 }

@@ -7,6 +7,7 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Budget, Goal, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
 import { COSTS_INCLUDE_ENTRIES, type Verdicts } from '#shared/plan/verdicts.ts'
+import { withCheckedBalance } from '../../budget/balance.ts'
 import type { Reading } from '../fields/spans.ts'
 import { claimsOf } from './claims.ts'
 import { costOf, isDoubtful } from './entryCost.ts'
@@ -31,6 +32,24 @@ function settleParts(accounts: readonly Account[]): void {
     if (found.whole && found.whole === counted && !isDecided && entries.length === 0)
       account.role = 'subtotal'
     else if (role === 'counted' && !found.whole) counted = found
+  }
+}
+
+/** 每人50元（经费：2000元）: once a cost's own budget counts, the rate in its words needs no answer. */
+function settleOverruled(accounts: readonly Account[], { dropped = [] }: Plan): void {
+  const former = Map.groupBy(dropped, ({ block }) => block)
+  for (const [at, { found, role, entries }] of accounts.entries()) {
+    const last = accounts[at - 1]
+    if (role !== 'counted' || entries.length > 0 || last?.role !== 'leftOut') continue
+    const sums = [last.found.sum, found.sum]
+    const wasOneTask =
+      found.isLabelled &&
+      last.found.shape === 'rate' &&
+      former
+        .get(found.sum.block)
+        ?.some(({ block, quote }) => sums.every((sum) => sum.block === block && quote.includes(sum.quote)))
+    if ((found.overrules || wasOneTask) && !last.isDecided && last.entries.length === 0)
+      last.role = 'subtotal'
   }
 }
 
@@ -82,6 +101,9 @@ const sumOf = ({ found: { sum }, amount }: Account): Sum => (amount === sum.amou
 const totalSumOf = (account: Account): TotalSum =>
   account.parts ? { ...sumOf(account), parts: account.parts } : sumOf(account)
 
+/** The title of a partly read sum may have the start of its value: 饮水：每桶, Hall: 1. */
+const START_OF_VALUE = /[:：]\s*[每\d].{0,4}$/u
+
 const withoutEnd = (words: string): string => words.slice(0, endOfWords(words))
 
 /**
@@ -98,7 +120,8 @@ function costWithTitle(account: Account, { dropped = [], goals, monthly }: Plan)
   // What follows the budget's label may be the next row.
   const tail = tailsIn(quote).find(({ fields }) => fields.some(({ name }) => name === 'budget'))
   const words = withoutLabelled(quote.slice(0, tail?.isBracketed ? tail.end : undefined))
-  if (words === '') return sum
+  const name = account.line.isRow ? '' : account.found.overrules?.sum.title.replace(START_OF_VALUE, '')
+  if (words === '') return name ? { ...sum, title: name } : sum
   const hasNeighbour = [...goals, ...monthly].some(
     ({ block, title = '' }) =>
       block === sum.block && title !== '' && sum.title.includes(title) && !words.includes(title),
@@ -145,6 +168,7 @@ export function accountsOf(plan: Plan, text: SumText, verdicts: Verdicts = {}): 
   for (const scope of scopes) checkTotals(scope, accounts)
   for (const scope of scopes) doubtByTotals(scope)
   promoteGrandTotal(accounts)
+  settleOverruled(accounts, plan)
   return accounts
 }
 
@@ -158,11 +182,12 @@ export function withSums(plan: Plan, text: SumText, verdicts: Verdicts = {}): Pl
       : entries.flatMap((one) => (corrected.has(one) ? ((corrected.get(one) as T | null) ?? []) : one))
   const others = accounts.filter(({ role, entries }) => role !== 'counted' || entries.length === 0)
   const costs = others.filter(({ role }) => role === 'counted').map((one) => costWithTitle(one, plan))
-  return {
+  const accounted: Plan = {
     ...plan,
     goals: correct(plan.goals),
     monthly: correct(plan.monthly),
     ...(costs.length > 0 && { costs }),
     ...(others.length > 0 && { budget: budgetOf(others, verdicts) }),
   }
+  return withCheckedBalance(accounted, verdicts)
 }

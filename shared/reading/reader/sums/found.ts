@@ -7,12 +7,13 @@ import { withFlags } from '../text/patterns.ts'
 import type { LiveBlock } from '../text/struck.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { INCOME_WORD, SUBTOTAL } from '../values/budgetWords.ts'
+import { balanceLabelOf } from './balanceLabels.ts'
 import { mayBeOverall, namesOnlyMoney } from './stated.ts'
 
 /**
  * - `plain`: it may be a cost.
  * - `total`: 合计, or a sum that names no work. `subtotal`: 小计, 文体活动合计.
- * - `part`: it explains or repeats the sum beside it.
+ * - `part`: it explains or repeats the sum beside it, or is a balance line.
  * - The others are reasons to leave it out.
  */
 export type Shape =
@@ -44,6 +45,7 @@ export const INCOME = withFlags('i', INCOME_WORD)
 const PART = /^(?:其中|of which)/iu
 
 export const shapeOf = memoize((title): Shape => {
+  if (balanceLabelOf(title)) return 'part'
   const text = withoutPadding(toSimplified(title))
   if (PAST.test(text)) return 'past'
   if (INCOME.test(text)) return 'income'

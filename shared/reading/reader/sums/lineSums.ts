@@ -3,7 +3,7 @@ import { fieldsIn, withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { ceilingOf } from '#shared/plan/plan.ts'
 import { markerLength } from '../items/proseTask.ts'
-import { lostDashDoubt } from '../phrases/amounts.ts'
+import { isCutShort, lostDashDoubt } from '../phrases/amounts.ts'
 import { isCost, isQualified, isSpent } from '../phrases/spending.ts'
 import { sentencesIn, type Span, trimTrailing } from '../text/clauses.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
@@ -14,6 +14,7 @@ import { partialDoubt } from '../values/englishNumbers.ts'
 import { parseMoney } from '../values/money.ts'
 import { type Sum, sumsIn } from '../values/proseSums.ts'
 import { type Found, type Shape, shapeOf, styleOf, sumAt } from './found.ts'
+import { limitsAllSpending } from './stated.ts'
 
 /** A value that may have several figures: 每人200元，共8000元. */
 type Value = Sum & { isLabelled?: boolean }
@@ -175,8 +176,10 @@ function isPartlyRead(text: string, { start, end }: Span): boolean {
 
 function shapeIn(text: string, value: Value, title: string): Shape {
   if (value.role === 'rate') return 'rate'
-  if (isPartlyRead(text, value)) return 'partial'
+  const isWhole = value.isLabelled && /[)）]/u.test(text.charAt(value.end - 1))
+  if (!isWhole && (isPartlyRead(text, value) || isCutShort(text, value))) return 'partial'
   const shape = shapeOf(title)
+  if (shape !== 'total' && limitsAllSpending(title, value.amount)) return 'overall'
   if (shape !== 'plain') return shape
   // That makes £800 altogether: a sentence that goes on after its sum must say that it is spent.
   const isInSentence =
@@ -187,8 +190,21 @@ function shapeIn(text: string, value: Value, title: string): Shape {
   return isUnclear ? 'unclear' : shape
 }
 
-/** `whole` is the sum that this one is a part of, unless that turns out to be a total. */
-export type LineSum = Found & { whole?: Found; isLabelled: boolean }
+export type LineSum = Found & {
+  /** The sum that this one is a part of, unless that turns out to be a total. */
+  whole?: Found
+  /** The rate or the partly read sum just before, whose amount this one gives: 200元/4筒/月（经费：2400元）. */
+  overrules?: Found
+  isLabelled: boolean
+}
+
+/** What follows a sum in its clause: /4筒/月. */
+export const REST_OF_VALUE = /^(?:[^，,、。.；;（()）\t|｜\n]|[,.](?=\d))*/u
+
+/** Whether a value is in brackets that end the clause of the previous one. */
+const endsClauseOf = (text: string, previous: Span, { start, end }: Span): boolean =>
+  /[)）]/u.test(text.charAt(end)) &&
+  /^[（(][^（()）]*$/u.test(text.slice(previous.end, start).replace(REST_OF_VALUE, ''))
 
 function sumsOf(block: LiveBlock, values: readonly Value[]): LineSum[] {
   const { text, kind, level = '', list } = block
@@ -211,9 +227,13 @@ function sumsOf(block: LiveBlock, values: readonly Value[]): LineSum[] {
     const own = wordsFor(text, from, value, Math.min(end, values[at + 1]?.start ?? end))
     const between = text.slice(from, value.start)
     const isPart = follows && (OPENS_PARTS.test(between) || (last?.whole && !/[)）；;]/u.test(between)))
-    const whole = isPart ? (last?.whole ?? last) : undefined
+    // After several sums, a 合计 may cover them all.
+    const isOwnSum = value.isLabelled ?? (value.role === 'total' && (values[at - 2]?.start ?? -1) < start)
+    const isOpen = follows && (last?.shape === 'rate' || last?.shape === 'partial')
+    const overrules = isOpen && isOwnSum && endsClauseOf(text, previous, value) ? last : undefined
+    const whole = isPart && !overrules ? (last?.whole ?? last) : undefined
     // A label that the title leaves out may still say what kind of sum this is.
-    const shape = shapeIn(text, value, own)
+    const shape = shapeIn(text, value, overrules?.sum.title ?? own)
     const title = titleOf(text, own, value, follows ? previous : undefined)
     // 去年支出：奖品300元，饮用水100元: the first title is about all of them.
     const inherited = follows && (last?.shape === 'past' || last?.shape === 'income') ? last.shape : undefined
@@ -223,6 +243,7 @@ function sumsOf(block: LiveBlock, values: readonly Value[]): LineSum[] {
       isSpent: Boolean(value.isLabelled) || isCost(text, value),
       isLabelled: Boolean(value.isLabelled),
       style,
+      ...(overrules && { overrules }),
       ...(whole && ceilingOf(value.amount) <= ceilingOf(whole.sum.amount) && { whole }),
     })
   }

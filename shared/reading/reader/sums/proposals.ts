@@ -3,13 +3,15 @@ import type { Amount, Goal, Period, Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
 import { decidedRole, judgedBlocks, type SumRole, verdictKey, type Verdicts } from '#shared/plan/verdicts.ts'
 import { hasOwnField, type Reading } from '../fields/spans.ts'
+import { markerLength } from '../items/proseTask.ts'
 import { isListLine } from '../items/routine.ts'
 import { sentencesIn } from '../text/clauses.ts'
 import { toSimplified } from '../text/toSimplified.ts'
+import { balanceLabelOf } from './balanceLabels.ts'
 import type { Claims } from './claims.ts'
 import { costOf } from './entryCost.ts'
 import type { Line } from './lines.ts'
-import { hasPeriod, isOtherTime } from './stated.ts'
+import { hasPeriod, isOtherTime, limitsAllSpending } from './stated.ts'
 
 type Found = Line['sums'][number]
 
@@ -53,15 +55,17 @@ function isPricedWork(
 /** The role of a sum that no entry has as its budget. `hasEntry` is about its line. */
 function propose(found: Found, line: Line, hasEntry: boolean, period: Period): Proposal {
   const { shape, sum } = found
+  if (balanceLabelOf(sum.title)) return SUBTOTAL
   if (line.topic === 'income' || line.topic === 'past') return leftOut(line.topic)
   const isTotal = shape === 'total' || shape === 'overall'
   if (isTotal && period.from !== null && isOtherTime(toSimplified(sum.title), period)) return leftOut('past')
   if (shape === 'total' && line.topic === 'none' && !line.isRow && hasPeriod(toSimplified(sum.title)))
     return leftOut('overall')
+  if (line.topic === 'none' && isOwnLimit(found, line)) return leftOut('overall')
   if (shape === 'total' || shape === 'subtotal' || shape === 'part') return SUBTOTAL
   if (shape !== 'plain') return leftOut(shape)
   const isCost = line.topic === 'budget' ? !(hasEntry && line.isRow) : !hasEntry && isPricedWork(found, line)
-  return isCost && sum.title !== '' ? COUNTED : leftOut('unclear')
+  return isCost && (found.overrules ?? found).sum.title !== '' ? COUNTED : leftOut('unclear')
 }
 
 /** Whether a member made this entry, or confirmed it. The account then never removes it. */
@@ -86,6 +90,17 @@ const isTotalOfSection = (found: Found, { topic, isRow, sums }: Line): boolean =
   found === sums[0] &&
   (found.shape === 'total' || found.shape === 'subtotal') &&
   /计|計|total/iu.test(found.sum.title)
+
+/** 活动经费控制在3万元以内, as a line of its own, names no work, even where the import took it for an item. */
+function isOwnLimit({ shape, sum, isLabelled }: Found, { blocks: [block], isRow }: Line): boolean {
+  if (isRow || isLabelled || block === undefined || (shape !== 'total' && shape !== 'overall')) return false
+  const { text } = block
+  return (
+    limitsAllSpending(toSimplified(sum.title), sum.amount) &&
+    text.startsWith(sum.title, markerLength(text)) &&
+    !/\p{L}/u.test(text.slice(sum.start + sum.quote.length))
+  )
+}
 
 /** A member who counts a rate says that it is paid once: 每年500元. */
 const withoutRate = ({ per: _per, ...amount }: Amount): Amount => amount
@@ -125,7 +140,9 @@ export function openAccounts(
       const decided = judged.has(sum.block) ? decidedRole(sum, verdicts) : undefined
       const isTaken = (entry: Reading): boolean =>
         isBudgetLine(entry, line, verdicts) ||
+        balanceLabelOf(sum.title) !== undefined ||
         (isTotalOfSection(found, line) && !isAuthored(entry, line, verdicts)) ||
+        (decided === undefined && isOwnLimit(found, line) && !isAuthored(entry, line, verdicts)) ||
         (decided !== undefined && decided !== 'counted')
       const entries = claimants.filter((entry) => !isTaken(entry))
       const { role, reason } = proposalFor(found, line, entries[0], goal)

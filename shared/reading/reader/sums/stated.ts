@@ -132,3 +132,15 @@ export const namesOnlyMoney = (title: string): boolean =>
   [YEARS, WHOLE_PERIOD, MONEY, TOTAL, TOTAL_FILLER, FILLER]
     .reduce((left, known) => left.replace(known, ' '), title)
     .trim() === ''
+
+/** The auxiliary verb that ends an English subject. */
+const AUXILIARY = / (?:will|won['’]t|shall|must|should|may|can(?:not)?|is|are|not)\b/iu
+
+/** Total spending will not exceed, We will spend at most: a limit whose subject is the money itself, and no work. */
+export function limitsAllSpending(title: string, { comparator }: Amount): boolean {
+  const [subject = ''] = title.split(AUXILIARY)
+  const isLimit = comparator === '<=' || /not\b|n['’]t\b/iu.test(title.slice(subject.length))
+  return (
+    isLimit && (namesOnlyMoney(subject) || namesOnlyMoney(title.replace(/(?:not )?spend$/iu, 'spending')))
+  )
+}

@@ -94,7 +94,8 @@ export function findGroupTotals(scope: readonly Account[]): void {
       ? own.length > 0
       : alike.filter((one) => own.includes(one) && one.entries.length === 0).length > 1
     if (readings.some((parts) => parts.length > 0 && totalOf(parts) === valueOf(head))) head.role = 'subtotal'
-    else if (hasGroup) leaveOut(head, 'unclear')
+    // A sum with its own working includes no other line.
+    else if (hasGroup && !/[×x*＊].*[=＝]/u.test(head.found.sum.quote)) leaveOut(head, 'unclear')
   }
 }
 
