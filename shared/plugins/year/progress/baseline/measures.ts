@@ -67,6 +67,15 @@ const overlaps = (quote: string, title: string): boolean =>
 const titleOf = memoize(measureTitle)
 const ownersOf = memoize((quote) => statedPeopleIn(quote).owners.slice(0, 1))
 
+/**
+ * Whether a frozen title is a sentence without its fields. Earlier releases froze 负责人：王芳，经费1.5万元 as one field,
+ * which it still is with a colon in place of the point.
+ */
+const isTitleOf = (title: string, sentence: string): boolean =>
+  [sentence, sentence.replace(/(?<=\d)[.,](?=\d)/gu, ':')].some(
+    (one) => bare(withoutLabelled(one)) === bare(title),
+  )
+
 /** Whether a tail has made an item of the sentence that names a measure. Released versions froze no titles. */
 function hasBecomeItem(sentence: string, items: readonly MonthlyItem[]): boolean {
   const words = bare(withoutLabelled(sentence))
@@ -149,7 +158,7 @@ export function measuresOf(
         : own !== null && named === null && (typed.get(block) ?? []).some((one) => overlaps(one.quote, own))
     const untailed = withoutLabelled(quote)
     const isOnlyEntry =
-      untailed !== quote && typed.get(block)?.some((one) => one.title && bare(one.title) === bare(untailed))
+      untailed !== quote && typed.get(block)?.some((one) => one.title && isTitleOf(one.title, quote))
     const items = typed.get(block)?.filter((one) => 'task' in one) ?? []
     const isItem =
       untailed !== quote &&
