@@ -1,7 +1,7 @@
 import { type DragEvent, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { importLimit } from '#shared/reading/inputs/importLimit.ts'
-import { decisionsOf } from '#shared/reading/table/decisions.ts'
+import { needsReview } from '#shared/reading/table/decisions.ts'
 import { isSelectedByDefault, type ReadPart, type ReadParts } from '#shared/writing/import/readParts.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { Slot } from '../../plugins/Slot.tsx'
@@ -191,7 +191,7 @@ function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, place
         const draft = replacement.current?.()
         if (chosen.length === 0) return
         const plans = draft ? [draft] : chosen
-        const isOpen = plans.length === 1 && plans.some((one) => decisionsOf(one).length > 0)
+        const isOpen = plans.length === 1 && plans.some((one) => needsReview(one))
         onImport(plans, chosen.length > 1 ? 'new' : place, isOpen ? '/table' : '')
         typed.discard()
       }}

@@ -2,7 +2,7 @@ import type { Extensions } from '@tiptap/core'
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import { PlanPaste } from '../../editor/paste/planPaste.ts'
 import type { ReadText } from '../../editor/paste/readText.ts'
-import { decisionsOf } from '#shared/reading/table/decisions.ts'
+import { needsReview } from '#shared/reading/table/decisions.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { writeFront } from '#shared/text/toDoc.ts'
@@ -39,7 +39,7 @@ export function usePasteNote(session: PlanSession, stage: Stage): PasteNoteState
       if (isFirst) writeFront(session.doc, { ...front, fields: undefined })
       // A summary has no table, and its tab would end 会议模式.
       const hasTable = !frontOf(session.doc).summary && !session.journal.isProjected.get()
-      const opensTable = hasTable && decisionsOf({ front, plan, blocks }).length > 0
+      const opensTable = hasTable && needsReview({ front, plan, blocks })
       setNote({ kind: 'read', plan, blocks, clutter, opensTable })
       if (opensTable) navigate(`/plan/${session.plan}/table`)
       return opensTable

@@ -12,7 +12,7 @@ import { descendingDoubt } from './goals/doubts.ts'
 import { type GoalReading, goalsIn, goalsOfItem, isSlogan } from './goals/goals.ts'
 import { goalsInCell, itemInRow, itemsInCell } from './items/cellItems.ts'
 import type { CellContext } from './items/cells.ts'
-import { withoutGoalDeadlines } from './items/goalDeadlines.ts'
+import { withoutGoalDeadlines, withoutTaskObjects } from './items/goalDeadlines.ts'
 import { readItemBlock } from './items/itemBlock.ts'
 import { itemOf, type ItemReading, withDay } from './items/items.ts'
 import { readLineRow } from './items/lineRows.ts'
@@ -194,9 +194,13 @@ function readText(block: Block, context: BlockContext): BlockReading {
   const heading = { months: block.months ?? [], part: context.part }
   const row = context.columns.length > 0 ? readLineRow(block, text, heading, context.columns) : null
   const readings = row?.goals ?? goalReadings(block, text, context)
+  const items = isItem
+    ? [withDay(row?.item ?? readItemBlock(text, heading), context.day)]
+    : proseItems(block, text, context, readings)
+  const targets = isItem || context.cell !== null ? readings : withoutTaskObjects(readings, items)
   const inheritsDeadline =
     readings.length > 0 && context.deadline !== null && REFERS_TO_EARLIER_DATE.test(written)
-  const goals = readings.map((reading): Goal => {
+  const goals = targets.map((reading): Goal => {
     const { start, end, doubt, ...fields } = reading
     return {
       block: id,
@@ -211,9 +215,6 @@ function readText(block: Block, context: BlockContext): BlockReading {
   if (isGoal && goals.length === 0)
     goals.push({ ...NO_FIGURE, ...deadlineAndOwners(text), block: id, quote: written, metric: written })
 
-  const items = isItem
-    ? [withDay(row?.item ?? readItemBlock(text, heading), context.day)]
-    : proseItems(block, text, context, readings)
   const monthly = items.map((reading): MonthlyItem => {
     const { start, end, ...fields } = reading
     return {

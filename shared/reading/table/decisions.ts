@@ -76,6 +76,9 @@ export function rowQuestionsOf(text: ReadPlan, { rows }: TaskTable): RowQuestion
   })
 }
 
+/** Whether an import should open the table. Offers alone do not, because most plans have some. */
+export const needsReview = (text: ReadPlan): boolean => decisionsOf(text).some((one) => !('isOffer' in one))
+
 /** The rows' questions in text order, then the list below them, then the head's question. */
 export function decisionsOf(
   text: ReadPlan,

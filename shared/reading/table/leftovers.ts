@@ -10,6 +10,7 @@ import { clausesOf, type Span } from '../reader/text/clauses.ts'
 import { type LiveBlock, withoutStruck } from '../reader/text/struck.ts'
 import { figuresIn } from '../reader/values/figures.ts'
 import { datedHeadings } from './datedHeadings.ts'
+import { entryOffers } from './entryOffers.ts'
 import { lostItems } from './lostItems.ts'
 
 export type ReadPlan = { plan: Plan; blocks: readonly Block[]; front?: Front | undefined }
@@ -22,6 +23,8 @@ type Line = {
   /** The words to show, and the figure among them. */
   quote: string
   figure: Span | null
+  /** The words could be a row, but nothing suggests that they were misread (entryOffers.ts). */
+  isOffer?: true
 }
 
 /** `passage` is the words that can become a goal or an item; null if the sum stands alone, or is in a row already. */
@@ -145,6 +148,13 @@ export function leftoversOf(text: ReadPlan, asked: ReadonlySet<Sum>): Leftover[]
     ...datedHeadings(plan, blocks, front),
   ])
     if (!listed.has(passage.block)) lines.push(passageLine('lines', passage))
+  const linesIn = Map.groupBy(lines, ({ block }) => block)
+  for (const { kind, passage } of entryOffers(plan, blocks, front)) {
+    if (isQuoted(linesIn.get(passage.block), passage)) continue
+    const [sum, other] = sumsIn(passage)
+    if (sum === undefined) lines.push({ ...passageLine(kind, passage), isOffer: true })
+    else if (other === undefined && !passages.has(sum)) passages.set(sum, passage)
+  }
   const { leftOut = [], subtotals = [], stated = null } = plan.budget ?? {}
   for (const sum of leftOut) if (!sum.isDecided && !asked.has(sum)) lines.push(lineOf(sum, passages.get(sum)))
   for (const sum of stated ? [...subtotals, stated] : subtotals) {

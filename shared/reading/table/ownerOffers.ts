@@ -1,9 +1,11 @@
 /** The names that stand in the words of a row without an owner (RULES R17). They are offered, and never read. */
 import { fieldsIn } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
+import { memoize } from '#shared/plan/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { givenName, namesOf, type Verdicts } from '#shared/plan/verdicts.ts'
 import { quoteSpan, sentenceAround } from '../reader/fields/spans.ts'
+import { possibleOwners } from '../reader/agents.ts'
 import { nameFinder } from '../reader/phrases/knownNames.ts'
 import { isWholeName, namesIn as splitNames } from '../reader/values/people.ts'
 import { parseTime } from '../reader/values/time.ts'
@@ -53,6 +55,17 @@ function fullNames(known: readonly string[]): Map<string, string> {
   )
 }
 
+const agentsOf = memoize(possibleOwners)
+
+/** The known names of a row's words, and the others that stand where an owner does. */
+function withAgents(words: string, known: readonly string[]): string[] {
+  const others = agentsOf(words).filter(
+    (name) => !known.some((one) => one.includes(name) || name.includes(one)),
+  )
+  const placeOf = (name: string): number => words.indexOf(givenName(name))
+  return [...known, ...others].toSorted((a, b) => placeOf(a) - placeOf(b))
+}
+
 /** The names to offer, by row key. `rows` are in text order, and `blocks` are those of `taskTableOf`. */
 export function ownerOffers(
   plan: Plan,
@@ -85,7 +98,7 @@ export function ownerOffers(
     if (block === undefined || !lacksOwner(row)) continue
     const words = wordsOf(rows, at, block)
     const bracketed = bracketedNames(words)
-    const own = bracketed.length > 0 ? bracketed : namesIn(words)
+    const own = bracketed.length > 0 ? bracketed : withAgents(words, namesIn(words))
     const names = own.length > 0 ? own : namesInLine(lineOf(block))
     if (names.length > 0) offers.set(row.key, [...new Set(names)])
   }

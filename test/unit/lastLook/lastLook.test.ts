@@ -59,7 +59,7 @@ test('clutter and blanks have rows of their own, and what will be tracked is lis
   )
   expect(clutter.map(({ text }) => text)).toEqual(['加入收藏 | 设为首页'])
   expect(blanks.map(({ text }) => text)).toEqual(['xx', '20xx年'])
-  expect(others.map(({ kind }) => kind)).toEqual(['wrong-word'])
+  expect(others.map(({ kind }) => kind)).toEqual(['lines', 'wrong-word'])
   expect(
     trackedRows(frozen)
       .filter(({ item }) => item)

@@ -7,8 +7,11 @@ const TITLE = 'Mill Lane Choir Plan 2028\n'
 
 describe('dates in sentences', () => {
   test.each([
-    ['Auditions are on 3 April and the tour in October.', ['4 Auditions are', '10 the tour']],
-    ['The fees will be agreed in May, then collected in July.', ['5 The fees will be agreed', '7 collected']],
+    ['Auditions are on 3 April and the tour in October.', ['4 Auditions are on 3 April', '10 the tour']],
+    [
+      'The fees will be agreed in May, then collected in July.',
+      ['5 The fees will be agreed in May', '7 collected'],
+    ],
     [
       'In March we pick the music and parts, and in May we record.',
       ['3 we pick the music and parts', '5 we record'],

@@ -97,7 +97,7 @@ describe('检查', () => {
   test('counts a doubt, a wrong total and equally masked years once each', () => {
     const body =
       '一、措施\n20xx年办好食堂。\n20xx年修好球场。\n二、月程安排\n三、四月份：\n1、春游\n五月份：\n1、体检\n三、经费预算\n慰问品1200元，器材3000元，合计5000元。'
-    expect(places(read(body))).toEqual(['months', 'wrong-total', 'masked-year'])
+    expect(places(read(body))).toEqual(['months', 'lines', 'lines', 'wrong-total', 'masked-year'])
   })
 
   test('[R14] leads with overspending, and does not ask whether the budget is a goal', () => {

@@ -325,7 +325,7 @@ test('an edit leaves struck words where they are', () => {
 
 test('[R13] a goal block that is set as an item is one item, although its figure is in a later clause', () => {
   const text = textOf(
-    'Plan 2027\nGoals\n1. A bulletin appears once a quarter, written by Jo, at £20 an issue.',
+    'Plan 2027\nGoals\n1. A bulletin appears once a quarter, written by Jo, reaching 200 readers.',
   )
   const { id, text: words } = text.blocks.at(-1) ?? { id: testId(), text: '' }
   expect(rowsIn(text).map(({ kind }) => kind)).toContain('goal')

@@ -3,8 +3,10 @@ import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { matchesOf, overlap } from '../../reader/fields/spans.ts'
 import { goalsIn } from '../../reader/goals/goals.ts'
 import { quantitiesIn } from '../../reader/goals/quantities.ts'
-import { peopleIn, PRONOUNS } from '../../reader/phrases/people.ts'
+import { agentsIn } from '../../reader/agents.ts'
+import { peopleIn } from '../../reader/phrases/people.ts'
 import { frequencyPhrase } from '../../reader/phrases/recurrence.ts'
+import { SEASONS } from '../../reader/phrases/seasons.ts'
 import { timesIn } from '../../reader/phrases/times.ts'
 import { clausesOf, type Span } from '../../reader/text/clauses.ts'
 import { pattern, withFlags } from '../../reader/text/patterns.ts'
@@ -110,14 +112,6 @@ export const statedNothing = (text: string): Statement[] =>
     },
   )
 
-/** The seasons and the school holidays of the north, each with the months that it can mean. */
-const SEASONS: readonly [RegExp, string][] = [
-  [/(?<![青新])春[季天]?|\bspring\b/giu, '2-5月'],
-  [/夏[季天]?|暑[期假]|\bsummer\b/giu, '6-9月'],
-  [/秋[季天]?|\bautumn\b|(?<=\bthe )fall\b/giu, '9-11月'],
-  [/冬[季天]?|寒假|\bwinter\b/giu, '11月、12月、1月、2月'],
-]
-
 /** A season gives no entry its months, but stands against an entered time. `read` has 中秋 and names such as 王秋. */
 export const statedSeasons = (text: string, read: readonly Span[]): Statement[] =>
   SEASONS.flatMap(([name, months]) =>
@@ -209,18 +203,8 @@ export const statedOwners = (text: string): Statement[] =>
     return peopleIn(sentence).owners.map((name) => nameAt(name, start + Math.max(0, sentence.indexOf(name))))
   })
 
-const LATIN_NAME = /\p{Lu}\p{Ll}+(?: \p{Lu}[\p{L}'’-]+)?/u
-/** Who does the work, whatever the verb: 由张建宏主责, "run by Sunita", "Tom will ask", "£40, Dev to book". */
-const AGENT = withFlags(
-  'g',
-  /(?<=(?:^|[，,；;。（(\s])由)(?![于於此])\p{Script=Han}{2,16}/u,
-  pattern`(?<=[a-z] by )${LATIN_NAME}`,
-  pattern`\b(?!${PRONOUNS}\b|The )${LATIN_NAME}(?= (?:will (?!be )|(?:is|are) [a-z]+ing\b))`,
-  pattern`(?<=[,;(–—-] ?)${LATIN_NAME}(?= to [a-z])`,
-)
-
 /** The agents that are no known name and no time, both of which are in `read`. */
 export const statedAgents = (text: string, read: readonly Span[]): Statement[] =>
-  matchesOf(text, AGENT).flatMap((span) =>
+  agentsIn(text).flatMap((span) =>
     read.some((one) => overlap(one, span)) ? [] : { field: 'owners', ...located(text, span) },
   )

@@ -25,6 +25,9 @@ const STATE = oneOf(/现有|原有|目前|去年|上年|已|共有|基础上|^�
 /** A small number in words is usually a figure of speech: 一个中心, 三项职责. */
 const MIN_IN_WORDS = 10
 
+/** 进入前三, 破百, 过半, 翻一番: a numeral that ends its clause counts no noun, so it is a level to reach. Not 统一. */
+const FINAL_NUMERAL = /(?:[二两三四五六七八九十百千万半]|第一|一(?=.))[名位成倍番]?$/u
+
 const ENGLISH_QUANTITY = withFlags(
   'i',
   pattern`(?!one\b)${NUMBER_IN_WORDS}|\b(?:(?:hundred|thousand|million|dozen)s?|double|halve|(?:half|third|quarter) of)\b`,
@@ -47,6 +50,7 @@ const clausesWithFigures = memoizeWeak(({ text }: Block): Span[] => {
     const hasFigure =
       (/\d/u.test(clause) && /[\p{L}%]/u.test(clause)) ||
       ENGLISH_QUANTITY.test(clause) ||
+      FINAL_NUMERAL.test(clause) ||
       figuresIn(clause).some(({ value, unit }) => value >= MIN_IN_WORDS && unit !== null)
     return hasFigure && !STATE.test(clause) ? { start, end: span.end } : []
   })

@@ -60,7 +60,7 @@ export function passageOf(block: LiveBlock, { start, end }: Span, months: readon
 
 /** Whether a reading quotes a part of a passage. */
 export const isQuoted = (
-  readings: readonly (Goal | MonthlyItem)[] | undefined,
+  readings: readonly { start: number; quote: string }[] | undefined,
   { start, end }: Span,
 ): boolean => readings?.some((one) => one.start < end && one.start + one.quote.length > start) ?? false
 

@@ -59,9 +59,10 @@ function runGap(
   return [{ kind, block: first.block, quote, passages }]
 }
 
-/** The gaps of a plan, in document order: one for each table or run of lines, and one for its figures. */
-export function gapsOf(plan: Plan, written: readonly Block[], front?: Front): Gap[] {
-  if (front?.summary) return []
+type PlannedParts = { parts: (Part & { isPast: boolean })[]; found: Found }
+
+/** The parts that may have work, without the signature and any report, and what the reader found in them. */
+export function plannedParts(plan: Plan, written: readonly Block[], front?: Front): PlannedParts {
   const signature = signatureIndexes(written)
   const review = new Set(plan.review)
   const live = withoutStruck(written).filter(({ id }, index) => !signature.has(index) && !review.has(id))
@@ -73,11 +74,21 @@ export function gapsOf(plan: Plan, written: readonly Block[], front?: Front): Ga
     rejected: rejectedBlocks(front?.verdicts),
   }
   const isReport = review.size === 0 && isReportHeading(plan.title ?? '')
-  return partsOf(plan, blocks).flatMap(({ section, blocks: own }) => {
+  const parts = partsOf(plan, blocks).flatMap((part) => {
+    const heading = part.section?.heading ?? ''
+    if (front?.summary || (isReport && !isFutureHeading(heading))) return []
+    return { ...part, isPast: isPastSection(heading, part.section === plan.sections[0]) }
+  })
+  return { parts, found }
+}
+
+/** The gaps of a plan, in document order: one for each table or run of lines, and one for its figures. */
+export function gapsOf(plan: Plan, written: readonly Block[], front?: Front): Gap[] {
+  const { parts, found } = plannedParts(plan, written, front)
+  return parts.flatMap(({ section, blocks: own, isPast }) => {
     const heading = section?.heading ?? ''
-    if (isReport && !isFutureHeading(heading)) return []
     // A heading's wording may mislead, so a list entry that starts with its date is still asked about.
-    if (isPastSection(heading, section === plan.sections[0])) {
+    if (isPast) {
       const dated = own.filter((block) => isListLine(block.text) && shapeOf(block).months !== null)
       return section === plan.sections[0] && startsInPast(heading)
         ? []

@@ -39,6 +39,9 @@ const OR_MORE = /^(?:\+| (?:or|and) (?:more|over|above|higher|better)\b)/iu
 const OR_LESS = /^ (?:or|and) (?:less|fewer|under|below|lower)\b/iu
 /** Set aside £2,500, a printer for £300, (£300): planned spending. */
 export const SPENDING = /\b(?:spend|budget|cost|allocat|set aside)|(?:^|\b(?:for|worth) )$/iu
+/** Four newsletters, at £60 an issue; four newsletters (£60 each): the price of the work. */
+const PRICED_AT = /(?:^|\bat )(?:[a-z]+ly )?$/u
+const PER_UNIT = /^(?: (?:each|per|an?)\b|\/)/u
 /** Increase the welfare fund to £2,500. */
 const GROWS_TO = /\b(?:increase|grow|bring|build|raise|expand|reduce|cut|lower)(?:s|ed|ing)?\b.*\bto\s$/iu
 const COMMITMENT_VERBS = words`
@@ -47,7 +50,7 @@ const COMMITMENT_VERBS = words`
   maintain keep goal objective secure attend send plant provide launch establish create meet aim
   target ensure buy start answer found form pay give win read write review settle resolve inspect cover renew
   elect donate distribute produce arrange install generate obtain fund retain sponsor`
-const COMMITMENT = withFlags('i', pattern`\b${[COMMITMENT_VERBS, 'set up']}(?:s|ed|ing)?\b`)
+export const COMMITMENT = withFlags('i', pattern`\b${[COMMITMENT_VERBS, 'set up']}(?:s|ed|ing)?\b`)
 /** Hold one open day. Elsewhere "one" is an article or a pronoun. */
 const COUNTS_ONE = withFlags('i', pattern`${COMMITMENT} $`)
 const LABELS = words`article section page room no\. grade week day phase step part item level`
@@ -145,7 +148,8 @@ export function englishFigures(clause: string, inGoals = false): Figure[] {
     if (isOne && !isBound && doubt === null && !COUNTS_ONE.test(before)) continue
     const grows = GROWS_TO.test(before)
     if (unit === null && doubt === null && !isFromTo && !isBound && !grows) continue
-    const isMoneyGoal = MONEY_GOAL.test(clause) || (inGoals && !SPENDING.test(before))
+    const isPrice = PRICED_AT.test(before) && (PER_UNIT.test(after) || before.startsWith('at '))
+    const isMoneyGoal = MONEY_GOAL.test(clause) || (inGoals && !SPENDING.test(before) && !isPrice)
     if (currency !== undefined && !isBound && !isMoneyGoal && !grows) continue
     const valueMax = isFromTo ? null : highest
     found.push({

@@ -37,6 +37,11 @@ export function quarterDates(sentence: string, firstMonth: number): MonthPhrase[
   })
 }
 
+/** The fair is, it will be held, it takes place: the verb needs the date that follows. */
+const NEEDS_DATE = /\b(?:(?:is|are|be|will)(?: [a-z]+)?|tak(?:es?|ing) place|falls)$/u
+/** June is when we paint, March sees the fair: the date before these words is their subject. */
+const NEEDS_SUBJECT = /^(?: is| are| will| has| [a-z]+s (?:the|an?|our))\b/u
+
 /** Where each task starts and ends, with its date. A date that no link separates from the last is part of that task. */
 function divide(sentence: string, start: number, [first, ...later]: readonly MonthPhrase[]): Task[] {
   const tasks = first ? [{ start, end: sentence.length, date: first }] : []
@@ -44,11 +49,22 @@ function divide(sentence: string, start: number, [first, ...later]: readonly Mon
     const last = tasks.at(-1)
     if (last === undefined) break
     const links = [...sentence.slice(last.date.end, date.start).matchAll(LINK)]
-    const link = LEAD_IN.test(sentence.slice(last.start, last.date.start)) ? links.at(-1) : links[0]
+    const leads = LEAD_IN.test(sentence.slice(last.start, last.date.start))
+    const link = leads ? links.at(-1) : links[0]
     if (link === undefined) continue
     const from = last.date.end + link.index + link[0].length
-    if (SAME_TASK.test(sentence.slice(from, date.start)) && !/[a-z]/u.test(sentence.slice(date.end)))
-      last.date = { ...last.date, months: [...new Set([...last.date.months, ...date.months])], time: null }
+    // In April and again in October, we swap books: both dates lead the task.
+    const bothLead = leads && link.index === 0
+    if (
+      SAME_TASK.test(sentence.slice(from, date.start)) &&
+      (bothLead || !/[a-z]/u.test(sentence.slice(date.end)))
+    )
+      last.date = {
+        ...last.date,
+        end: bothLead ? date.end : last.date.end,
+        months: [...new Set([...last.date.months, ...date.months])],
+        time: null,
+      }
     else {
       last.end = from - link[0].length
       tasks.push({ start: from, end: sentence.length, date })
@@ -58,18 +74,18 @@ function divide(sentence: string, start: number, [first, ...later]: readonly Mon
 }
 type Task = Span & { date: MonthPhrase }
 
-/** A task's words without a date that starts or ends them. */
+/** A task's words without a date that starts or ends them, unless that would leave a fragment. */
 function taskOf(sentence: string, { start, end, date }: Task): string {
   const [before, after] = [
     sentence.slice(start, date.start).replace(/^and /u, ''),
     sentence.slice(date.end, end),
   ]
-  if (LEAD_IN.test(before) && !POSSESSIVE.test(after)) return trimTask(after.replace(/^\s?[-–—]/u, ''))
+  if (LEAD_IN.test(before) && !POSSESSIVE.test(after) && !NEEDS_SUBJECT.test(after))
+    return trimTask(after.replace(/^\s?[-–—]/u, ''))
   const isLast = BEFORE_LAST_DATE.test(before) && /^[\s.]*$|^ \(/u.test(after)
+  const undated = before.replace(BEFORE_LAST_DATE, '').trimEnd()
   return trimTask(
-    isLast
-      ? before.replace(BEFORE_LAST_DATE, '').trimEnd() + after
-      : before + sentence.slice(date.start, end),
+    isLast && !NEEDS_DATE.test(undated) ? undated + after : before + sentence.slice(date.start, end),
   )
 }
 

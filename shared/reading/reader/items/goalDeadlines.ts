@@ -31,6 +31,24 @@ function onlyDatesGoals(text: string, item: ItemReading, goals: readonly GoalRea
   return isDeadline(words) && clausesOf(words, 'comma').every(addsNothing)
 }
 
+/** One percent is a level, and 一次 says how often. */
+const COUNTS_NO_THING = /[%元次场場期届屆\p{Sc}]/u
+
+/** 年底前建好一间休息室: making one thing by a date is a task, and its "one" is no target beside it. */
+export const withoutTaskObjects = (
+  goals: readonly GoalReading[],
+  items: readonly ItemReading[],
+): GoalReading[] =>
+  goals.filter((goal, at) => {
+    const isOne = goal.comparator === '=' && goal.value === 1 && !COUNTS_NO_THING.test(goal.unit ?? '%')
+    const isAlone = [goals[at - 1], goals[at + 1]].every((other) => other?.start !== goal.start)
+    return !(
+      isOne &&
+      isAlone &&
+      items.some((item) => item.months.length > 0 && item.recurrence === null && overlap(item, goal))
+    )
+  })
+
 /** The items of a paragraph, without those that say nothing but its goals, their deadline and their owners. */
 export const withoutGoalDeadlines = (
   text: string,

@@ -154,7 +154,7 @@ const REPORT_VERBS = words`
   进行 举行 召开 举办 开展 组织 参加 发放 给予 获得 取得 完成 建立 成立 评选 表彰 慰问 走访 制定 修订 献上 实现 启动
   推出 开通 下发 出台 形成 获评 利用[^，。；]{1,12}进行`
 const COMPLETED_ACTION = withFlags('g', pattern`${REPORT_VERBS}了`)
-const INTENTION = /将|(?<!模)拟|力争|争取|确保|计划|(?<![主重需必首纲摘概])要(?!求|点|素)/u
+export const INTENTION = /将|(?<!模)拟|力争|争取|确保|计划|(?<![主重需必首纲摘概])要(?!求|点|素)/u
 
 /** 举行了歌咏会，发放了慰问品: whether a text reports `minActions` completed actions and states no intention. */
 export function isPastReport(text: string, minActions = 2): boolean {

@@ -23,5 +23,7 @@ const WORK = withFlags(
 /** Whether a text sounds like a piece of work, unlike a name, a place or a figure. */
 export const namesWork = (text: string): boolean => WORK.test(toSimplified(text.slice(0, 200)))
 
+export const startsWithAction = (simplified: string): boolean => simplified.search(ACTION) === 0
+
 /** Whether a text has a verb and its object (召开职代会), unlike a label (民主管理). */
 export const isAction = (text: string): boolean => ACTION.test(toSimplified(text.slice(0, 200)))

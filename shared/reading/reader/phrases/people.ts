@@ -78,7 +78,7 @@ function markedSpans(text: string): PeopleSpans {
 }
 
 /** The end of a time that opens a clause: 6月底前, 每季度, 教师节期间. */
-const LEADING_TIME =
+export const LEADING_TIME =
   /(?:[^，,。；;：:\s]{0,16}(?:[月日号年节]|季度|学期)份?(?:[上中下]旬|[初中底末])?|每周|[暑寒]假)(?:[之以]?前|期间|起)?/u
 const APPOINTS = words`请 指定 安排 明确 委托 责成 成立 组建 设立 并 再 其中`
 /** 宣传委员负责制作海报: the subject of a verb of leading. Not the noun 负责人, nor the manner 高度负责地. */
@@ -92,7 +92,7 @@ const SUBJECT = withFlags(
 const NOT_A_SUBJECT =
   /^(?:[对向为与和同跟在把被让使要由以从经按]|配合|协助|支持|严格|高度|周[一二三四五六日末]$)|[的了是由]/u
 const MAX_SUBJECT = 8
-const isSubject = (name: string): boolean =>
+export const isSubject = (name: string): boolean =>
   name.length <= MAX_SUBJECT && isWholeName(name) && !NOT_A_SUBJECT.test(name)
 
 /** The subjects that are whole names, unlike the 各项工作 of 各项工作负责到底. */
@@ -146,10 +146,10 @@ const releasedNames = (names: string): string[] =>
 /** The people who lead or help, as the rows of adopted plans have them. */
 export const statedPeopleIn = (text: string): People => peopleAt(text, markedSpans(text), releasedNames)
 
-const ROLES = words`
+export const ROLES = words`
   [Cc]hair(?:man|woman|person)? [Ss]ecretary [Tt]reasurer [Pp]resident [Oo]fficer [Cc]o-?ordinator [Oo]rgani[sz]er
   [Cc]onven[eo]r [Cc]lerk [Cc]ontact [Rr]ep`
-const PERSON =
+export const PERSON =
   /(?:(?:Mrs?|Ms|Dr|Prof|Cllr)\.? )?\p{Lu}[\p{Ll}’'-][\p{L}’'-]*(?: \p{Lu}[\p{Ll}’'-][\p{L}’'-]*){0,2}/u
 /** (Treasurer: Anne Wright), (Sam and Jo), (Maria Lopez, £200), [Maya], at the end of a task. */
 const IN_BRACKETS = pattern`
@@ -160,7 +160,7 @@ const BARE_LIST = /^[^\s,]+(?:, [^\s,]+)+$/u
 /** Round brackets right after a journey say where it goes. */
 const JOURNEY = /\b(?:trip|tour|outing|excursion|visit|walk|hike)s? $/iu
 /** Capitalised words in brackets that say where, when or whether. */
-const NOT_A_PERSON = withFlags(
+export const NOT_A_PERSON = withFlags(
   'i',
   pattern`\b${words`
     hall room library park cent(?:re|er) office school church campus street road hotel club gym canteen garden

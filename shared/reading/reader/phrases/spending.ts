@@ -10,7 +10,7 @@ import { isBarePrice, isKnownCost } from './knownCost.ts'
 /** Between a word for spending and its sum: 预算约为, a budget of up to. */
 const LINK = pattern`(?:${[BUDGET_NOUNS, words`[为是约共需] 共?计 预[计估] 资金 控制在 of is at will be`, /[: ]/u, BOUND_BEFORE]}){0,8}$`
 /** These say it wherever they stand in the clause: 为宿舍添置洗衣机需9000元, which will cost £180. */
-const SPENDS = withFlags(
+export const SPENDS = withFlags(
   'i',
   pattern`${[
     words`需要? 拿出 投入 安排 预算 列支 编列 [出耗斥]资 花费`,

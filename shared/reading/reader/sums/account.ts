@@ -23,6 +23,7 @@ import {
   findStated,
   promoteGrandTotal,
 } from './totals.ts'
+import { wholeTitle } from './wholeTitle.ts'
 
 /** 5000元，其中奖品2000元: the parts of a counted sum are not counted again, but those of a total are its costs. */
 function settleParts(accounts: readonly Account[]): void {
@@ -112,7 +113,8 @@ const withoutEnd = (words: string): string => words.slice(0, endOfWords(words))
  */
 function costWithTitle(account: Account, { dropped = [], goals, monthly }: Plan): Sum {
   const sum = sumOf(account)
-  const before = account.line.blocks.find(({ id }) => id === sum.block)?.text.slice(0, sum.start) ?? ''
+  const text = account.line.blocks.find(({ id }) => id === sum.block)?.text ?? ''
+  const before = text.slice(0, sum.start)
   const own = account.found.isLabelled ? dropped.filter(({ block }) => block === sum.block) : []
   // A quote's closing punctuation follows its labels, and so the sum.
   const nearest = own.findLast((one) => before.includes(withoutEnd(withoutLabelled(one.quote))))
@@ -121,7 +123,10 @@ function costWithTitle(account: Account, { dropped = [], goals, monthly }: Plan)
   const tail = tailsIn(quote).find(({ fields }) => fields.some(({ name }) => name === 'budget'))
   const words = withoutLabelled(quote.slice(0, tail?.isBracketed ? tail.end : undefined))
   const name = account.line.isRow ? '' : account.found.overrules?.sum.title.replace(START_OF_VALUE, '')
-  if (words === '') return name ? { ...sum, title: name } : sum
+  if (words === '') {
+    const title = name || wholeTitle(sum, text)
+    return title === sum.title ? sum : { ...sum, title }
+  }
   const hasNeighbour = [...goals, ...monthly].some(
     ({ block, title = '' }) =>
       block === sum.block && title !== '' && sum.title.includes(title) && !words.includes(title),

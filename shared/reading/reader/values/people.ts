@@ -11,10 +11,9 @@ const PERSON = pattern`^[${SURNAMES}].{1,2}$`
 /** 王芳, 女工委, 工会主席: a whole name, unlike the 劳动 of 劳动和社会保障科. */
 const WHOLE_NAME = pattern`${PERSON}|${BODY_SUFFIX}|(?:[局厂校院站所长员师＊]|主席|主任|书记|中心|车间|行政|单位|部门)$`
 export const isWholeName = (name: string): boolean => WHOLE_NAME.test(name)
-const ENGLISH_BODY = withFlags(
-  'i',
-  pattern`${words`committee team group department office officer unit board council rep representative manager lead`}s?$`,
-)
+export const isPerson = (name: string): boolean => PERSON.test(name)
+export const ENGLISH_BODIES = words`committee team group department office officer unit board council rep representative manager lead`
+const ENGLISH_BODY = withFlags('i', pattern`${ENGLISH_BODIES}s?$`)
 /** Health and Safety Committee is one name. Tom and the Social Committee are two. */
 const isEnglishCompound = (left: string, right: string): boolean =>
   /^(?:the )?\S+$/iu.test(left) &&

@@ -1,0 +1,153 @@
+import { describe, expect, test } from 'vitest'
+import { decisionsOf, needsReview } from '#shared/reading/table/decisions.ts'
+import { ownerOffers } from '#shared/reading/table/ownerOffers.ts'
+import { costsIn, costWith, linesIn, rowsIn, textOf, written } from '../../harness/operations.ts'
+
+type Text = ReturnType<typeof textOf>
+
+const HEADINGS = {
+  work: ['主要工作', 'Events'],
+  goals: ['工作目标', 'Goals'],
+  budget: ['经费预算', 'Budget'],
+}
+
+function under(section: keyof typeof HEADINGS, body: string): Text {
+  const [chinese, english] = HEADINGS[section]
+  return textOf(
+    /\p{Script=Han}/u.test(body)
+      ? `2027年工会工作计划\n一、指导思想\n全心服务职工。\n二、${chinese}\n${body}`
+      : `Club plan 2027\n1. Introduction\nWe are a small club.\n2. ${english}\n${body}`,
+  )
+}
+const passagesIn = (text: Text) => decisionsOf(text).flatMap((one) => ('passage' in one && one.passage) || [])
+const offersIn = (text: Text): string[] => passagesIn(text).map(({ words }) => words)
+const titlesIn = (text: Text): string[] => rowsIn(text).map(({ cells }) => cells.title)
+const ownersIn = (read: Text): string =>
+  [...ownerOffers(read.plan, read.text.blocks, rowsIn(read), { members: [] }).values()].join()
+
+describe('[R12] a sentence that gave no row', () => {
+  test.each([
+    ['During the winter, Nell will mend the nets', 'Nell'],
+    ['Each plot should get its sign by Whitsun', ''],
+    ['We hope to start a choir', ''],
+    ['Sam to update the website', 'Sam'],
+    ['The bonfire is at half-term', ''],
+    ['寒假走访退休职工', ''],
+    ['开学后王芳带大家去爬山', '王芳'],
+    ['职工生病了要去看望', ''],
+  ])('is offered, and one answer makes it a row: %s', (sentence, owner) => {
+    const text = under('work', sentence + (sentence.includes(' ') ? '.' : '。'))
+    expect(offersIn(text)).toEqual([sentence])
+    for (const kind of ['goal', 'monthlyItem'] as const) {
+      const after = written(text, ...passagesIn(text).map((of) => ({ type: 'kind' as const, of, kind })))
+      expect([titlesIn(after), ownersIn(after), offersIn(after)]).toEqual([[sentence], owner, []])
+    }
+  })
+
+  test.each([
+    ['work', '- Fix the gate\n- New signs\n- Bulb planting in October', ['Fix the gate', 'New signs']],
+    ['work', '5月办棋赛。另外还要修订章程。', ['另外还要修订章程']],
+    ['goals', '- Recruit 20 members\n- Make meetings friendlier', ['Make meetings friendlier']],
+    ['goals', 'Raise attendance to 60%, and win the county cup.', ['win the county cup']],
+    ['goals', '合唱跻身全市前五，读者过千，参保率达到90%。', ['合唱跻身全市前五', '读者过千']],
+    ['goals', '1.参保率达到90%。\n2.争创模范小家。', ['争创模范小家']],
+  ] as const)('is offered beside the rows of %s: %j', (section, body, offers) => {
+    const text = under(section, body)
+    expect(offersIn(text)).toEqual(offers)
+    const after = written(
+      text,
+      ...passagesIn(text).map((of) => ({ type: 'kind' as const, of, kind: 'goal' as const })),
+    )
+    expect([rowsIn(after).length, offersIn(after)]).toEqual([1 + offers.length, []])
+  })
+
+  test.each([
+    'Last year we held a fair in June.',
+    'Our hut is very old.',
+    'Pick litter in May.\nNell Ward, Club Secretary',
+    '去年组织了春游。',
+    '5月办棋赛。\n负责人：王芳',
+    '5月办棋赛。\n以上安排可能调整。\n云岭中学工会\n2027年1月9日',
+  ])('is not offered if it plans nothing: %j', (body) => expect(offersIn(under('work', body))).toEqual([]))
+
+  test('does not by itself make an import open the table', () =>
+    expect(['寒假走访退休职工。', '4/9 举办棋赛'].map((body) => needsReview(under('work', body)))).toEqual([
+      false,
+      true,
+    ]))
+
+  test('is offered in an essay only if it says when or who', () => {
+    const essay = `${'要不断提高服务水平，努力把各项工作落到实处。'.repeat(4)}\n`.repeat(8)
+    expect(offersIn(under('work', `${essay}寒假走访退休职工。`))).toEqual(['寒假走访退休职工'])
+  })
+})
+
+test.each([
+  ['In May Nell Ward will judge the show.', 'Nell Ward'],
+  ['Ravi, Ann and Li are going to paint the fence in July.', 'Ravi,Ann,Li'],
+  ['Ann and Bo organise the picnic in July.', 'Ann,Bo'],
+  ['The treasurer will present the accounts in October.', 'The treasurer'],
+  ['Our secretary, Jill Dean, will send the renewals in January.', 'Jill Dean'],
+  ['Ann looks after the plant sale in May.', 'Ann'],
+  ['Ask Nina to book the coach in May.', 'Nina'],
+  ['Sarah to order compost in February.', 'Sarah'],
+  ["The seed swap in March is Ken's job.", 'Ken'],
+  ['Hold a bake sale in March - Lucy', 'Lucy'],
+  ['Tickets will go on sale in May.', ''],
+  ['Trip to the zoo in June.', ''],
+  ['Send members a letter in June.', ''],
+  ['女工委3月组织体检。', '女工委'],
+  ['王芳和李红在6月组织义卖。', '王芳,李红'],
+  ['4月由张建宏带队去植树。', '张建宏'],
+  ['3月請李老師組織插花活動。', '李老師'],
+  ['6月刘洋联系医院做体检。', '刘洋'],
+  ['10月办运动会，这事归文体部管。', '文体部'],
+  ['11月羽毛球赛——陈刚', '陈刚'],
+  ['运动会在10月举行。', ''],
+  ['3月组织会员参加植树。', ''],
+])('[R17] the row of %j is offered the owner %j', (sentence, owner) => {
+  const text = under('work', sentence)
+  expect([text.plan.monthly.map(({ owners }) => owners), ownersIn(text)]).toEqual([[[]], owner])
+})
+
+describe('a title is whole', () => {
+  test.each(['The regatta is on 3 July', 'Our picnic takes place in May', 'June is when we repaint the hut'])(
+    'and keeps a date that its verb needs: %s',
+    (sentence) => expect(titlesIn(under('work', `${sentence}.`))).toEqual([sentence]),
+  )
+
+  test('after two leading dates', () =>
+    expect(under('work', 'In April and again in October, swap books.').plan.monthly).toMatchObject([
+      { months: [4, 10], task: 'swap books' },
+    ]))
+
+  test.each([
+    ['We will spend £200 on prizes.', 'prizes'],
+    ['We have set aside £400 for the trip.', 'the trip'],
+    ['Hall hire will cost £300 for the year.', 'Hall hire'],
+    ['The hall will cost £300 for the year.', 'The hall'],
+    ['春游大约需要3000元。', '春游'],
+    ['工会拿出2000元用于慰问。', '慰问'],
+    ['球场计划投入900元。', '球场'],
+    ['设备投入500元', '设备投入'],
+  ])('for the cost %j, and is what a rename replaces', (line, title) => {
+    const text = under('budget', line)
+    expect(costsIn(text)).toMatchObject([{ title }])
+    const what = line.includes(' ') ? 'seeds' : '图书'
+    const after = written(text, { type: 'set', entry: costWith(text, title), changes: { what } })
+    expect([linesIn(after).at(-1), costsIn(after)[0]?.title]).toEqual([line.replace(title, what), what])
+  })
+})
+
+test.each(['Print six leaflets, at roughly £30 a run.', 'Print six leaflets at £30 each.'])(
+  'a price is asked about, and is no goal: %s',
+  (sentence) => {
+    const text = under('goals', sentence)
+    expect([text.plan.goals.map(({ value }) => value), decisionsOf(text).length]).toEqual([[6], 1])
+  },
+)
+
+test.each(['年底前新建一间母婴室。', '6月底前添置一台饮水机，经费900元。', 'Build one shed by June.'])(
+  'making one thing by a date is one row: %s',
+  (sentence) => expect(rowsIn(under('work', sentence)).map(({ kind }) => kind)).toEqual(['monthlyItem']),
+)
