@@ -135,6 +135,8 @@ function asDecided({ first: { plan } }: WorkingCopy, reading: Reading): Reading 
   return listed?.amount ? { ...reading, doubt: listed.doubt } : reading
 }
 
+const isWholeItem = ({ reading }: Found): boolean => 'task' in reading && reading.source === 'block'
+
 export function changeKind(copy: WorkingCopy, operation: ToEntry): Refusal | null {
   const { kind, months } = operation
   const words = passageOf(copy, operation.of)
@@ -174,7 +176,6 @@ export function changeKind(copy: WorkingCopy, operation: ToEntry): Refusal | nul
     restoreFields(copy, now, replaced, lost)
   } else if (now && touched.length === 0) dropInherited(copy, now)
   // Once all of an item block is marked, each part has the fields that follow it, which were the whole item's.
-  const isWholeItem = ({ reading }: Found): boolean => 'task' in reading && reading.source === 'block'
   const isDivided =
     kind === 'monthlyItem' && before.some(isWholeItem) && !copy.entriesIn(words.block).some(isWholeItem)
   keepValues(

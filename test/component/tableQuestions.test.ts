@@ -74,7 +74,7 @@ test('[R5] a line that names another time is moved, divided or kept in one click
 
 test('[R5] one answer settles all empty date cells of a table', async () => {
   const { table } = await mountTable(
-    '# Plan 2027\n\n|Month|Task|Lead|\n|---|---|---|\n|March|Quiz|Ann|\n||Walk|Raj|\n||Dance|Raj|',
+    'Plan 2027\nMonth | Task | Lead\nMarch | Quiz | Ann\n | Walk | Raj\n | Dance | Raj',
     { language: 'en' },
   )
   expect(await table.row('Walk').answers()).toEqual(['Same as above', 'Date not decided'])

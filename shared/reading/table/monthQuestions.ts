@@ -25,7 +25,7 @@ type OwnTimeQuestion = {
 }
 
 /** These items of one table have an empty time cell, and took the month above it. The first one's row asks. */
-type InheritedQuestion = { kind: 'inherited'; items: { block: BlockId; index: number }[] }
+type InheritedQuestion = { kind: 'inherited'; items: { block: BlockId; index: number; isLine: boolean }[] }
 
 /** `keeps` are the keys of the verdicts that leave everything as it is. */
 export type MonthQuestion = (OwnTimeQuestion | InheritedQuestion) & { keeps: string[] }
@@ -69,8 +69,16 @@ function ownTimeQuestion(item: MonthlyItem, placed: Months, times: () => OwnTime
   return { kind: 'own-time', words, under: months, choices: other.choices, halves: halvesAt(item, other) }
 }
 
-const inherits = ({ words }: MonthlyItem, cell: CellContext | undefined): boolean =>
-  cell?.isInherited === true && words?.due === cell.words
+/** A row that stayed a line of text has its time cell as its month heading: "2 | | ", or only a tab before it. */
+const lacksTimeCell = ({ monthHeading, lead, text }: Block): boolean =>
+  monthHeading
+    ? /(?:^|[|｜\t]) *[|｜\t] *$/u.test(monthHeading)
+    : lead?.endsWith('\t') === true && text.includes('\t')
+
+const inherits = ({ source, words }: MonthlyItem, block: Block, cell: CellContext | undefined): boolean =>
+  cell
+    ? cell.isInherited && words?.due === cell.words
+    : source === 'block' && words?.due === undefined && lacksTimeCell(block)
 
 export function monthQuestionsOf(
   { plan, front, blocks: written }: ReadPlan,
@@ -86,24 +94,25 @@ export function monthQuestionsOf(
       (key) => front?.verdicts?.[key] === 'right',
     )
   const questions = new Map<TaskRow, MonthQuestion>()
-  const byTable = new Map<number | undefined, MonthQuestion & InheritedQuestion>()
+  const byTable = new Map<number | BlockId | undefined, MonthQuestion & InheritedQuestion>()
   for (const row of rows) {
     const [item, block] = [row.entry, byId.get(row.block)]
     if (!block || !('task' in item) || item.months.length === 0 || item.fixed.includes('months')) continue
     const cell = cells.get(block)
     const placed = (cell ?? block).months ?? []
     const own = ownTimeQuestion(item, placed, () => timesOf(item, plan.period, conventions))
-    if ((own === null && !inherits(item, cell)) || isSettled(item, block)) continue
+    if ((own === null && !inherits(item, block, cell)) || isSettled(item, block)) continue
     if (own !== null) {
       const keeps = [monthKey(item), ...(item.doubt?.reason === 'two-dates' ? [asReadKey(item)] : [])]
       // Struck words would shift the halves.
       questions.set(row, { ...own, keeps, ...(block.offsets && { halves: [] }) })
       continue
     }
-    const shared = byTable.get(block.cell?.table) ?? { kind: 'inherited', items: [], keeps: [] }
+    const table = block.cell?.table ?? row.section?.block
+    const shared = byTable.get(table) ?? { kind: 'inherited', items: [], keeps: [] }
     if (shared.items.length === 0) questions.set(row, shared)
-    byTable.set(block.cell?.table, shared)
-    shared.items.push({ block: row.block, index: row.index })
+    byTable.set(table, shared)
+    shared.items.push({ block: row.block, index: row.index, isLine: cell === undefined })
     shared.keeps.push(monthKey(item))
   }
   return questions

@@ -2,14 +2,14 @@
 import { fieldsIn } from '#shared/plan/fields.ts'
 import { lunarMonths } from '#shared/plan/lunar.ts'
 import type { Period } from '#shared/plan/plan.ts'
-import { statedSeasons } from '../proofreading/contradictions/statements.ts'
-import { overlap } from '../reader/fields/spans.ts'
+import { matchesOf, overlap } from '../reader/fields/spans.ts'
 import { MAX_TIMES } from '../reader/items/datedItems.ts'
 import { namedPeriodAt } from '../reader/phrases/quarters.ts'
+import { SEASONS } from '../reader/phrases/seasons.ts'
 import { timesIn } from '../reader/phrases/times.ts'
 import { saysWhen } from '../reader/secondDates.ts'
 import { sentencesIn, type Span } from '../reader/text/clauses.ts'
-import type { TimeConventions } from '../reader/values/time.ts'
+import { parseTime, type TimeConventions } from '../reader/values/time.ts'
 
 type Months = readonly number[]
 /** Work at this time can be in any of the months that it `allows`. `choices` are the likely ones. */
@@ -36,17 +36,20 @@ export function ownTimesIn(text: string, period: Period, conventions: TimeConven
     const allows = withNeighbours(months, text.slice(start, end + 1))
     return { start, end, allows, choices: [...new Set(allows)].map((month) => [month]) }
   })
-  const seasons = statedSeasons(text, read)
+  const seasons = SEASONS.flatMap(([name, range]) =>
+    matchesOf(text, name).map((span) => ({ ...span, range })),
+  )
     .slice(0, MAX_TIMES)
     .flatMap((season): OwnTime[] => {
-      const { start, end, words } = season
+      const { start, end, range } = season
+      const words = text.slice(start, end)
       // The single character of 春游 is a part of a name.
       const isWhen = /^[a-z]/iu.test(words)
         ? BEFORE_SEASON.test(text.slice(0, start))
         : words.length > 1 && isTime(season)
-      if (!isWhen || season.field !== 'due') return []
+      if (!isWhen || read.some((time) => overlap(time, season))) return []
       const holiday = namedPeriodAt(words)?.months
-      const months = holiday ?? season.readings[0]?.months ?? []
+      const months = holiday ?? parseTime(range)?.months ?? []
       const choices = [...(holiday ? [holiday] : []), ...months.map((month) => [month])]
       return [{ start, end, allows: withNeighbours(months, text.charAt(end)), choices }]
     })

@@ -5,7 +5,7 @@ import { decisionsOf } from '#shared/reading/table/decisions.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { readText } from '#shared/writing/write.ts'
 import { monthAnswers } from '../../harness/merge/clientModules.ts'
-import { entryWith, linesIn, planOf, tableOf, written } from '../../harness/operations.ts'
+import { entryWith, linesIn, planOf, tableOf, textOf, written } from '../../harness/operations.ts'
 
 const asked = (text: ReadText): string[] => decisionsOf(text).map(({ kind }) => kind)
 const items = ({ plan }: ReadText): string[] =>
@@ -28,6 +28,21 @@ const inMarch = (line: string): ReadText =>
     /[a-z]/u.test(line)
       ? `March\n1. Quiz\n2. ${line}\nApril\n1. Walk`
       : `一、月程安排\n三月：\n1、植树\n2、${line}\n四月：\n1、棋赛`,
+  )
+
+const inTable = (task: string): ReadText =>
+  planOf(tableOf('时间|工作内容|负责人', `3月|${task}|林芳`, '4月|举办棋赛|周明'))
+
+const grouped = (empty: string): ReadText =>
+  planOf(
+    tableOf(
+      '月份|工作内容|负责人',
+      '3月|组织植树|林芳',
+      `${empty}|举办讲座|周明`,
+      `${empty}|举办棋赛|周明`,
+      '5月|举办歌会|林芳',
+      `${empty}|组织体检|周明`,
+    ),
   )
 
 describe('a line whose words name another time', () => {
@@ -72,9 +87,6 @@ describe('a line whose words name another time', () => {
     ).toEqual([])
   })
 
-  const inTable = (task: string): ReadText =>
-    planOf(tableOf('时间|工作内容|负责人', `3月|${task}|林芳`, '4月|举办棋赛|周明'))
-
   test('it asks in a table too', () => {
     const moved = answered(inTable('暑期开办托管班'), 0)
     expect(items(moved)).toContain('7,8 暑期开办托管班')
@@ -91,18 +103,6 @@ describe('a line whose words name another time', () => {
 })
 
 describe('an empty time cell', () => {
-  const grouped = (empty: string): ReadText =>
-    planOf(
-      tableOf(
-        '月份|工作内容|负责人',
-        '3月|组织植树|林芳',
-        `${empty}|举办讲座|周明`,
-        `${empty}|举办棋赛|周明`,
-        '5月|举办歌会|林芳',
-        `${empty}|组织体检|周明`,
-      ),
-    )
-
   test('repeats the month of its group, and the table asks once', () => {
     expect(items(grouped(''))).toEqual(items(grouped('^')))
     expect([grouped(''), grouped('^'), answered(grouped(''), 0)].map(asked)).toEqual([['inherited'], [], []])
@@ -118,6 +118,20 @@ describe('an empty time cell', () => {
       '待定|组织体检|周明',
     ])
     expect(asked(open)).toEqual([])
+  })
+
+  test.each([' | ', '\t'])('asks in lines of text with %j between their cells', (bar) => {
+    const text = textOf(
+      '2027年工作计划\n月份,工作内容,负责人\n3月,植树,林芳\n,棋赛,周明\n,歌会,周明'.replaceAll(',', bar),
+    )
+    const open = answered(text, 1)
+    expect([text, answered(text, 0), open].map(asked)).toEqual([['inherited'], [], []])
+    expect(open.plan.monthly.map(({ owners, words }) => [owners.join(), words?.due])).toEqual([
+      ['林芳', undefined],
+      ['周明', '待定'],
+      ['周明', '待定'],
+    ])
+    expect(items(open)).toEqual(['3 植树', ' 棋赛', ' 歌会'])
   })
 
   test('does not repeat the day that follows another task', () => {

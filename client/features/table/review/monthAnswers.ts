@@ -1,10 +1,11 @@
 /** The wording and the answers of a question about an inherited month. */
 import type { MonthQuestion } from '#shared/reading/table/monthQuestions.ts'
+import type { EntryRef, Operation } from '#shared/writing/operations.ts'
 import { applyToEditor } from '../../../editor/commands/write.ts'
 import { messagesNow } from '../../../i18n/messages.ts'
 import { readingWords } from '../../../i18n/readings.ts'
+import type { RowAnswer } from './answer.ts'
 import { monthWords } from './monthMessages.ts'
-import type { AskedInRow, RowAnswer } from './rowAnswers.ts'
 
 function monthNames(months: readonly number[]): string {
   const { month, list, range } = messagesNow(readingWords)
@@ -20,7 +21,7 @@ export function monthQuestionText(question: MonthQuestion): string {
     : ownTime(question.words, monthNames(question.under))
 }
 
-export function monthAnswers(question: MonthQuestion & Pick<AskedInRow, 'ref' | 'undecided'>): RowAnswer[] {
+export function monthAnswers(question: MonthQuestion & { ref: EntryRef; undecided: string }): RowAnswer[] {
   const words = messagesNow(monthWords)
   const { ref, keeps, undecided } = question
   const keep = (label: string): RowAnswer => ({
@@ -34,12 +35,15 @@ export function monthAnswers(question: MonthQuestion & Pick<AskedInRow, 'ref' | 
       keep(words.asAbove),
       {
         label: words.undecided,
-        // From the last row up, so that no row inherits the new words of the one above it.
-        operation: question.items.toReversed().map((item) => ({
-          type: 'set',
-          entry: { ...item, kind: 'monthlyItem' },
-          changes: { due: undecided },
-        })),
+        // Cells are filled from the last row up, so that none inherits the new words of the one above it.
+        operation: (question.items[0]?.isLine ? question.items : question.items.toReversed()).flatMap(
+          ({ block, index, isLine }): Operation[] => {
+            const entry: EntryRef = { block, kind: 'monthlyItem', index }
+            const set: Operation = { type: 'set', entry, changes: { due: undecided } }
+            // Words alone would leave a line of text under its month.
+            return isLine ? [{ type: 'move', entry, months: [] }, set] : [set]
+          },
+        ),
       },
     ]
   const moves = question.choices.map((months): RowAnswer => ({

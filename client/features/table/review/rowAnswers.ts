@@ -1,28 +1,21 @@
 /** The answers to a question in a row. Each is one step. */
-import type { Editor } from '@tiptap/core'
 import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
 import { isDoubtful } from '#shared/reading/reader/sums/entryCost.ts'
 import type { RowQuestion } from '#shared/reading/table/decisions.ts'
-import type { EntryRef, Operation } from '#shared/writing/operations.ts'
+import type { EntryRef } from '#shared/writing/operations.ts'
 import { FIX_FIELDS, type FixField, LABELLED_AS, requestFix } from '../../../editor/readings/fixRequest.ts'
 import { amountWords } from '../../../editor/readings/targetWords.ts'
 import { messagesNow } from '../../../i18n/messages.ts'
 import { readingWords } from '../../../i18n/readings.ts'
 import { exactWords } from '../../fieldEditor/readingText.ts'
 import { saveEntries } from '../../fieldEditor/saveEntries.ts'
+import type { RowAnswer } from './answer.ts'
 import { reviewWords } from './messages.ts'
 import { monthAnswers } from './monthAnswers.ts'
 import { isAsWritten, keepAsRead, noteLostDash, writeChoice } from './writeChoice.ts'
 
 /** A row's question, with the months that an undated item can be given and the plan's word for none yet. */
 export type AskedInRow = RowQuestion & { ref: EntryRef; term: readonly number[]; undecided: string }
-
-export type RowAnswer = {
-  /** Unique among its question's answers. */
-  label: string
-  /** It stores a verdict or a correction, which a suggestion cannot carry. */
-  isVerdict?: boolean
-} & ({ operation: Operation | Operation[] } | { run: (editor: Editor, anchor: HTMLElement) => void })
 
 /** The field of the form that settles a question. */
 function fieldOf({ kind, entry }: RowQuestion): FixField | null {
