@@ -11,7 +11,7 @@ import { rewriteEntry } from './fields/rewrite.ts'
 import { differingFields, langFor, monthsInWords } from './fields/fieldWords.ts'
 import { addToMonthRow, monthCellsOf } from './monthRows.ts'
 import type { AddEntry, Refusal } from './operations.ts'
-import { endOfEntry, placeInSchedule } from './schedule.ts'
+import { endOfEntry, placeInProse, placeInSchedule } from './schedule.ts'
 import { labelLikeNeighbours } from './scheduleLabels.ts'
 import { addRow, taskCellsNow } from './tableRows.ts'
 import type { ReadText, WorkingCopy } from './workingCopy.ts'
@@ -97,10 +97,27 @@ function usualPlace(copy: WorkingCopy, entry: Addition): { at: number; isNewSect
   return { at: endOf(blocks, end), isNewSection: own === undefined }
 }
 
+/** A section that is not headed as a schedule is taken for one if this many of its paragraphs go by month. */
+const MIN_DATED_PARAGRAPHS = 3
+
+/** The usual place, unless the schedule is written as paragraphs, among which an item goes by its month. */
+function placeInOrder(copy: WorkingCopy, entry: Addition): ReturnType<typeof usualPlace> {
+  const { first, blocks } = copy
+  const usual = usualPlace(copy, entry)
+  const [month] = entry.months
+  const places = usual.isNewSection
+    ? first.plan.sections.map(({ block }) =>
+        placeInProse(first, blocks, month, copy.indexOf(block), MIN_DATED_PARAGRAPHS),
+      )
+    : [placeInProse(first, blocks, month, usual.at - 1)]
+  const [at, other] = places.filter((place) => place !== null)
+  return at === undefined || other !== undefined ? usual : { at, isNewSection: false }
+}
+
 function addBlock(copy: WorkingCopy, entry: Addition, text: string, lang: Plan['lang']): void {
   const { id, kind, months } = entry
   const here = atCursor(copy, entry)
-  const { at, isNewSection } = here === null ? usualPlace(copy, entry) : { at: here, isNewSection: false }
+  const { at, isNewSection } = here === null ? placeInOrder(copy, entry) : { at: here, isNewSection: false }
   const drawn = { number: null, lead: null, tail: null }
   const block: Block = {
     id,

@@ -154,7 +154,7 @@ export function writeRequests(
   newId: () => BlockId,
   { isWordsOnly = false } = {},
 ): { change: Change } | { faults: OperationFault[] } {
-  const read = { ...readText(text), isWordsOnly }
+  const read = { ...readText(text), isWordsOnly, isForProgram: true }
   const resolver = new Resolver(read, newId)
   const faults: OperationFault[] = []
   const operations = requests.flatMap((request, index) => {

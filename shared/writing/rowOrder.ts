@@ -5,8 +5,9 @@ import { parseField } from '#shared/reading/reader/fields/values.ts'
 import { rewriteCell, rotateWords } from './editEntry.ts'
 import { entriesOf, type Entry } from './fields/entry.ts'
 import type { Rewrite } from './fields/rewrite.ts'
+import { hasUnreadTime } from './fields/row.ts'
 import type { Reorder } from './operations.ts'
-import { rankOf } from './schedule.ts'
+import { goesByMonth } from './schedule.ts'
 import { serialColumn } from './serials.ts'
 import {
   addRow,
@@ -101,10 +102,11 @@ export function moveRowBeside(copy: WorkingCopy, own: Block, place: Place, other
 
 /** Whether each row has one cell for tasks, and the dated rows go by month. */
 function isInMonthOrder({ first: { plan } }: WorkingCopy, tasks: readonly TaskCell[]): boolean {
-  const ranks = tasks.flatMap(({ row: { months } }) => (months.length > 0 ? rankOf(plan, months[0]) : []))
   return (
-    ranks.every((rank, at) => rank >= (ranks[at - 1] ?? rank)) &&
-    tasks.every(({ cell }, at) => cell.row !== tasks[at - 1]?.cell.row)
+    goesByMonth(
+      plan,
+      tasks.map(({ row }) => row.months[0]),
+    ) && tasks.every(({ cell }, at) => cell.row !== tasks[at - 1]?.cell.row)
   )
 }
 
@@ -149,6 +151,9 @@ export function withRowInPlace(
   const own = tasks.find((one) => one.block.id === block.id)
   const isAlone = entriesOf(entry).filter(({ reading }) => 'task' in reading).length === 1
   if (!own || !isAlone || !isInMonthOrder(copy, tasks)) return write(entry)
+  // The author put "By Easter" where she wants it, and a table that is half such times shows no order.
+  const unread = copy.first.isForProgram ? [] : tasks.filter(({ row }) => hasUnreadTime(row))
+  if (unread.includes(own) || 2 * unread.length >= tasks.length) return write(entry)
   const itemIn = (id: BlockId): Entry =>
     copy.entryInExcerpt(id, entry) ?? copy.entryNow(id, kind, entry.index) ?? entry
 

@@ -10,13 +10,19 @@ import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
 import { isAllYear } from '#shared/reading/reader/values/time.ts'
 import { linesOf, removeBlock } from './editEntry.ts'
 import { closeNumbers, labelLikeNeighbours } from './scheduleLabels.ts'
-import type { WorkingCopy } from './workingCopy.ts'
+import type { ReadText, WorkingCopy } from './workingCopy.ts'
 
 const orderOf = memoizeWeak(monthOrder)
 
 /** A month's place in the plan's year. Having no month sorts last. */
 export const rankOf = (plan: Plan, month: number | undefined): number =>
   month === undefined ? Infinity : orderOf(plan).indexOf(month)
+
+/** Whether these months are in the order of the plan's year. A missing one may stand anywhere. */
+export function goesByMonth(plan: Plan, months: readonly (number | undefined)[]): boolean {
+  const ranks = months.flatMap((month) => (month === undefined ? [] : rankOf(plan, month)))
+  return ranks.every((rank, at) => rank >= (ranks[at - 1] ?? rank))
+}
 
 /** What a heading says besides its month, which an item that joins its run takes on: 四月下旬, 4月5日. */
 const detailOf = memoize((heading): string | null => {
@@ -78,6 +84,47 @@ export function placeInSchedule(
   return after(run) ?? ofMonth[0]?.at ?? items.find(isLater)?.at ?? after(last) ?? null
 }
 
+const firstMonths = memoizeWeak(
+  ({ monthly }: Plan) => new Map(monthly.toReversed().map(({ block, months }) => [block, months[0]])),
+)
+
+/**
+ * The index at which an item goes in the section around `near`, if that has dated paragraphs and goes by month:
+ * before "In December we hold a party". Null if the item's month has a run there, or fewer than `least` blocks are dated.
+ */
+export function placeInProse(
+  { plan, isForProgram }: ReadText,
+  blocks: readonly Block[],
+  month: number | undefined,
+  near: number,
+  least = 2,
+): number | null {
+  if (isForProgram || month === undefined) return null
+  const from = blocks.findLastIndex(({ kind }, at) => at <= near && kind === 'heading') + 1
+  const to = blocks.findIndex(({ kind }, at) => at > near && kind === 'heading')
+  const dated = blocks.slice(from, to < 0 ? undefined : to).flatMap(({ id, kind, months }, at) => {
+    const isProse = kind === 'paragraph'
+    const own = isProse ? firstMonths(plan).get(id) : months?.[0]
+    return own === undefined ? [] : { at: from + at, month: own, isProse }
+  })
+  const last = dated.at(-1)
+  if (!last || dated.length < least || !dated.some(({ isProse }) => isProse)) return null
+  const months = dated.map((one) => one.month)
+  if (dated.some((one) => !one.isProse && one.month === month) || !goesByMonth(plan, months)) return null
+  return dated.find((one) => rankOf(plan, one.month) > rankOf(plan, month))?.at ?? endOfEntry(blocks, last.at)
+}
+
+/** Whether an item is a row of a table in plain text that does not go by month, and so has no other place for it. */
+function isInUnorderedTable({ first }: WorkingCopy, id: BlockId): boolean {
+  const columnsOf = (block: BlockId): string => first.sourceOf(block)?.context.columns.join() ?? ''
+  const columns = columnsOf(id)
+  if (first.isForProgram || columns === '') return false
+  const months = first.blocks.map((block) =>
+    columnsOf(block.id) === columns ? block.months?.[0] : undefined,
+  )
+  return !goesByMonth(first.plan, months)
+}
+
 /** Before these blocks leave, their month heading goes to the next item of their run. */
 export function handHeadingOn(copy: WorkingCopy, at: number, count: number): void {
   const [own, next] = [copy.blocks[at], copy.blocks[at + count]]
@@ -103,7 +150,10 @@ export function moveBlock(
   closeNumbers(copy, id)
   handHeadingOn(copy, at, lines.length)
   const others = copy.blocks.toSpliced(at, lines.length)
-  const place = placeInSchedule(copy.first.plan, others, { month: months[0], part }) ?? at
+  const usual = placeInSchedule(copy.first.plan, others, { month: months[0], part }) ?? at
+  const place = isInUnorderedTable(copy, id)
+    ? at
+    : (placeInProse(copy.first, others, months[0], usual - 1) ?? usual)
   const attributes = { months, number: null, monthHeading: null, lead: null, tail: null }
   for (const { id: block, kind } of lines)
     if (kind === 'monthlyItem') copy.apply({ type: 'set', block, attributes })

@@ -12,7 +12,16 @@ import { isAllYear } from '#shared/reading/reader/values/time.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { linesOf, writtenSpan } from './editEntry.ts'
 import { entryMark } from './fields/blockText.ts'
-import { entriesOf, type Entry, newEntry, placedOf, readingOf, withText } from './fields/entry.ts'
+import {
+  entriesOf,
+  type Entry,
+  isDatedLine,
+  newEntry,
+  placedOf,
+  readingOf,
+  withText,
+} from './fields/entry.ts'
+import { isGuessed } from './fields/ownWords.ts'
 import { type Changes, type Rewrite, rewriteEntry } from './fields/rewrite.ts'
 import type { RewriteOptions } from './fields/writeField.ts'
 import { monthsInWords } from './fields/fieldWords.ts'
@@ -25,7 +34,10 @@ import { foundAfter, langOfEntry, writeFields } from './writeFields.ts'
 
 /** Whether the entry is all of an item block, which stands under a month heading. */
 const isScheduled = (entry: Entry): boolean =>
-  entry.block.kind === 'monthlyItem' && entry.kind === 'monthlyItem' && readingOf(entry)?.source !== 'prose'
+  entry.block.kind === 'monthlyItem' &&
+  entry.kind === 'monthlyItem' &&
+  readingOf(entry)?.source !== 'prose' &&
+  !isDatedLine(entry)
 
 /** An entry that was found in prose is asked about, until it has a labelled field or a verdict. */
 function needsVerdict({ entry }: Rewrite): boolean {
@@ -66,7 +78,8 @@ export function setFields(
   const confirmed = needsVerdict(result) && foundAfter(copy, result.entry)
   if (confirmed) copy.answers.push({ about: confirmed, keyOf: verdictKey, verdict: 'right' })
   const owners = readingOf(result.entry)?.owners ?? []
-  copy.formerOwners.push(...(readingOf(entry)?.owners ?? []).filter((name) => !owners.includes(name)))
+  const former = isGuessed(entry, 'owners') ? [] : (readingOf(entry)?.owners ?? [])
+  copy.formerOwners.push(...former.filter((name) => !owners.includes(name)))
   if (changes.due !== undefined && isScheduled(entry)) {
     const reading = readingOf(result.entry)
     moveBlock(

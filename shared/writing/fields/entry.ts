@@ -9,6 +9,7 @@ import type { PlanText } from '#shared/reading/reader/blockRun.ts'
 import type { Span } from '#shared/reading/reader/text/clauses.ts'
 import type { BlockSource, PlanReading } from '#shared/reading/reader/read.ts'
 import { type BlockContext, NO_BLOCK_CONTEXT, readEntries } from '#shared/reading/reader/readBlock.ts'
+import { includesTimeCell } from '#shared/reading/reader/items/tables.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { kindOf, type Reading, wordsAt } from '#shared/reading/reader/fields/spans.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
@@ -32,6 +33,8 @@ export type Entry = {
   verdicts?: Verdicts | undefined
   /** The change is to become a suggestion, which carries words and no marks. */
   isWordsOnly?: boolean | undefined
+  /** The change comes through the API, whose callers expect the words and places that earlier releases wrote. */
+  isForProgram?: boolean | undefined
   /** The words of prose that is no entry yet. Its `index` is then -1. */
   span?: Span
 }
@@ -45,11 +48,11 @@ export const newEntry = (kind: EntryKind, months: readonly number[] = []): Entry
   context: NO_BLOCK_CONTEXT,
 })
 
-type ReadPlan = PlanReading & Pick<Entry, 'isWordsOnly'> & { front?: Front }
+type ReadPlan = PlanReading & Pick<Entry, 'isWordsOnly' | 'isForProgram'> & { front?: Front }
 
 /** The first entry of a kind in a block, whether or not the plan lists it. */
 export const entryOfSource = (
-  { front, isWordsOnly, text, readAround }: ReadPlan,
+  { front, isWordsOnly, isForProgram, text, readAround }: ReadPlan,
   { block, context }: BlockSource,
   kind: EntryKind,
 ): Entry => ({
@@ -60,7 +63,7 @@ export const entryOfSource = (
   block,
   context,
   ...(context.cell && { table: text }),
-  ...(front && { printing: front.fields ?? 'typed', verdicts: front.verdicts, isWordsOnly }),
+  ...(front && { printing: front.fields ?? 'typed', verdicts: front.verdicts, isWordsOnly, isForProgram }),
   ...((block.kind === 'paragraph' || block.kind === 'heading') && { readAround }),
 })
 
@@ -159,6 +162,10 @@ export function taskInLine(entry: Entry): Span | undefined {
   const start = entry.context.columns.length > 0 && title !== '' ? entry.block.text.indexOf(title) : -1
   return start < 0 ? undefined : { start, end: start + title.length }
 }
+
+/** 体检 | 6月 | 王芳: a row of plain text that has its time in a cell, and stands under no month heading. */
+export const isDatedLine = ({ block, context }: Entry): boolean =>
+  block.kind === 'monthlyItem' && !block.months?.length && includesTimeCell(block.text, context.columns)
 
 /** What is to be done: the entry's words up to its tail. */
 export function sentenceOf(entry: Entry): Span {

@@ -51,7 +51,7 @@ function isBalanced(words: string): boolean {
   return depth === 0
 }
 
-/** Where a new tail can go: after the entry's sentence if no other entry follows in it, or after its clause. */
+/** Where a new tail can go: after the entry's sentence if no other work follows in it, or after its clause. */
 function tailPlaces(entry: Entry, own: Placed): number[] {
   const { text } = entry.block
   // In a row of plain text, the tail belongs in the task's cell.
@@ -62,7 +62,13 @@ function tailPlaces(entry: Entry, own: Placed): number[] {
     (/^[^（(，,；;。]{0,40}[）)]|^ ?[（(][^（()）]*[）)]/u.exec(text.slice(own.end))?.[0].length ?? 0)
   const sentence = sentencesIn(text).find(({ end }) => end >= clause)?.end ?? clause
   const isLast = entriesOf(entry).every(({ start }) => start < own.end || start >= sentence)
-  return [...new Set(isLast ? [sentence, clause] : [clause])].map((end) => endOfWords(text.slice(0, end)))
+  // In 每月走访一次，并举办讲座 the rest gives the item no value, and may be a task that has no row.
+  const endsWithClause =
+    entry.kind === 'monthlyItem' &&
+    !entry.isForProgram &&
+    Object.values(own.spans).every((spans) => spans.every(({ end }) => end <= clause))
+  const ends = endsWithClause ? [clause, sentence] : [sentence, clause]
+  return [...new Set(isLast ? ends : [clause])].map((end) => endOfWords(text.slice(0, end)))
 }
 
 export const OWN_LABELS: Partial<Record<LabelKey, LabelKey>> = {

@@ -5,6 +5,7 @@ import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { pattern, withFlags } from '#shared/reading/reader/text/patterns.ts'
 import { maskQuoted, type Span } from '#shared/reading/reader/text/clauses.ts'
+import { isGuess } from '#shared/reading/reader/fields/guesses.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import {
   type FieldSpans,
@@ -20,7 +21,8 @@ import { BODY_SUFFIX, namesIn } from '#shared/reading/reader/values/people.ts'
 import { parseTime } from '#shared/reading/reader/values/time.ts'
 import { ANY_YEAR, placeDates } from '#shared/reading/reader/values/time/placeDates.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { entriesOf, type Entry } from './entry.ts'
+import { entriesOf, type Entry, placedOf } from './entry.ts'
+import { isInDoubt } from './readBack.ts'
 
 /** A field's new words. '' clears it. With `staysInPlace`, an item gets no other heading to give its month. */
 export type Wanted = { name: FieldName; words: string; lang: Plan['lang']; staysInPlace?: boolean }
@@ -170,13 +172,22 @@ function withPreposition(text: string, { start, end }: Span, words: string): Tex
   return [{ from: start - old.length, to: end, text: `${cased} ${words}` }]
 }
 
+/** Whether the reader only guessed that these words are the value, so that replacing them might falsify the sentence. */
+export function isGuessed(entry: Entry, name: FieldName): boolean {
+  const own = placedOf(entry)
+  const [span] = own?.spans[name] ?? []
+  if (entry.isForProgram || span === undefined || span.label !== undefined) return false
+  if (name === 'due') return isInDoubt(entry, name)
+  return name === 'target' ? own?.reading.doubt?.reason === 'partial' : isGuess(entry.text, span, name)
+}
+
 /** The edits that give a value of the sentence new words, without breaking the sentence. */
 export function editsInSentence(entry: Entry, own: Placed, wanted: Wanted): TextEdit[] {
   const { name, words } = wanted
   const said = parseField(entry.kind, name, words)
   const spans = own.spans[name] ?? (name === 'due' && said?.months && said.time ? daySpan(entry, own) : [])
   const [span] = spans
-  if (span === undefined || span.label !== undefined) return []
+  if (span === undefined || span.label !== undefined || isGuessed(entry, name)) return []
   if (name === 'due' && (namesOccasion(entry, own, span) || isStatedElsewhere(entry, own, span, words)))
     return []
   // Under another heading, the sentence's day may lie in the new month already.

@@ -4,16 +4,17 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { langOf } from '#shared/plan/lang.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { cellContexts, isSameCellContext } from '#shared/reading/reader/items/cells.ts'
+import { type CellContext, cellContexts, isSameCellContext } from '#shared/reading/reader/items/cells.ts'
 import { EMPTY_CELL } from '#shared/reading/reader/items/tables.ts'
 import { parseField } from '#shared/reading/reader/fields/values.ts'
 import { amountInCell } from '#shared/reading/reader/phrases/amounts.ts'
 import { parseMoney } from '#shared/reading/reader/values/money.ts'
 import { isOpenAnswer } from '#shared/reading/reader/values/open.ts'
+import { isCompleteTime } from '#shared/reading/reader/values/time.ts'
 import { printedBudget } from '#shared/reading/render/budgetWords.ts'
 import { PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
 import { monthsLike } from './monthsLike.ts'
-import { type Entry, readingOf } from './entry.ts'
+import { type Entry, isDatedLine, readingOf } from './entry.ts'
 
 export type CellEdit = { block: BlockId; before: string; text: string }
 
@@ -24,6 +25,10 @@ export function wordsInRow({ context: { cell } }: Entry, name: FieldName): strin
     : {}
   return words[name] || null
 }
+
+/** Whether a row says when, in words that give no month: 学期末, "By Easter". */
+export const hasUnreadTime = ({ words, months, recurrence }: CellContext): boolean =>
+  words !== '' && months.length === 0 && !recurrence && !isCompleteTime(words)
 
 function cellFor({ context: { cell }, table }: Entry, name: FieldName): Block | undefined {
   const ids: Partial<Record<FieldName, BlockId | null>> = cell
@@ -95,8 +100,12 @@ export function editsInLine(entry: Entry, name: FieldName, words: string): TextE
     block: { text },
     context: { columns },
   } = entry
-  if (!columns.includes(name === 'owners' ? 'owner' : 'amount') || (name !== 'owners' && name !== 'budget'))
-    return []
+  const hasColumn: Partial<Record<FieldName, boolean>> = {
+    due: isDatedLine(entry),
+    owners: columns.includes('owner'),
+    budget: columns.includes('amount'),
+  }
+  if (!hasColumn[name]) return []
   const old = readingOf(entry)?.words?.[name]
   const cells = [...text.matchAll(/([|｜\t]) ?([^|｜\t\n]*?)(?= ?(?:[|｜\t]|$))/dgu)]
   const filled = cells.flatMap(({ 1: bar, 2: own = '', indices }) => {

@@ -15,6 +15,7 @@ import {
   entriesOf,
   type Entry,
   entryOf,
+  isDatedLine,
   isRejected,
   placedOf,
   withEdits,
@@ -26,7 +27,7 @@ import { addedLabels, changedLabels, type Way } from './labels.ts'
 import type { Values } from './lostValues.ts'
 import { editsInSentence, editsOfRepeat, ONLY_MONTHS, type Wanted } from './ownWords.ts'
 import { changedOthers, hasWords, isInDoubt, isWritten, isWrittenInRow } from './readBack.ts'
-import { editsInLine, waysInRow, wordsInRow } from './row.ts'
+import { editsInLine, hasUnreadTime, waysInRow, wordsInRow } from './row.ts'
 
 export type RewriteOptions = {
   /** 保留原句: every value becomes a labelled field, because the reader misread the sentence. */
@@ -39,7 +40,7 @@ export type RewriteOptions = {
 
 /** The months of the heading under which an item block belongs with its new time. */
 function monthsFor(entry: Entry, { name, words }: Pick<Wanted, 'name' | 'words'>): readonly number[] {
-  if (name !== 'due' || entry.kind !== 'monthlyItem') return entry.months
+  if (name !== 'due' || entry.kind !== 'monthlyItem' || isDatedLine(entry)) return entry.months
   if (isBlank(words) || isAllYear(words)) return []
   return parseField(entry.kind, name, words, entry.context)?.months ?? entry.months
 }
@@ -102,6 +103,14 @@ function withRepeatInRow(entry: Entry, { name, words, lang }: Wanted, edits: Way
   return undefined
 }
 
+/** Recruit reps | 5 reps | By Easter: the month that a row's time lacked is also its goal's. */
+const isUndatedGoalOfRow = ({ block, context, isForProgram }: Entry, other: Entry): boolean =>
+  !isForProgram &&
+  other.kind === 'goal' &&
+  context.cell !== null &&
+  hasUnreadTime(context.cell) &&
+  other.block.cell?.row === block.cell?.row
+
 /** Replaces the value's own words, in the sentence or in its row. */
 function inOwnWords(
   entry: Entry,
@@ -110,7 +119,8 @@ function inOwnWords(
   follows: (other: Entry) => boolean,
 ): Step | undefined {
   const { name, words } = wanted
-  const mayChange = (other: Entry): boolean => hasWords(other, name, words) && follows(other)
+  const mayChange = (other: Entry): boolean =>
+    hasWords(other, name, words) && (follows(other) || (name === 'due' && isUndatedGoalOfRow(entry, other)))
   const ways = editsInSentence(entry, own, wanted).map((edit) => [edit])
   // In 年终聚餐 | 12月18日 the row gives the time, and 年终 is part of a name.
   const isRows =

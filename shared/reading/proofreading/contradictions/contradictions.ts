@@ -9,6 +9,7 @@ import type { Finding } from '#shared/plan/check.ts'
 import { type FieldName, fieldsIn, isBlank, tailsIn, withoutBracketedFields } from '#shared/plan/fields.ts'
 import { hashOf } from '#shared/plan/hash.ts'
 import { judgedBlocks, namesOf, verdictKey } from '#shared/plan/verdicts.ts'
+import { isGuess } from '../../reader/fields/guesses.ts'
 import { kindOf, overlap, type Reading } from '../../reader/fields/spans.ts'
 import { FIELDS_OF, hasValues, valuesIn } from '../../reader/fields/values.ts'
 import { DOUBTED } from '../../reader/fields/withValues.ts'
@@ -17,8 +18,10 @@ import type { BlockSource, PlanReading } from '../../reader/read.ts'
 import type { Span } from '../../reader/text/clauses.ts'
 import { ANY_YEAR } from '../../reader/values/time/placeDates.ts'
 import { namesIn } from '../../reader/values/people.ts'
+import { cellsOf } from '../../table/cells.ts'
 import { agrees, type Setting } from './agreement.ts'
 import { mentionFinder } from './mentions.ts'
+import { restatementsOf } from './restatements.ts'
 import {
   nameAt,
   statedAgents,
@@ -171,6 +174,25 @@ function isOccasion(statement: Statement, { entry, placed }: Subject): boolean {
   return isInMonth && dates.every(({ qualifier }) => qualifier === undefined)
 }
 
+/** The words that a correction has answered: a frequency that was a guess, or that the author said is none. */
+function isCorrectedFrequency(statement: Statement, { placed, shown }: Subject, text: string): boolean {
+  if (statement.field !== 'frequency' || !contains(placed, statement)) return false
+  return shown.frequency === '' || isGuess(text, statement, 'frequency')
+}
+
+/** Whether a time is among words that the author entered as the sentence has them: "before the autumn half-term". */
+function isInEnteredTime(statement: Statement, { scope, shown: { due } }: Subject, text: string): boolean {
+  if (statement.field !== 'due') return false
+  const at = text.slice(scope.start, scope.end).toLowerCase().indexOf(due.toLowerCase())
+  return at >= 0 && scope.start + at <= statement.start && statement.end <= scope.start + at + due.length
+}
+
+/** 春季踏青，秋季登山: where the entry's own words name a season, another clause's is about other work. */
+const isOthersSeason = (statement: Statement, { placed }: Subject, all: readonly Statement[]): boolean =>
+  'isSeason' in statement &&
+  !contains(placed, statement) &&
+  all.some((one) => 'isSeason' in one && contains(placed, one))
+
 /** What an entry's row has in its own columns. A cell that other work takes is theirs. */
 function statementsInRow({ context }: BlockSource, near: readonly Subject[]): Statement[] {
   const { cell } = context
@@ -219,9 +241,10 @@ function statementsAbout(subjects: readonly Subject[], statements: readonly Stat
 
 /** The open contradictions of a plan, in text order: one for each entry and field. `members` are people's names. */
 export function contradictionsOf(
-  { front, plan, text, sources }: PlanReading & { front: Front },
+  whole: PlanReading & { front: Front },
   members: readonly string[] = [],
 ): Contradiction[] {
+  const { front, plan, text, sources } = whole
   const entries = Map.groupBy<string, Reading>([...plan.monthly, ...plan.goals], ({ block }) => block)
   const setting = { range: planRange(plan) ?? ANY_YEAR, conventions: text.conventions }
   const findNames = nameFinder(plan, members, namesOf(front.verdicts))
@@ -284,6 +307,11 @@ export function contradictionsOf(
       const counts = apart.filter(({ field }) => field === 'target')
       const byField = Map.groupBy([...about, ...outside], ({ field }) => field)
       const all = [...byField.values()].flatMap((list) => list.slice(0, MAX_STATEMENTS))
+      const isExplained = (one: Statement): boolean =>
+        isCorrectedFrequency(one, subject, block.text) ||
+        isInEnteredTime(one, subject, block.text) ||
+        isOthersSeason(one, subject, all) ||
+        isAccountedFor(one, subject, near, setting)
       const others = all.filter(
         (one) =>
           ('isSeason' in one
@@ -291,7 +319,7 @@ export function contradictionsOf(
             : isFromElsewhere(subject, one.field, source, front)) &&
           !isOccasion(one, subject) &&
           !agrees(one, subject, outside.includes(one) ? [one, ...counts] : all, setting) &&
-          (outside.includes(one) || !isAccountedFor(one, subject, near, setting)),
+          (outside.includes(one) || !isExplained(one)),
       )
       const prose = statementsOf(source).text.slice(subject.scope.start, subject.scope.end)
       const alike = unreadFigures(subject.entry).flatMap(({ field, words: value }) =>
@@ -299,23 +327,34 @@ export function contradictionsOf(
       )
       return Array.from(
         Map.groupBy([...others, ...alike], ({ field }) => field),
-        ([field, list]) => contradiction(subject, field, list),
+        ([field, list]) => contradiction(subject.entry, field, subject.shown[field], list),
       )
     })
   }
-  return sources()
-    .flatMap(inBlock)
-    .filter((one) => front.verdicts?.[verdictKey(one.judged)] !== 'right')
+  const isOpen = ({ judged: key }: Contradiction): boolean => front.verdicts?.[verdictKey(key)] !== 'right'
+  const restated = Map.groupBy(
+    restatementsOf(whole).map(([item, { quote }]) =>
+      contradiction(item, 'due', cellsOf(item, plan.lang).time, [{ words: quote }]),
+    ),
+    ({ entry }) => entry.block,
+  )
+  return sources().flatMap((source) => {
+    const own = inBlock(source).filter(isOpen)
+    const isNew = ({ entry }: Contradiction): boolean =>
+      !own.some((one) => one.entry === entry && one.field === 'due')
+    return [...own, ...(restated.get(source.block.id) ?? []).filter((one) => isOpen(one) && isNew(one))]
+  })
 }
 
 function contradiction(
-  { entry, shown }: Subject,
+  entry: Reading,
   field: FieldName,
+  shown: string,
   list: readonly Pick<Statement, 'words' | 'quote'>[],
 ): Contradiction {
   const { block, quote } = entry
   const stated = [...new Set(list.map(({ words, quote: sentence }) => sentence ?? words))]
-  const value = isBlank(shown[field]) ? '' : shown[field]
+  const value = isBlank(shown) ? '' : shown
   // A verdict's key ignores years, so unhashed it would not tell 2000元 from 2050元.
   const judged = { block, metric: field, quote: hashOf([...stated, value].join('\n')).toString(36) }
   return { kind: 'contradiction', block, quote, entry, field, stated, value, judged }

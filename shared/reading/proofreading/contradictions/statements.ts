@@ -1,5 +1,6 @@
 /** The values that a text states outside its bracketed fields, whether or not an entry took them. */
 import type { MonthlyItem } from '#shared/plan/plan.ts'
+import { isGuess } from '../../reader/fields/guesses.ts'
 import { matchesOf, overlap } from '../../reader/fields/spans.ts'
 import { goalsIn } from '../../reader/goals/goals.ts'
 import { quantitiesIn } from '../../reader/goals/quantities.ts'
@@ -196,11 +197,15 @@ export const nameAt = (words: string, start: number): Statement => ({
   end: start + words.length,
 })
 
-/** The names that the rules read as owners, known or not: 由王芳负责. */
+/** The names that the rules read as owners, known or not: 由王芳负责. A guess counts only as a known name. */
 export const statedOwners = (text: string): Statement[] =>
   clausesOf(text, 'sentence').flatMap(({ start, end }) => {
     const sentence = text.slice(start, end)
-    return peopleIn(sentence).owners.map((name) => nameAt(name, start + Math.max(0, sentence.indexOf(name))))
+    const { owner, owners } = peopleIn(sentence)
+    const at = owner === null ? -1 : sentence.lastIndexOf(owner)
+    if (owner !== null && at >= 0 && isGuess(sentence, { start: at, end: at + owner.length }, 'owners'))
+      return []
+    return owners.map((name) => nameAt(name, start + Math.max(0, sentence.indexOf(name))))
   })
 
 /** The agents that are no known name and no time, both of which are in `read`. */
