@@ -104,12 +104,16 @@ export function signatureIds(blocks: readonly Block[]): ReadonlySet<unknown> {
 /** A list or a table gets the first of its blocks. */
 export type DecorateBlock = (node: Node, block: Block) => DecorationSource | undefined
 
-/** Numbers, month headings, readings and the signature's alignment are decorations, not stored text. */
+/**
+ * Numbers, month headings, readings and the signature's alignment are decorations, not stored text. `monthless` has,
+ * for each block, the heading that the paper prints above items without a month, such as 全年.
+ */
 export function decorateBlocks(
   doc: Node,
   blocks: readonly Block[],
   labels: readonly BlockLabel[],
   decorateReadings: DecorateBlock | undefined,
+  monthless: readonly string[] = [],
 ): BlockDecorations {
   const signature = signatureIds(blocks)
   const around: Decoration[] = []
@@ -118,7 +122,7 @@ export function decorateBlocks(
   let index = 0
   doc.forEach((node, position) => {
     const ofPage = decoratePage(node, position, index)
-    const [block, label] = [blocks[index], labels[index]]
+    const [block, label, printed] = [blocks[index], labels[index], monthless[index]]
     const own = block && decorateReadings?.(node, block)
     if (own !== undefined) inside.set(node, own)
     // Lists and tables span several blocks and have no numbers or month headings.
@@ -129,12 +133,17 @@ export function decorateBlocks(
     }
     index += 1
     if (block === undefined || label === undefined) return
-    const heading = label.monthHeading.trim()
+    const heading = printed || label.monthHeading.trim()
     // Widgets come before the node's own decorations.
     around.push(...ofPage.filter(({ from, to }) => from === to))
     if (heading !== '') {
       const key = `month ${block.id} ${heading}`
-      around.push(Decoration.widget(position, monthHeadingElement(block.id, heading), { side: -1, key }))
+      around.push(
+        Decoration.widget(position, monthHeadingElement(printed ? null : block.id, heading), {
+          side: -1,
+          key,
+        }),
+      )
     }
     around.push(...ofPage.filter(({ from, to }) => from < to))
     const number = label.number.trim()

@@ -5,14 +5,15 @@ import type { BlockId } from '#shared/plan/ids.ts'
 /** Dispatched on a clicked month heading; `detail` is the id of its first item. */
 export const MONTH_HEADING_CLICK = 'gongni-month-heading'
 
-/** The widget for the heading above a month's items. */
+/** The widget for the heading above a month's items. One without a `block`, such as 全年, has no month to change. */
 export const monthHeadingElement =
-  (block: BlockId, words: string) =>
+  (block: BlockId | null, words: string) =>
   (view: EditorView, getPosition: () => number | undefined): HTMLElement => {
     const element = document.createElement('div')
     element.className = 'month-heading'
     element.contentEditable = 'false'
     element.textContent = words
+    if (block === null) return element
     element.addEventListener('mousedown', (event) => {
       const position = getPosition()
       if (position === undefined || !view.editable || event.shiftKey || event.button !== 0) return

@@ -5,6 +5,7 @@ import type { DecorationSet } from '@tiptap/pm/view'
 import { check, type Finding } from '#shared/plan/check.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { monthlessHeadings } from '#shared/reading/paper/monthlessHeadings.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'
@@ -62,6 +63,7 @@ export const Reader = Extension.create({
           return readingsOf(node, block.id, own, hasAnnex ? notesOf(plan, block) : null)
         }
       },
+      monthlessHeadings: (text) => monthlessHeadings(text.front, text.blocks, reader.read(text).plan),
     }
     return [
       new Plugin({

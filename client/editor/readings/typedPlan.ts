@@ -25,6 +25,7 @@ type LabelledText = {
 export type TypedPlanState = LabelledText & PlanReading
 
 export type PlanReader = {
+  monthlessHeadings: (text: LabelledText) => readonly string[]
   /** Returns the same object for the same text. */
   read: (text: LabelledText) => TypedPlanState
   decorator: (text: LabelledText) => DecorateBlock
@@ -64,7 +65,13 @@ export const shownPlanOf = (state: EditorState): LabelledText | undefined => key
 
 const show = (doc: Node, text: LabelledText, reader: PlanReader | undefined): State => ({
   shown: text,
-  decorations: decorateBlocks(doc, text.blocks, text.labels, reader?.decorator(text)),
+  decorations: decorateBlocks(
+    doc,
+    text.blocks,
+    text.labels,
+    reader?.decorator(text),
+    reader?.monthlessHeadings(text),
+  ),
   reader,
   pending: null,
 })

@@ -1,4 +1,4 @@
-import type { Block } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/block.ts'
 import { sameRun } from '#shared/plan/numbering.ts'
 import type { MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { isAllYear } from '../reader/values/time.ts'
@@ -11,11 +11,7 @@ const MONTHLESS_HEADINGS = {
 const repeats = ({ recurrence }: MonthlyItem): boolean => recurrence !== null
 
 /** Headings for items that were added without a month, which on paper would belong to the month above them. */
-export function monthlessHeadings(
-  blocks: readonly Block[],
-  { lang, monthly }: Plan,
-  isOngoing = repeats,
-): string[] {
+function plainHeadings(blocks: readonly Block[], { lang, monthly }: Plan, isOngoing = repeats): string[] {
   const words = MONTHLESS_HEADINGS[lang === 'en' ? 'english' : 'chinese']
   const undated = new Map(monthly.filter(({ months }) => months.length === 0).map((one) => [one.block, one]))
   let above = ''
@@ -34,18 +30,25 @@ export function monthlessHeadings(
 const withoutColon = (text: string): string => text.trim().replace(/[:：]$/u, '')
 
 /** The same headings in the style of the plan's own, and without one that a line of the text has already given. */
-export function fittedHeadings(blocks: readonly Block[], plan: Plan): string[] {
-  const headings = monthlessHeadings(blocks, plan, (item) => repeats(item) || isAllYear(item.words?.due))
+function fittedHeadings(blocks: readonly Block[], plan: Plan): string[] {
+  const headings = plainHeadings(blocks, plan, (item) => repeats(item) || isAllYear(item.words?.due))
   const own = blocks.find(({ monthHeading }) => monthHeading)?.monthHeading?.trim()
   const hasColon = own === undefined || own !== withoutColon(own)
   const allYear = MONTHLESS_HEADINGS[plan.lang === 'en' ? 'english' : 'chinese'].repeats
-  let isUnderAllYear = false
-  return blocks.map((block, index) => {
-    const heading = headings[index] ?? ''
-    const isSaid = isUnderAllYear && heading === allYear
-    const staysUnder = isUnderAllYear && heading === '' && sameRun(blocks[index - 1], block)
-    isUnderAllYear = staysUnder || isAllYear(withoutColon(block.text))
-    if (isSaid) return ''
+  const isUnderAllYear = (index: number): boolean => {
+    for (let at = index - 1; at >= 0; at--) {
+      const block = blocks[at]
+      if (block && isAllYear(withoutColon(block.text))) return true
+      if (!block || headings[at] !== '' || !sameRun(blocks[at - 1], block)) break
+    }
+    return false
+  }
+  return headings.map((heading, index) => {
+    if (heading === '' || (heading === allYear && isUnderAllYear(index))) return ''
     return hasColon ? heading : withoutColon(heading)
   })
 }
+
+/** Each block's heading, or '', on paper and on screen. A plan without the setting `fields` must print as it always has. */
+export const monthlessHeadings = ({ fields }: Front, blocks: readonly Block[], plan: Plan): string[] =>
+  fields ? fittedHeadings(blocks, plan) : plainHeadings(blocks, plan)

@@ -21,7 +21,7 @@ import { blockText, mayStartPage } from '../render/walk.ts'
 import { taskTableOf } from '../table/table.ts'
 import { annexTable } from './annexTable.ts'
 import { withAnnex } from './attach.ts'
-import { fittedHeadings, monthlessHeadings } from './monthlessHeadings.ts'
+import { monthlessHeadings } from './monthlessHeadings.ts'
 import { paragraphEdits, printedNodes } from './printedNodes.ts'
 
 /** Imported numbers and month headings keep their source's line breaks, which the page does not show. */
@@ -30,8 +30,7 @@ const oneLine = (text: string): string => text.replace(/[\t\r\n]+/gu, ' ').trimS
 /** The context of each top-level text block, in order. Ids cannot be the key: a merge may duplicate one. */
 export function blockContexts(front: Front, blocks: readonly Block[], plan: Plan): BlockContext[] {
   const labels = blockLabels(front, blocks)
-  // A plan without the setting must print as it always has.
-  const monthless = (front.fields ? fittedHeadings : monthlessHeadings)(blocks, plan)
+  const monthless = monthlessHeadings(front, blocks, plan)
   const signature = signatureLines(blocks)
   const corrected = new Map(
     [...plan.goals, ...plan.monthly]

@@ -4,6 +4,7 @@ import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { budgetWords, type Entry } from '../budget/total.ts'
 import { trimTrailing } from '../reader/text/clauses.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
+import { parseQuantity } from '../reader/values/quantity.ts'
 import { parseTime } from '../reader/values/time.ts'
 import { numericDates } from '../reader/values/time/numericDates.ts'
 import { formatMonths, showAmount } from '../render/notes.ts'
@@ -17,14 +18,21 @@ const ALL: Record<Lang, string> = { 'zh-Hans': '全部', 'zh-Hant': '全部', en
 
 const unlessBlank = (words = ''): string => (isBlank(words) ? '' : words)
 
-function targetOf(
-  { comparator, value, valueMax, unit, per, change, words, fixed }: Goal,
-  lang: Lang,
-): string {
+/** Whether an English figure and its noun would misstate a target: "within 5 working days" is not "up to 5 days". */
+function needsWords({ comparator, unit, quote }: Goal, written: string): boolean {
+  if (parseQuantity(written)?.comparator !== comparator || !/^[a-z]/iu.test(unit ?? '')) return false
+  // A target that the sentence has is printed there in full.
+  return (
+    comparator === '<=' || (/\d [a-z-]+ [a-z]/iu.test(written) && !withoutLabelled(quote).includes(written))
+  )
+}
+
+function targetOf(goal: Goal, lang: Lang): string {
+  const { comparator, value, valueMax, unit, per, change, words, fixed } = goal
   const written = fixed.includes('value') ? undefined : words?.target
   if (comparator === 'zero') return written ?? '0'
   if (value === null) return written ?? (comparator === 'all' ? ALL[lang] : '')
-  if (written !== undefined && (per || change)) return written
+  if (written !== undefined && (per || change || needsWords(goal, written))) return written
   // Prose may state the bound apart from the figure.
   const bound = comparator === 'all' ? '=' : comparator
   return showAmount({ comparator: bound, value, valueMax, unit: unit ?? '' }, lang)

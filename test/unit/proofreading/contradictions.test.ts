@@ -214,3 +214,47 @@ test.each<[string, Changes[], string[]]>([
     expect(inShort(changed(source, source.includes('春游') ? '春游' : 'Outing', ...steps))).toEqual(expected)
   },
 )
+
+const AIMS = 'Plan 2027\nGoals\n- '
+
+test.each([
+  `${AIMS}Sign up 12 volunteers by Easter (Owner: Noor Ali)`,
+  `${AIMS}Sign up 12 volunteers before the spring break (Due: before the spring break)`,
+  `${MARCH}暑假前检修空调（时间：暑假前）`,
+  `${JULY}Book sale (Bristol) (Owner: Jo)`,
+  `${JULY}Notice in the Weekly Echo (Repeats: monthly)`,
+  `${MARCH}收看每周质量报告（频次：—）`,
+  `${MEASURES}春季植树，秋季每周晨跑（时间：10月）。`,
+])('[R16] a corrected guess, or a time in the sentence’s own words, is not listed: %j', (source) => {
+  expect(listed(source)).toEqual([])
+})
+
+test('[R16] a name in brackets is listed if it is known to be a person’s', () => {
+  expect(listed(`${JULY}Book sale (Dev) (Owner: Jo)`)).toEqual(['owners Dev / Jo'])
+})
+
+const SALE = `${tableWith('Book sale | 8 May | Jo | £60 | ')}\n\n## Notes\n`
+
+test.each([
+  [SALE, 'Noor Ali is in charge of the book sale on 15 May', '8 May'],
+  [SALE, 'Noor will run the book sale with Sam on 15 May', '8 May'],
+  [`${MARCH}3月6日举办联欢会\n二、主要措施\n`, '联欢会定于3月13日举行', '3月6日'],
+  [SALE, 'The book sale is on 1 May', '8 May'],
+  [SALE, 'In June we will hold the book sale', '8 May'],
+  [SALE.replace(' 2027', ''), 'We will hold the book sale on 15 May', '8 May'],
+  [`${MARCH}3月6日举办拔河比赛\n二、主要措施\n`, '3月13日组织全体职工参加拔河比赛', '3月6日'],
+])('[R16] a task that has a second row with another date is listed: %j %j', (plan, sentence, date) => {
+  expect(inShort(textOf(`${plan}${sentence}${plan.startsWith(MARCH) ? '。' : '.'}`))).toEqual([
+    `due ${sentence} / ${date}`,
+  ])
+})
+
+test.each([
+  'We will hold the book sale on May 8.',
+  'We will hold the book sale in May.',
+  'In March we will print posters for the book sale.',
+  'We will hold a cake sale on 15 May.',
+  'We will hold a book sale on 3 July.\n\nWe will hold a book sale on 2 October.',
+])('[R16] the same date, a preparation, other work or a series is not listed: %j', (sentence) => {
+  expect(inShort(textOf(SALE + sentence))).toEqual([])
+})

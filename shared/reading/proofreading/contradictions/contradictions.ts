@@ -9,7 +9,7 @@ import type { Finding } from '#shared/plan/check.ts'
 import { type FieldName, fieldsIn, isBlank, tailsIn, withoutBracketedFields } from '#shared/plan/fields.ts'
 import { hashOf } from '#shared/plan/hash.ts'
 import { judgedBlocks, namesOf, verdictKey } from '#shared/plan/verdicts.ts'
-import { isGuess } from '../../reader/fields/guesses.ts'
+import { isGuessedFrequency } from '../../reader/fields/guesses.ts'
 import { kindOf, overlap, type Reading } from '../../reader/fields/spans.ts'
 import { FIELDS_OF, hasValues, valuesIn } from '../../reader/fields/values.ts'
 import { DOUBTED } from '../../reader/fields/withValues.ts'
@@ -177,7 +177,7 @@ function isOccasion(statement: Statement, { entry, placed }: Subject): boolean {
 /** The words that a correction has answered: a frequency that was a guess, or that the author said is none. */
 function isCorrectedFrequency(statement: Statement, { placed, shown }: Subject, text: string): boolean {
   if (statement.field !== 'frequency' || !contains(placed, statement)) return false
-  return shown.frequency === '' || isGuess(text, statement, 'frequency')
+  return shown.frequency === '' || isGuessedFrequency(text, statement)
 }
 
 /** Whether a time is among words that the author entered as the sentence has them: "before the autumn half-term". */
@@ -333,7 +333,7 @@ export function contradictionsOf(
   }
   const isOpen = ({ judged: key }: Contradiction): boolean => front.verdicts?.[verdictKey(key)] !== 'right'
   const restated = Map.groupBy(
-    restatementsOf(whole).map(([item, { quote }]) =>
+    restatementsOf(whole, setting).map(([item, { quote }]) =>
       contradiction(item, 'due', cellsOf(item, plan.lang).time, [{ words: quote }]),
     ),
     ({ entry }) => entry.block,

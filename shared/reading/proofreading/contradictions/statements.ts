@@ -1,6 +1,6 @@
 /** The values that a text states outside its bracketed fields, whether or not an entry took them. */
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { isGuess } from '../../reader/fields/guesses.ts'
+import { areGuessedOwners } from '../../reader/fields/guesses.ts'
 import { matchesOf, overlap } from '../../reader/fields/spans.ts'
 import { goalsIn } from '../../reader/goals/goals.ts'
 import { quantitiesIn } from '../../reader/goals/quantities.ts'
@@ -201,10 +201,8 @@ export const nameAt = (words: string, start: number): Statement => ({
 export const statedOwners = (text: string): Statement[] =>
   clausesOf(text, 'sentence').flatMap(({ start, end }) => {
     const sentence = text.slice(start, end)
-    const { owner, owners } = peopleIn(sentence)
-    const at = owner === null ? -1 : sentence.lastIndexOf(owner)
-    if (owner !== null && at >= 0 && isGuess(sentence, { start: at, end: at + owner.length }, 'owners'))
-      return []
+    const { owners } = peopleIn(sentence)
+    if (areGuessedOwners(sentence, owners)) return []
     return owners.map((name) => nameAt(name, start + Math.max(0, sentence.indexOf(name))))
   })
 

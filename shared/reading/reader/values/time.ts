@@ -189,8 +189,12 @@ export function spellTime(
   lang: Plan['lang'],
   conventions: TimeConventions & { year?: number | null } = {},
 ): string[] {
-  if (!/^[\d\s./、,，~～—–-]+$/u.test(narrow(words))) return [words]
   const isEnglish = lang === 'en'
+  // A member with a Chinese screen may type 4月 in an English plan.
+  const figures = isEnglish
+    ? words.replace(/[\d一二三四五六七八九十]{1,4}(?:月份?|[年日号號])[至到]?/gu, '0')
+    : words
+  if (!/^[\d\s./、,，~～—–-]+$/u.test(narrow(figures))) return [words]
   const spell = ({ year, months: [month = 0] = [], day, endsRange }: ListedDate, at: number): string => {
     const join = at === 0 ? '' : endsRange ? (isEnglish ? ' to ' : '至') : isEnglish ? ', ' : '、'
     const date = day === undefined ? monthName(month, lang) : spellDay(month, day, isEnglish)

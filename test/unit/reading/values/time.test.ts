@@ -160,6 +160,12 @@ test('work that a later clause schedules again is in doubt', () => {
 })
 
 test('figures are written with their month by name, and with any other year', () => {
+  expect(['4月', '十一月份', '5月8日', '4-6月'].flatMap((words) => spellTime(words, 'en'))).toEqual([
+    'April',
+    'November',
+    '8 May',
+    'April to June',
+  ])
   expect(spellTime('6', 'zh-Hans')).toEqual(['6月'])
   expect(spellTime('2028-01', 'zh-Hans', { year: 2027 })).toEqual(['2028年1月'])
   expect(spellTime('01/07/2027', 'en', { year: 2027 })).toEqual(['1 July', '7 January'])
