@@ -218,6 +218,8 @@ test.each<[string, Changes[], string[]]>([
 const AIMS = 'Plan 2027\nGoals\n- '
 
 test.each([
+  `${AIMS}Sign up 12 new volunteers by Diwali (Owner: Noor Ali)`,
+  `${JULY}Have the hall painted by Easter (Owner: Jo)`,
   `${AIMS}Sign up 12 volunteers by Easter (Owner: Noor Ali)`,
   `${AIMS}Sign up 12 volunteers before the spring break (Due: before the spring break)`,
   `${MARCH}暑假前检修空调（时间：暑假前）`,

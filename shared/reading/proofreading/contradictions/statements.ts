@@ -5,7 +5,7 @@ import { matchesOf, overlap } from '../../reader/fields/spans.ts'
 import { goalsIn } from '../../reader/goals/goals.ts'
 import { quantitiesIn } from '../../reader/goals/quantities.ts'
 import { agentsIn } from '../../reader/agents.ts'
-import { peopleIn } from '../../reader/phrases/people.ts'
+import { NOT_A_PERSON, peopleIn } from '../../reader/phrases/people.ts'
 import { frequencyPhrase } from '../../reader/phrases/recurrence.ts'
 import { SEASONS } from '../../reader/phrases/seasons.ts'
 import { timesIn } from '../../reader/phrases/times.ts'
@@ -206,8 +206,16 @@ export const statedOwners = (text: string): Statement[] =>
     return owners.map((name) => nameAt(name, start + Math.max(0, sentence.indexOf(name))))
   })
 
+/** "By Easter" says when. So does any one word after a counted noun: "12 helpers by Diwali". Sarah Hall is a name. */
+function isDeadline(text: string, { start, end }: Span): boolean {
+  const [before, words] = [text.slice(Math.max(0, start - MAX_VALUE_LENGTH), start), text.slice(start, end)]
+  return !words.includes(' ') && (NOT_A_PERSON.test(words) || /\d (?:[a-z]+ )?[a-z]+s by $/u.test(before))
+}
+
 /** The agents that are no known name and no time, both of which are in `read`. */
 export const statedAgents = (text: string, read: readonly Span[]): Statement[] =>
   agentsIn(text).flatMap((span) =>
-    read.some((one) => overlap(one, span)) ? [] : { field: 'owners', ...located(text, span) },
+    isDeadline(text, span) || read.some((one) => overlap(one, span))
+      ? []
+      : { field: 'owners', ...located(text, span) },
   )
