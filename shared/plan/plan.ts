@@ -255,7 +255,9 @@ export const Budget = z
     costsIncludeEntries: z
       .boolean()
       .nullable()
-      .describe('Whether `costs` include the budgets of the goals and items. Null until a member has said.'),
+      .describe(
+        'Whether `costs` include the budgets of the goals and items. Null until a member or the text says.',
+      ),
   })
   .meta({
     id: 'Budget',

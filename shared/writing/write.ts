@@ -2,7 +2,7 @@
 import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { COSTS_INCLUDE_ENTRIES, type Verdicts } from '#shared/plan/verdicts.ts'
-import { balanceLines } from '#shared/reading/budget/balance.ts'
+import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { applyChange, type Change, type Text } from './change.ts'
 import { balanceSteps } from './costs/balance.ts'

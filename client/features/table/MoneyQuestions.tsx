@@ -1,7 +1,7 @@
 /** What the total depends on and only the author knows. The answers are verdicts, so 建议模式 cannot give them. */
 import { useState } from 'react'
 import type { Amount } from '#shared/plan/plan.ts'
-import { covers } from '#shared/reading/budget/total.ts'
+import { covers } from '#shared/reading/reader/sums/combination.ts'
 import { sumsOf } from '#shared/reading/reader/sums/add.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
 import type { Operation } from '#shared/writing/operations.ts'

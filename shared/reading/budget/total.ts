@@ -1,21 +1,12 @@
 /** The one place that decides what a plan's budgets come to (RULES R14). */
 import { withoutLabelled } from '#shared/plan/fields.ts'
 import { memoize } from '#shared/plan/memoize.ts'
-import {
-  type Amount,
-  ceilingOf,
-  type Goal,
-  type MonthlyItem,
-  type Plan,
-  type Sum,
-  type TotalSum,
-} from '#shared/plan/plan.ts'
+import type { Amount, Goal, MonthlyItem, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
 import { add, sumsOf } from '../reader/sums/add.ts'
-import { costOf, isSameBudget } from '../reader/sums/entryCost.ts'
-import { isTotalLine } from '../reader/sums/stated.ts'
+import { budgetedEntries, combinationOf } from '../reader/sums/combination.ts'
+import { costOf } from '../reader/sums/entryCost.ts'
 import { currencyKey } from '../reader/values/currencies.ts'
 import { moneyIn } from '../reader/values/proseSums.ts'
-import { costsNothing } from '../reader/values/open.ts'
 import { showAmount } from '../render/notes.ts'
 import type { BudgetTotal, Combination, LEFT_OUT } from './schema.ts'
 
@@ -49,23 +40,13 @@ export type LeftOut = (typeof LEFT_OUT)[number]
 type EntryBudgets = Pick<BudgetTotal, 'notes'> & { costs: Costs; leftOut: ReadonlyMap<Entry, LeftOut> }
 
 function entryBudgets(plan: Plan): EntryBudgets {
-  const reviewed = new Set(plan.review)
-  const entries: Entry[] = [...plan.monthly, ...plan.goals].filter(({ block }) => !reviewed.has(block))
   const costs = new Map<Entry, Amount>()
   const leftOut = new Map<Entry, LeftOut>()
   const notes: BudgetTotal['notes'] = []
-  const earlier = new Map<string, Entry[]>()
+  const entries: Entry[] = budgetedEntries(plan)
   for (const entry of entries) {
     const { block } = entry
     const words = budgetWords(entry, plan.lang)
-    const others = earlier.get(block) ?? []
-    const hasNoCost =
-      words === '' ||
-      costsNothing(words) ||
-      others.some((one) => isSameBudget(entry, one)) ||
-      isTotalLine(entry, plan.period)
-    if (hasNoCost && !entry.kept) continue
-    earlier.set(block, [...others, entry])
     const cost = entry.kept ? (entry.kept.cost ?? 'doubt') : costOf(entry, plan)
     if (typeof cost === 'string') leftOut.set(entry, cost)
     else costs.set(entry, cost)
@@ -78,21 +59,6 @@ function entryBudgets(plan: Plan): EntryBudgets {
   return { notes, costs, leftOut }
 }
 
-/** Whether the costs are large enough, in each currency, to include the budgets of the entries. */
-export function covers(costs: readonly Amount[], entries: readonly Amount[]): boolean {
-  const limits = new Map(sumsOf(costs).map((total) => [currencyKey(total.unit), ceilingOf(total)]))
-  return sumsOf(entries).every((total) => ceilingOf(total) <= (limits.get(currencyKey(total.unit)) ?? 0))
-}
-
-function combinationOf({ costs = [], budget }: Plan, entries: EntryBudgets): Combination {
-  if (costs.length === 0 || entries.costs.size === 0 || budget?.costsIncludeEntries === false) return 'added'
-  // Entries that have outgrown the costs would otherwise overspend unseen.
-  const amounts = costs.map(({ amount }) => amount)
-  return budget?.costsIncludeEntries && covers(amounts, [...entries.costs.values()])
-    ? 'included'
-    : 'undecided'
-}
-
 /** The sums that no row shows, and that are left out without the author's word. */
 export const uncountedSums = ({ budget }: Plan): Sum[] =>
   budget?.leftOut.filter(({ isDecided, hasEntry }) => !isDecided && !hasEntry) ?? []
@@ -103,7 +69,7 @@ export const wrongTotals = ({ budget }: Plan): TotalSum[] =>
 
 export function totalBudget(plan: Plan): BudgetTotal & EntryBudgets & { combination: Combination } {
   const entries = entryBudgets(plan)
-  const combination = combinationOf(plan, entries)
+  const combination = combinationOf(plan, [...entries.costs.values()])
   const costs = (plan.costs ?? []).map(({ amount }) => amount)
   const items = [...entries.costs].flatMap(([entry, cost]) => ('task' in entry ? cost : []))
   const goals = [...entries.costs].flatMap(([entry, cost]) => ('task' in entry ? [] : cost))

@@ -1,4 +1,4 @@
-/** Writes the balance lines of a budget section (reading/budget/balance.ts), and makes those that were right follow a change. */
+/** Writes the balance lines of a budget section (reading/reader/sums/balance.ts), and makes those that were right follow a change. */
 import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Amount, Plan, Sum } from '#shared/plan/plan.ts'
@@ -9,7 +9,7 @@ import {
   balanceLines,
   balanceOf,
   signedValue,
-} from '#shared/reading/budget/balance.ts'
+} from '#shared/reading/reader/sums/balance.ts'
 import { BALANCE_LABELS } from '#shared/reading/reader/sums/balanceLabels.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
 import { endOf } from '../addEntry.ts'

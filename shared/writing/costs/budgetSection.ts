@@ -2,7 +2,7 @@
 import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { balanceLines } from '#shared/reading/budget/balance.ts'
+import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import { sectionKind } from '#shared/reading/reader/front/sections.ts'
 import { isTotalRow } from '#shared/reading/reader/items/tables.ts'
 import { sumsOf } from '#shared/reading/reader/sums/add.ts'

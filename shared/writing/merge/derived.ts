@@ -1,7 +1,7 @@
 /** Works out what follows from a merged text's rows: each 小计 and 合计, the balance lines, and the row numbers (序号). */
 import type { Block } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { balanceLines } from '#shared/reading/budget/balance.ts'
+import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
 import type { Step } from '../change.ts'
 import { balanceSteps, rightBalanceBlocks } from '../costs/balance.ts'

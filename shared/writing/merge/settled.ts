@@ -1,6 +1,6 @@
 /** What the rows settle is kept out of the merge of words, where it would be a conflict that may take in a neighbour. */
 import { verdictKey } from '#shared/plan/verdicts.ts'
-import { balanceLines } from '#shared/reading/budget/balance.ts'
+import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { mergeNumbered } from '#shared/text/merge/merging/listNumbers.ts'
 import { idsOf, type Node, type Versions } from '#shared/text/merge/node.ts'

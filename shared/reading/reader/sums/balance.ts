@@ -5,9 +5,10 @@
 import { type Amount, ceilingOf, type Plan, type Sum, type TotalSum } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
 import { decidedRole, type Verdicts } from '#shared/plan/verdicts.ts'
-import { balanceLabelOf } from '../reader/sums/balanceLabels.ts'
-import { currencyKey } from '../reader/values/currencies.ts'
-import { totalBudget } from './total.ts'
+import { currencyKey } from '../values/currencies.ts'
+import { balanceLabelOf } from './balanceLabels.ts'
+import { budgetedEntries, combinationOf } from './combination.ts'
+import { costOf } from './entryCost.ts'
 
 export const BALANCE_KINDS = ['tasks', 'rest'] as const
 export type BalanceKind = (typeof BALANCE_KINDS)[number]
@@ -31,18 +32,24 @@ export const signedValue = (line: Sum): number => signOf(line) * line.amount.val
 
 /** What the lines should say. Null while the costs may repeat the tasks. Sums in other currencies are in neither line. */
 export function balanceOf(plan: Plan): Balance | null {
-  const { sums, costs, combination } = totalBudget(plan)
+  const tasks = budgetedEntries(plan)
+    .map((entry) => costOf(entry, plan))
+    .filter((cost) => typeof cost !== 'string')
+  const combination = combinationOf(plan, tasks)
   if (combination === 'undecided') return null
   const stated = plan.budget?.stated?.amount
-  const totals = sums.map(({ total }) => total)
-  const unit = (stated ?? totals[0])?.unit ?? ''
+  const counted = [
+    ...(combination === 'added' ? tasks : []),
+    ...(plan.costs ?? []).map(({ amount }) => amount),
+  ]
+  const unit = (stated ?? counted[0])?.unit ?? ''
   const added = (amounts: readonly Amount[]): number =>
     sum(amounts.filter((one) => currencyKey(one.unit) === currencyKey(unit)).map(ceilingOf))
   const exactly = (value: number): Amount => ({ comparator: '=', value, valueMax: null, unit })
   const listsTasks = combination === 'added' && (stated ?? plan.costs) !== undefined
   return {
-    tasks: listsTasks ? exactly(added([...costs.values()])) : null,
-    rest: stated ? exactly(sum([ceilingOf(stated), -added(totals)])) : null,
+    tasks: listsTasks ? exactly(added(tasks)) : null,
+    rest: stated ? exactly(sum([ceilingOf(stated), -added(counted)])) : null,
   }
 }
 

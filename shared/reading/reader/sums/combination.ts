@@ -1,0 +1,43 @@
+/** Which entries have a budget of their own, and how the plan's costs stand to those. */
+import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
+import type { Reading } from '../fields/spans.ts'
+import { currencyKey } from '../values/currencies.ts'
+import { costsNothing } from '../values/open.ts'
+import { sumsOf } from './add.ts'
+import { isSameBudget } from './entryCost.ts'
+import { isTotalLine } from './stated.ts'
+
+function hasBudget({ amount, words, fixed }: Reading): boolean {
+  const written = fixed.includes('amount') ? '' : (words?.budget ?? '')
+  return Boolean(amount) || (written !== '' && !costsNothing(written))
+}
+
+/** The items, then the goals. Of entries that share a budget only the first is listed. One whose year has `kept` a figure always is. */
+export function budgetedEntries({ monthly, goals, review, period }: Plan): Reading[] {
+  const reviewed = new Set(review)
+  const earlier = new Map<string, Reading[]>()
+  return [...monthly, ...goals].filter((entry: Reading & { kept?: object }) => {
+    if (reviewed.has(entry.block)) return false
+    const others = earlier.get(entry.block) ?? []
+    const hasNoCost = !hasBudget(entry) || others.some((one) => isSameBudget(entry, one)) || isTotalLine(entry, period)
+    if (hasNoCost && !entry.kept) return false
+    earlier.set(entry.block, [...others, entry])
+    return true
+  })
+}
+
+/** Whether the costs are large enough, in each currency, to include the budgets of the entries. */
+export function covers(costs: readonly Amount[], entries: readonly Amount[]): boolean {
+  const limits = new Map(sumsOf(costs).map((total) => [currencyKey(total.unit), ceilingOf(total)]))
+  return sumsOf(entries).every((total) => ceilingOf(total) <= (limits.get(currencyKey(total.unit)) ?? 0))
+}
+
+export function combinationOf({ costs = [], budget }: Plan, entries: readonly Amount[]): 'added' | 'included' | 'undecided' {
+  if (costs.length === 0 || entries.length === 0 || budget?.costsIncludeEntries === false) return 'added'
+  // Entries that have outgrown the costs would otherwise overspend unseen.
+  const amounts = costs.map(({ amount }) => amount)
+  return budget?.costsIncludeEntries && covers(amounts, entries)
+    ? 'included'
+    : 'undecided'
+}
+
