@@ -18,6 +18,17 @@ export const renumbered = ({ text }: TypedNumber, value: number): string =>
       )
     : printNumber(text, value)
 
+const DASH = /^(?:[•·●▪■◆]\s*|[*–-]\s+|-(?=\p{L}))/u
+
+/** The list number or the dash that starts a text; '' for none. */
+export const listMarker = (text: string): string => paragraphNumber(text)?.text ?? DASH.exec(text)?.[0] ?? ''
+
+/** The marker of a list's next entry: 2、 after 1、, and a dash after a dash. */
+export function nextMarker(marker: string): string {
+  const number = typedNumber(marker)
+  return number === null ? listMarker(marker) : renumbered(number, number.value + 1)
+}
+
 /** Numbers of one list have the same key. 1、 and 1. are often mixed, while ① is a level below (1). */
 export const listKey = ({ level, text }: TypedNumber): number => (/\d/u.test(narrow(text)) ? level : 5)
 

@@ -1,27 +1,15 @@
 import { type Editor, Extension, InputRule } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { TextSelection } from '@tiptap/pm/state'
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
-import { blockLabels, printNumber, typedNumber } from '#shared/plan/numbering.ts'
-import { valueOf } from '#shared/plan/numerals.ts'
+import { typedNumber } from '#shared/plan/numbering.ts'
+import { listMarker, nextMarker } from '#shared/plan/paragraphNumbers.ts'
 import { NODES } from '#shared/text/schema.ts'
+import { isListEntry } from '../paste/entries.ts'
+import { labelledTextOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { markdownHeading, NUMBER_SIGNS } from '../schema/nodes.ts'
-import type { MonthLine } from '../readings/monthLine.ts'
-import { labelledTextOf, readerOf } from '../readings/typedPlan.ts'
-import { asOneUndo } from '../yjs/undo.ts'
-
-/** The month heading that a block is. Until the reader has loaded, only one month alone on its line is recognised. */
-function typedMonthLine({ state }: Editor, node: Node): MonthLine | null {
-  const [reader, text] = [readerOf(state), labelledTextOf(state)]
-  if (reader && text) return reader.monthLine(text, node)
-  const heading = node.textContent
-  const [, numeral, name = ''] = /^(?:(.{1,2})月(?:份[:：]?|[:：])|([A-Z][a-z]+):?)$/u.exec(heading) ?? []
-  const month = numeral ? valueOf(numeral) : ENGLISH_MONTHS.findIndex((one) => one === name) + 1
-  const isMonth =
-    month !== null && month >= 1 && month <= 12 && (isItem(node) || node.type.name === NODES.paragraph)
-  return isMonth ? { months: `${month}`, heading, number: null, rest: heading.length, isAlone: true } : null
-}
+import { isParagraph, newLinesOf, trackLine } from './newLines.ts'
+import { continueList } from './numberedParagraphs.ts'
 
 const isItem = (node: Node | null): boolean => node?.type.name === NODES.monthlyItem
 
@@ -30,7 +18,7 @@ const continuesRun = (item: Node, next: Node | null): boolean =>
   isItem(next) && next?.attrs['months'] === item.attrs['months'] && next?.attrs['monthHeading'] === null
 
 /** The current top-level block, if the cursor is at its end. */
-function lineEndingAtCursor(editor: Editor): { node: Node; start: number; next: Node | null } | null {
+export function lineEndingAtCursor(editor: Editor): { node: Node; start: number; next: Node | null } | null {
   const { doc, selection } = editor.state
   const { $from, empty } = selection
   if (!empty || $from.depth !== 1 || $from.parentOffset !== $from.parent.content.size) return null
@@ -63,28 +51,11 @@ function headingLine(editor: Editor, item: Node): Node[] {
   return text === '' || line === undefined ? [] : [line]
 }
 
-/** Converts a typed month line into the month's first item and its heading. */
-function beginMonth(editor: Editor, { node, start }: { node: Node; start: number }, line: MonthLine): void {
-  const { months, heading, number, rest, isAlone } = line
-  const { id, lead, tail } = node.attrs
-  const type = editor.schema.nodes[NODES.monthlyItem]
-  if (type === undefined) return
-  const attributes = { id, lead, months, monthHeading: isAlone ? `${heading.trimEnd()}\n` : heading, number }
-  const item = type.create({ ...attributes, tail: isAlone ? tail : null }, node.content.cut(rest))
-  const nextItem = isAlone ? [] : [type.create({ id: newBlockId(), months, tail, number: null })]
-  asOneUndo(editor, () =>
-    replaceBlock(editor, start, node, [...headingLine(editor, node), item, ...nextItem]),
-  )
-}
-
-/** Continues an explicit number's style at the end of a run. Null means automatic numbering. */
+/** Continues a dash or no number anywhere, and an explicit number at the end of a run. Null is automatic. */
 function nextNumber(node: Node, next: Node | null): string | null {
-  const ownNumber: unknown = node.attrs['number']
-  const parsed = typeof ownNumber === 'string' ? typedNumber(ownNumber) : null
+  const own = node.attrs['number'] as string | null
   const isLast = isItem(node) ? !continuesRun(node, next) : next?.type !== node.type
-  return typeof ownNumber === 'string' && parsed !== null && isLast
-    ? printNumber(ownNumber, parsed.value + 1)
-    : null
+  return own !== null && (isLast || typedNumber(own) === null) ? nextMarker(own) : null
 }
 
 /** Enter after a goal or item starts the next one, in the same month. */
@@ -124,37 +95,18 @@ function exitList(
   replaceBlock(editor, start, node, isBackspace && heading.length > 0 ? heading : [...heading, line])
 }
 
-/** The displayed number of the previous sibling heading, or 0. */
-function lastNumber(editor: Editor, position: number, level: number): number {
-  const plan = labelledTextOf(editor.state)
-  const labels = plan === undefined ? [] : blockLabels(plan.front, plan.blocks)
-  const until = editor.state.doc.nodeAt(position)?.attrs['id'] as unknown
-  let last = 0
-  for (const [index, block] of plan?.blocks.entries() ?? []) {
-    if (block.id === until) break
-    if (block.kind !== 'heading' || block.level === undefined || block.level > level) continue
-    last = block.level < level ? 0 : (typedNumber(labels[index]?.number ?? '')?.value ?? last)
-  }
-  return last
-}
-
-/** The heading that typed characters start, if they do so at this position. */
-type HeadingOf = (typed: string, position: number) => { level: number; number: string | null } | null
-
-/** Turns a goal or item into a heading when `find` is typed at its start. Its month keeps its heading. */
-const sectionRule = (editor: Editor, find: RegExp, headingOf: HeadingOf): InputRule =>
+/** Turns a goal or item into a heading when ## is typed at its start. Its month keeps its heading. */
+const headingRule = (editor: Editor): InputRule =>
   new InputRule({
-    find,
+    find: NUMBER_SIGNS,
     handler: ({ state, range, match }) => {
       const $from = state.doc.resolve(range.from)
       const node = $from.parent
-      if ($from.depth !== 1 || !(isItem(node) || node.type.name === NODES.goal)) return null
+      if ($from.depth !== 1 || !isListEntry(node)) return null
       const start = $from.before(1)
-      const attributes = headingOf(match[0], start)
-      if (attributes === null) return null
       const { id, lead, tail } = node.attrs
       const heading = editor.schema.nodes[NODES.heading]?.create(
-        { id, lead, tail, ...attributes },
+        { id, lead, tail, ...markdownHeading(match[0]) },
         node.content.cut(range.to - start - 1),
       )
       if (heading === undefined) return null
@@ -171,52 +123,56 @@ const sectionRule = (editor: Editor, find: RegExp, headingOf: HeadingOf): InputR
     },
   })
 
-const SECTION_NUMBER = /^(?:第?[一二三四五六七八九十]{1,3}、|[（(][一二三四五六七八九十]{1,3}[)）])$/u
+/** In a new line, a number or dash that she types replaces the one that Enter supplied. */
+const markerRule = (editor: Editor): InputRule =>
+  new InputRule({
+    find: /^.{1,40}$/u,
+    handler: ({ state, range, match: [text] }) => {
+      const $from = state.doc.resolve(range.from)
+      const line = newLinesOf(editor).get($from.parent.attrs['id'])
+      if (!line?.supplied || line.state === 'read') return null
+      const skip = isParagraph($from.parent) ? line.supplied.length : 0
+      const words = text.slice(skip)
+      const number = typedNumber(words)
+      // 2. may be the start of 2.5公里.
+      if (!(number || listMarker(words) || (skip > 0 && /^#[# ]/u.test(words))) || /^\d+[.:]$/u.test(words)) return null
+      const { tr } = state
+      tr.insertText(text.slice(range.to - range.from), range.to).delete(range.from, range.from + skip)
+      if (skip === 0) tr.setNodeAttribute($from.before(), 'number', '')
+      Object.assign(line, { supplied: '', state: 'typed' })
+      return undefined
+    },
+  })
 
-/** Only the next section's number (二、) starts it, because any other may be a month's. */
-const nextSection =
-  (editor: Editor): HeadingOf =>
-  (typed, position) => {
-    const number = typedNumber(typed)
-    if (number === null || number.value !== lastNumber(editor, position, number.level) + 1) return null
-    return { level: number.level, number: null }
-  }
+/** Enter at the end of a line starts another like it. On an empty entry of a list, it ends the list. */
+export function endLine(editor: Editor): boolean {
+  const line = lineEndingAtCursor(editor)
+  if (line === null || !(isListEntry(line.node) || isParagraph(line.node))) return false
+  if (isParagraph(line.node)) editor.commands.first(({ commands }) => [continueList, () => commands.splitBlock()])
+  else if (line.node.content.size === 0) exitList(editor, line, false)
+  else beginNext(editor, line)
+  const node = editor.state.selection.$from.parent
+  const id: unknown = node.attrs['id']
+  const { blocks = [], labels = [] } = labelledTextOf(editor.state) ?? {}
+  const supplied = labels[blocks.findIndex((block) => block.id === id)]?.number || node.textContent
+  const endsList = id === line.node.attrs['id'] || line.node.content.size === 0
+  newLinesOf(editor).set(id, { node, state: 'empty', supplied, endsList })
+  return true
+}
 
-/**
- * Keyboard entry of goals and items: 三月份： and Enter starts March, Enter adds the next one, and Enter on an empty one
- * ends the list.
- */
+/** The keys of lists. What a typed line is, the reader decides (lineReading.ts). */
 export const ItemTyping = Extension.create({
   name: 'itemTyping',
+  onTransaction({ transaction }) {
+    trackLine(this.editor, transaction)
+  },
   addInputRules() {
-    const { editor } = this
-    return [
-      sectionRule(editor, SECTION_NUMBER, nextSection(editor)),
-      sectionRule(editor, NUMBER_SIGNS, markdownHeading),
-    ]
+    return [headingRule(this.editor), markerRule(this.editor)]
   },
   addKeyboardShortcuts() {
     const { editor } = this
     return {
-      Enter: () => {
-        const line = lineEndingAtCursor(editor)
-        if (line === null) return false
-        const { node } = line
-        if (node.type.name === NODES.heading) {
-          const month = typedMonthLine(editor, node)
-          if (month !== null) beginMonth(editor, line, month)
-          return month !== null
-        }
-        const isGoalOrItem = isItem(node) || node.type.name === NODES.goal
-        if (!isGoalOrItem && node.type.name !== NODES.paragraph) return false
-        const month = typedMonthLine(editor, node)
-        if (month !== null && (month.isAlone || month.months !== node.attrs['months']))
-          beginMonth(editor, line, month)
-        else if (isGoalOrItem && node.content.size === 0) exitList(editor, line, false)
-        else if (isGoalOrItem) beginNext(editor, line)
-        else return false
-        return true
-      },
+      Enter: () => endLine(editor),
       Backspace: () => {
         const line = lineEndingAtCursor(editor)
         if (line === null || !isItem(line.node) || line.node.content.size > 0) return false

@@ -1,9 +1,9 @@
-import { type Command, Extension, InputRule } from '@tiptap/core'
+import { type Command, Extension } from '@tiptap/core'
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin, type Transaction } from '@tiptap/pm/state'
 import type { TypedNumber } from '#shared/plan/numbering.ts'
-import { listKey, paragraphNumber, renumbered } from '#shared/plan/paragraphNumbers.ts'
+import { listKey, listMarker, nextMarker, paragraphNumber, renumbered } from '#shared/plan/paragraphNumbers.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { inlineText, KEEPS_IDS } from '../commands/replaceText.ts'
@@ -110,38 +110,30 @@ const hasSameNumbers = (before: Node, after: Node): boolean =>
       node === after.child(index) || numberOf(node)?.value === numberOf(after.child(index))?.value,
   )
 
-/** Starts the next numbered paragraph, or ends the list on an empty one. */
-const continueList: Command = ({ tr }) => {
+/** Starts the next numbered or dashed paragraph, or ends the list on an empty one. */
+export const continueList: Command = ({ tr }) => {
   const { $from, empty } = tr.selection
   const { parent, parentOffset, pos } = $from
-  const number = empty && $from.depth === 1 ? numberOf(parent) : null
-  if (number === null || parentOffset < number.text.length) return false
+  const isParagraph = empty && $from.depth === 1 && parent.type.name === NODES.paragraph
+  const marker = isParagraph ? listMarker(inlineText(parent)) : ''
+  if (marker === '' || parentOffset < marker.length) return false
   // Splitting "1、… 2、…" needs no new number.
   if (numberOf(parent.cut(parentOffset)) !== null) return false
-  if (parent.content.size === number.text.length) tr.delete($from.start(), pos)
+  if (parent.content.size === marker.length) tr.delete($from.start(), pos)
   else {
     const attrs = { ...parent.attrs, id: newBlockId(), lead: null, tail: null, page: null }
-    tr.split(pos, 1, [{ type: parent.type, attrs }]).insertText(renumbered(number, number.value + 1))
+    tr.split(pos, 1, [{ type: parent.type, attrs }]).insertText(nextMarker(marker))
   }
   tr.scrollIntoView()
   return true
 }
 
-/** Paragraphs that start with a typed number (1、) behave as a list. */
+/** Paragraphs that start with a typed number (1、) or a dash behave as a list. */
 export const NumberedParagraphs = Extension.create({
   name: 'numberedParagraphs',
   addKeyboardShortcuts() {
     return { Enter: () => this.editor.commands.command(continueList) }
   },
-  addInputRules: () => [
-    // Typing the number that Enter has already supplied does not double it.
-    new InputRule({
-      find: /^(\d{1,2}[、．]|\d{1,2}\. |[（(]\d{1,2}[)）])\1$/u,
-      handler: ({ state, range, match }) => {
-        state.tr.insertText(match[1] ?? '', range.from, range.to)
-      },
-    }),
-  ],
   addProseMirrorPlugins: () => [
     new Plugin({
       appendTransaction: (transactions, before, { doc, tr }) => {

@@ -2,7 +2,7 @@
 import type { Editor } from '@tiptap/core'
 import { type Attrs, Fragment, type Node } from '@tiptap/pm/model'
 import { TextSelection, type Transaction } from '@tiptap/pm/state'
-import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import { listMarker } from '#shared/plan/paragraphNumbers.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { inlineText } from '../commands/replaceText.ts'
 import { newBlockId } from '../schema/ids.ts'
@@ -11,13 +11,11 @@ import { asOneUndo } from '../yjs/undo.ts'
 /** `isListed` if it had a number or bullet, which `content` no longer has. `attrs` are those of a copied entry. */
 type Line = { content: Fragment; isListed: boolean; attrs?: Attrs }
 
-const BULLET = /^[•·●▪■◆*-]\s+/u
-
 export function linesOf(nodes: readonly Node[], isInList = false): Line[] {
   return nodes.flatMap((node) => {
     if (!node.isTextblock) return linesOf(node.children, isInList || node.type.name === NODES.listItem)
     const text = inlineText(node)
-    const marker = paragraphNumber(text)?.text ?? BULLET.exec(text)?.[0] ?? ''
+    const marker = listMarker(text)
     const start = text.length - text.slice(marker.length).trimStart().length
     const isListed = isInList || marker !== '' || Boolean(node.attrs['number'])
     return start === text.length ? [] : { content: node.content.cut(start), isListed }

@@ -78,7 +78,7 @@ export function pastedBlocks(document: DocumentText): { front: Front; blocks: Bl
 
 const DASH = /^[-*]\s+(?=\S)/u
 
-/** Paragraphs that begin with a dash become a list, as they do when typed. */
+/** Paragraphs that begin with a dash become a list. */
 function withBulletLists(blocks: readonly Block[]): Block[] {
   let index = -1
   return blocks.map((block): Block => {

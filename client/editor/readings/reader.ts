@@ -10,12 +10,12 @@ import { makeReader } from '#shared/reading/reader/read.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'
 import { lastReading } from '../../sync/merge/lastReading.ts'
+import { lineReading } from '../input/lineReading.ts'
 import { bindingOf } from '../yjs/binding.ts'
 import { undoRepairKey } from '../yjs/safeUndo.ts'
 import { repairTails } from '../yjs/undoTails.ts'
 import { nestedNotes, type Notes, notesOf, sameItems } from './annexNotes.ts'
 import { shownReadings } from './entryRefs.ts'
-import { monthLineOf } from './monthLine.ts'
 import { decorateReadings, readingEvents } from './readingMarks.ts'
 import { type PlanReader, readerKey, type TypedPlanState } from './typedPlan.ts'
 
@@ -52,7 +52,6 @@ export const Reader = Extension.create({
     let last: TypedPlanState | undefined
     const reader: PlanReader = {
       read: memoizeWeak((text) => (last = { ...text, ...read(text.front, text.blocks) })),
-      monthLine: monthLineOf,
       decorator: (text) => {
         const { plan } = reader.read(text)
         const hasAnnex = text.front.fields === 'annex'
@@ -77,6 +76,7 @@ export const Reader = Extension.create({
         props: { handleDOMEvents: readingEvents },
       }),
       new Plugin({ key: undoRepairKey, repair: repairTails }),
+      lineReading(this.editor),
     ]
   },
 })

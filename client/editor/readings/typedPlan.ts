@@ -12,7 +12,6 @@ import { bindingOf } from '../yjs/binding.ts'
 import { type BlockDecorations, type DecorateBlock, decorateBlocks } from './blockDecorations.ts'
 import { blocksOfEditor } from './blocks.ts'
 import { Pacer } from './pacer.ts'
-import type { monthLineOf } from './monthLine.ts'
 
 /** The text's blocks with their numbers and month headings, which need no reader. */
 type LabelledText = {
@@ -29,7 +28,6 @@ export type PlanReader = {
   /** Returns the same object for the same text. */
   read: (text: LabelledText) => TypedPlanState
   decorator: (text: LabelledText) => DecorateBlock
-  monthLine: typeof monthLineOf
 }
 
 type State = {

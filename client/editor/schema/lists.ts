@@ -8,13 +8,15 @@ export const isConvertible = ($from: ResolvedPos): boolean =>
   $from.parent.type.name === NODES.paragraph &&
   !($from.node(-1).type.name === NODES.listItem && $from.index(-1) === 0)
 
-/** List input rules apply only in paragraphs: in a goal or item, `1. ` is its number (nodes.ts). */
-const inParagraphs = (rules: readonly InputRule[]): InputRule[] =>
+/** List input rules apply only in cells and lists. Elsewhere, the reader decides what `1. ` or `- ` starts. */
+const whenNested = (rules: readonly InputRule[]): InputRule[] =>
   rules.map(
     (rule) =>
       new InputRule({
         find: rule.find,
-        handler: (props) => (isConvertible(props.state.selection.$from) ? rule.handler(props) : null),
+        handler: (props) => {
+const { $from } = props.state.selection
+return $from.depth > 1 && isConvertible($from) ? rule.handler(props) : null},
       }),
   )
 
@@ -22,13 +24,13 @@ const inParagraphs = (rules: readonly InputRule[]): InputRule[] =>
 export const Bullets = BulletList.extend({
   content: 'listItem*',
   addInputRules() {
-    return inParagraphs(this.parent?.() ?? [])
+    return whenNested(this.parent?.() ?? [])
   },
 })
 
 export const Numbered = OrderedList.extend({
   content: 'listItem*',
   addInputRules() {
-    return inParagraphs(this.parent?.() ?? [])
+    return whenNested(this.parent?.() ?? [])
   },
 })

@@ -9,30 +9,19 @@ import {
 } from '@tiptap/core'
 import { Heading } from '@tiptap/extension-heading'
 import type { Block } from '#shared/plan/block.ts'
-import { blockLabels, typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
+import { blockLabels } from '#shared/plan/numbering.ts'
 import { ATTRIBUTES, NODES } from '#shared/text/schema.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'
 import { isConvertible } from './lists.ts'
 import { stableNodeView } from './stableNodeView.ts'
 
-/** The automatic number that a block would get with the fields in `overrides`. */
-function automaticNumber(editor: Editor, id: unknown, overrides: Partial<Block>): string | null {
-  const plan = labelledTextOf(editor.state)
-  if (plan === undefined) return null
-  const blocks = plan.blocks.map((block): Block =>
-    block.id === id ? { ...block, ...overrides, number: null } : block,
-  )
-  return blockLabels(plan.front, blocks)[blocks.findIndex((block) => block.id === id)]?.number ?? null
-}
-
 /** The number to store, or null if it equals the automatic one. */
-const numberOverride = (editor: Editor, id: unknown, typed: string): string | null =>
-  automaticNumber(editor, id, {})?.trim() === typed.trim() ? null : typed
-
-/** Like `numberOverride` for a heading, ignoring the numbering style. */
-function headingNumberOverride(editor: Editor, id: unknown, typed: TypedNumber): string | null {
-  const automatic = automaticNumber(editor, id, { kind: 'heading', level: typed.level })
-  return automatic === null || typedNumber(automatic)?.value === typed.value ? null : typed.text
+function numberOverride(editor: Editor, id: unknown, typed: string): string | null {
+  const plan = labelledTextOf(editor.state)
+  if (plan === undefined) return typed
+  const blocks = plan.blocks.map((block): Block => (block.id === id ? { ...block, number: null } : block))
+  const automatic = blockLabels(plan.front, blocks)[blocks.findIndex((block) => block.id === id)]
+  return automatic?.number.trim() === typed.trim() ? null : typed
 }
 
 /** These attributes stay with the first half of a split block. */
@@ -73,7 +62,8 @@ const proseBlock = (name: 'goal' | 'monthlyItem') =>
           find: /^(?:\d{1,2}(?:[、．]|\.\s)|[（(]\d{1,2}[)）]|[①-⑳])$/u,
           handler: ({ state, range, match }) => {
             const $from = state.doc.resolve(range.from)
-            if ($from.parent.type !== this.type) return
+            // This renumbers an entry that has words. The number of a new line is read with the line.
+            if ($from.parent.type !== this.type || range.to === $from.end()) return
             const number = numberOverride(editor, $from.parent.attrs['id'], match[0])
             state.tr.delete(range.from, range.to).setNodeAttribute($from.before(), 'number', number)
           },
@@ -115,22 +105,7 @@ export const PlanHeading = Heading.extend({
     return [`h${level + 1}`, mergeAttributes(HTMLAttributes, { class: `level-${level}` }), 0]
   },
   addInputRules() {
-    const { editor } = this
     return [
-      new InputRule({
-        find: /^(?:第?[一二三四五六七八九十]{1,3}、|[（(][一二三四五六七八九十]{1,3}[)）]|\d{1,2}[.．]\s|[（(]\d{1,2}[)）])$/u,
-        handler: ({ state, range, match }) => {
-          const typed = typedNumber(match[0])
-          const parent = state.selection.$from.parent
-          if (typed === null || !isConvertible(state.selection.$from)) return
-          const { level } = typed
-          // Keep an unexpected number: 七、 may be the start of 七、八月份.
-          const number = headingNumberOverride(editor, parent.attrs['id'], typed)
-          state.tr
-            .delete(range.from, range.to)
-            .setBlockType(range.from, range.from, this.type, { ...parent.attrs, level, number })
-        },
-      }),
       new InputRule({
         find: NUMBER_SIGNS,
         handler: ({ state, range, match: [typed] }) => {

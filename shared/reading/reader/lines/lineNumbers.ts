@@ -2,7 +2,7 @@
 import { isGrand, typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
 import { BULLET } from '../items/schedule.ts'
 import { isAction, namesWork } from '../items/workWords.ts'
-import type { Line } from '../text/lines.ts'
+import { type Line, UNFINISHED } from '../text/lines.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { MAX_FIELD_LINES } from '../fields/readFields.ts'
 import { hasOtherLabel, isDetailLine } from '../phrases/details.ts'
@@ -115,6 +115,7 @@ function isDetailOfNumbered(lines: readonly Line[], index: number, numberOf: Num
 /** Whether an unnumbered line belongs to the task above it. */
 export function continuesTask(lines: readonly Line[], index: number, numberOf: NumberParser): boolean {
   const text = lines[index]?.text ?? ''
+  if (text === UNFINISHED) return false
   if (isDetailLine(text) || completesLastTask(lines, index, numberOf)) return true
   if (isDetailOfNumbered(lines, index, numberOf)) return true
   // 2、组织献血的人 / 员一日游 / 3、…: between two consecutive entries of a list.

@@ -124,6 +124,12 @@ export class LineReader {
     return this
   }
 
+  /** Whether a line closes the list above it: a total, a closing remark, a signature or a date. */
+  isClosing(index: number): boolean {
+    const text = this.lines[index]?.text ?? ''
+    return index === this.signingMonthIndex || endsSchedule(text, this.lines[index + 1]) || isRemark(text, false)
+  }
+
   private readLine(index: number): void {
     const line = this.lines[index]
     if (line === undefined) return
@@ -140,7 +146,8 @@ export class LineReader {
       this.section = 'other'
       return
     }
-    if (line.isSideCell === true || index === this.signingMonthIndex) {
+    if (line.endsMonth) this.month.end()
+    if (line.isSideCell || line.isParagraph || index === this.signingMonthIndex) {
       this.month.endWithParagraph(line)
       return
     }

@@ -61,6 +61,11 @@ export function titleIndex(lines: readonly Line[]): number {
   return beforeBody.length > 0 && beforeBody.every(couldBeTitle) ? beforeBody.length - 1 : -1
 }
 
+/** Whether a plan's first line is its title, and not the heading of a section, such as 活动安排 or Monthly plan. */
+export const isOwnTitle = (text: string): boolean =>
+  titleIndex([{ lead: '', text, sourceLine: 0 }]) === 0 &&
+  (/\p{Script=Han}/u.test(text) ? text.length > 6 : text.split(' ').length > 2)
+
 const SENTENCE_END = /[。；;！!？?：:.)）”"』」】]$/u
 
 /**

@@ -3,6 +3,9 @@ import type { HeadingLevel } from '#shared/plan/block.ts'
 /** The placeholder line for a real table of an imported document. */
 export const TABLE = '\uFFFC'
 
+/** The placeholder for a line that is still being typed. */
+export const UNFINISHED = '\uFFF9'
+
 /** The levels of lines that an imported document styles as title or heading, by source line. */
 export type MarkedHeadings = ReadonlyMap<number, HeadingLevel>
 
@@ -19,6 +22,10 @@ export type Line = {
   isSideCell?: boolean
   /** The text is a table row that shares the month of the row above. */
   sharesMonth?: boolean
+  /** The line is already a paragraph of the plan, and stays one. */
+  isParagraph?: boolean
+  /** The author ended the month above this line. */
+  endsMonth?: boolean
 }
 
 /** Splits a source into non-blank lines and the white space at its end. */

@@ -1,0 +1,68 @@
+/** Decides which lines keep the number or dash that Enter supplied. */
+import { isFieldLine } from '#shared/plan/fields.ts'
+import { typedNumber } from '#shared/plan/numbering.ts'
+import { listKey, listMarker, nextMarker, paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import type { NewBlock } from '../reader/items/monthRun.ts'
+import { isDetailLine } from '../reader/phrases/details.ts'
+import { monthHeadingOf } from '../reader/phrases/monthHeadings.ts'
+import { type Part, type ReadPart, readParts } from './parts.ts'
+
+/** Whether a line is a heading, a month or a closing line. */
+export function endsList({ read, heading, words, isClosing }: ReadPart, above?: ReadPart): boolean {
+  if (isClosing || read.some(({ kind }) => kind === 'heading')) return true
+  const month = monthHeadingOf(words.trim())
+  if (month?.length === words.trim().length) return true
+  const opensMonth = read.some(({ monthHeading }) => monthHeading && monthHeading !== heading)
+  // After 1.3月开会, the line 4月春游 is the list's next entry.
+  return opensMonth && (month !== null || Boolean(above?.read.at(-1)?.months?.length))
+}
+
+const markerOf = ({ kind, number, text }: NewBlock): string =>
+  kind === 'heading' ? '' : number || listMarker(text)
+
+/**
+ * 1.加强学习 / a paragraph / 2.开展活动: she typed the number that the paragraph was given, so in this section the
+ * lines without a number of their own are text below the entries. Returns the parts of such sections.
+ */
+function amongBodyText(parts: readonly ReadPart[]): Set<ReadPart> {
+  const sections: ReadPart[][] = [[]]
+  for (const part of parts)
+    if (part.read.some(({ kind, monthHeading }) => kind === 'heading' || monthHeading)) sections.push([part])
+    else sections.at(-1)?.push(part)
+  const hasBodyText = (section: readonly ReadPart[]): boolean =>
+    section
+      .flatMap(({ marker, words, line }, index) => {
+        const number = paragraphNumber(marker + words)
+        return number ? { index, line, key: listKey(number), value: number.value } : []
+      })
+      .some(({ index, line, key, value }, at, numbered) => {
+        const last = numbered[at - 1]
+        return line && last?.key === key && last.value === value - 1 && last.index < index - 1
+      })
+  return new Set(sections.filter(hasBodyText).flat())
+}
+
+/** Reads the lines as she typed them, and then again with the supplied markers of those that continue a list. */
+export function readWithMarkers(parts: readonly Part[]): ReadPart[] {
+  const typed = readParts(parts.map((part) => (part.line?.supplied ? { ...part, marker: '' } : part)))
+  const bodyText = amongBodyText(typed)
+  let last = ''
+  const listed = typed.map((part, index): Part => {
+    const { block, line, words, read } = part
+    const isFresh = line?.isUnfinished === true && block.text === '' && !line.endsList
+    const above = last
+    last = markerOf((line && read.at(-1)) ?? { ...block, number: part.marker })
+    if (!line || !(line.supplied || isFresh)) return part
+    const continues =
+      above !== '' &&
+      !(typedNumber(words) ?? listMarker(words)) &&
+      !isDetailLine(words) &&
+      !isFieldLine(words) &&
+      !bodyText.has(part) &&
+      !endsList(part, typed[index - 1])
+    const marker = !continues ? '' : line.isUnfinished ? nextMarker(above) : (parts[index]?.marker ?? '')
+    if (continues) last = marker
+    return { ...part, marker, line: { ...line, supplied: marker } }
+  })
+  return readParts(listed)
+}

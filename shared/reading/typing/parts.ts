@@ -1,0 +1,127 @@
+/** Turns blocks back into lines of text, and asks the importer's line reader what those lines are. */
+import type { Block, HeadingLevel } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import type { BlockLabel } from '#shared/plan/numbering.ts'
+import type { NewBlock } from '../reader/items/monthRun.ts'
+import { joinRecords } from '../reader/items/records.ts'
+import { LineReader } from '../reader/lines/lineReader.ts'
+import { joinTimeLines } from '../reader/phrases/clock.ts'
+import { type Line, splitLines, TABLE, UNFINISHED } from '../reader/text/lines.ts'
+
+/** What the editor knows about a line that its author has just typed. */
+export type NewLine = {
+  /** The number or dash that Enter supplied; '' if there is none, or she typed it herself. */
+  supplied: string
+  /** She ended the list or the month above with a second Enter. */
+  endsList?: boolean
+  /** It was already a goal or an item when she started on it, as in a template. */
+  keepsKind?: boolean
+  /** She is still typing it, so its words are not read. */
+  isUnfinished?: boolean
+}
+
+/** A block as text: `lead + heading + marker + words`. Without `line`, it is only context. */
+export type Part = {
+  block: Block
+  line: NewLine | undefined
+  lead: string
+  heading: string
+  marker: string
+  words: string
+  /** The length of a supplied marker in a paragraph's text. */
+  skip: number
+}
+
+/** Offsets in the joined text, without the lead. */
+export type Range = { start: number; end: number }
+export type ReadBlock = NewBlock & Range
+/** `read` has the blocks that the reader made of any of the part's characters. */
+export type ReadPart = Part & Range & { read: ReadBlock[]; isClosing: boolean }
+
+/** Enter costs the same in a plan of any length: further from a new line, only headings above it are context. */
+const CONTEXT_BLOCKS = 60
+
+export const isEntry = ({ kind }: NewBlock): boolean => kind === 'goal' || kind === 'monthlyItem'
+
+export function partsOf(
+  blocks: readonly Block[],
+  labels: readonly BlockLabel[],
+  lines: ReadonlyMap<BlockId, NewLine>,
+): Part[] {
+  const from = blocks.findIndex(({ id }) => lines.has(id)) - CONTEXT_BLOCKS
+  const to = blocks.findLastIndex(({ id }) => lines.has(id)) + CONTEXT_BLOCKS
+  const parts: Part[] = []
+  let isAfterBlank = false
+  for (const [index, block] of blocks.slice(0, to).entries()) {
+    const above = parts.at(-1)
+    if ((index < from && (block.level ?? 2) > 1) || (block.cell && above?.block.cell)) continue
+    // A line that was split into blocks is read again whole, or not at all.
+    const line = block.lead === '' && !above?.line ? undefined : lines.get(block.id)
+    const skip = block.kind === 'paragraph' ? (line?.supplied.length ?? 0) : 0
+    const text = block.cell ? TABLE : block.text.slice(skip)
+    if (text.trim() === '' && !isEntry(block) && !line?.isUnfinished) {
+      isAfterBlank = true
+      continue
+    }
+    const isInline = line !== undefined && block.lead === ''
+    parts.push({
+      block,
+      line,
+      lead: isAfterBlank || line?.endsList ? '\n\n' : isInline ? '' : '\n',
+      heading: labels[index]?.monthHeading ?? '',
+      marker: labels[index]?.number || block.text.slice(0, skip),
+      words: line?.isUnfinished || text.trim() === '' ? UNFINISHED : text,
+      skip,
+    })
+    isAfterBlank = false
+  }
+  return parts
+}
+
+/** The lines of the parts. Context keeps its kind: a heading is marked as one, and a paragraph opens no month. */
+function linesOf(parts: readonly ReadPart[]): { lines: Line[]; marked: Map<number, HeadingLevel> } {
+  const source = parts.map(({ lead, heading, marker, words }) => lead + heading + marker + words).join('')
+  const marked = new Map<number, HeadingLevel>()
+  let offset = 0
+  const lines = splitLines(source).lines.map((line): Line => {
+    const start = offset + line.lead.length
+    offset = start + line.text.length
+    const index = parts.findIndex(({ end }) => end > start)
+    const [part, next] = [parts[index], parts[index + 1]]
+    if (part === undefined) return line
+    if (part.line) return { ...line, endsMonth: part.line.endsList === true && start === part.start }
+    if (part.block.level !== undefined) marked.set(line.sourceLine, part.block.level)
+    const isInMonth = Boolean(next?.block.months?.length) && next?.heading === ''
+    return { ...line, isParagraph: part.block.kind !== 'heading' && !isEntry(part.block) && !isInMonth }
+  })
+  return { lines, marked }
+}
+
+/** Typed line breaks are meant, so of the importer's repairs only those that join a task and its fields apply. */
+export function readParts(parts: readonly Part[]): ReadPart[] {
+  let offset = 0
+  const advance = (lead: string, text: string): Range => {
+    const start = offset + lead.length
+    offset = start + text.length
+    return { start, end: offset }
+  }
+  const placed = parts.map((part): ReadPart => {
+    const range = advance(part.lead, part.heading + part.marker + part.words)
+    return { ...part, ...range, read: [], isClosing: false }
+  })
+  const { lines, marked } = linesOf(placed)
+  const joined = joinTimeLines(joinRecords(lines))
+  const reader = new LineReader(joined, marked).read()
+  const partsIn = (range: Range): ReadPart[] =>
+    placed.filter(({ start, end }) => start < range.end && range.start < end)
+  offset = 0
+  for (const block of reader.blocks) {
+    const { lead, monthHeading, number, text } = block
+    const read = { ...block, ...advance(lead ?? '', (monthHeading ?? '') + (number ?? '') + text) }
+    for (const part of partsIn(read)) part.read.push(read)
+  }
+  offset = 0
+  for (const [index, { lead, text }] of joined.entries())
+    for (const part of partsIn(advance(lead, text))) if (part.line) part.isClosing = reader.isClosing(index)
+  return placed
+}
