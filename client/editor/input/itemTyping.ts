@@ -135,7 +135,8 @@ const markerRule = (editor: Editor): InputRule =>
       const words = text.slice(skip)
       const number = typedNumber(words)
       // 2. may be the start of 2.5公里.
-      if (!(number || listMarker(words) || (skip > 0 && /^#[# ]/u.test(words))) || /^\d+[.:]$/u.test(words)) return null
+      if (!(number || listMarker(words) || (skip > 0 && /^#[# ]/u.test(words))) || /^\d+[.:]$/u.test(words))
+        return null
       const { tr } = state
       tr.insertText(text.slice(range.to - range.from), range.to).delete(range.from, range.from + skip)
       if (skip === 0) tr.setNodeAttribute($from.before(), 'number', '')
@@ -148,7 +149,8 @@ const markerRule = (editor: Editor): InputRule =>
 export function endLine(editor: Editor): boolean {
   const line = lineEndingAtCursor(editor)
   if (line === null || !(isListEntry(line.node) || isParagraph(line.node))) return false
-  if (isParagraph(line.node)) editor.commands.first(({ commands }) => [continueList, () => commands.splitBlock()])
+  if (isParagraph(line.node))
+    editor.commands.first(({ commands }) => [continueList, () => commands.splitBlock()])
   else if (line.node.content.size === 0) exitList(editor, line, false)
   else beginNext(editor, line)
   const node = editor.state.selection.$from.parent

@@ -43,7 +43,8 @@ export function lineReading(editor: Editor): Plugin {
   }
 
   const backspace = (): boolean => {
-    if (!conversion || conversion.step !== lastStep(editor) || conversion.next !== cursorLine(editor)) return false
+    if (!conversion || conversion.step !== lastStep(editor) || conversion.next !== cursorLine(editor))
+      return false
     lines.set(conversion.plain.node.attrs['id'], { ...conversion.plain, state: 'returned' })
     conversion = null
     return editor.commands.undo()

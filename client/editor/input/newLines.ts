@@ -33,7 +33,11 @@ export function trackLine(editor: Editor, transaction: Transaction): void {
   const { before, doc, selection } = transaction
   const { depth, parent } = selection.$from
   if (!isLocalEdit(transaction) || transaction.getMeta(READS_LINES) || depth !== 1) return
-  const [node, lines, id] = [before.maybeChild(selection.$from.index(0)), newLinesOf(editor), parent.attrs['id']]
+  const [node, lines, id] = [
+    before.maybeChild(selection.$from.index(0)),
+    newLinesOf(editor),
+    parent.attrs['id'],
+  ]
   if (!node || node === parent || node.attrs['id'] !== id || before.childCount !== doc.childCount) return
   let line = lines.get(id)
   if (node.content.size === 0 && line?.state !== 'empty' && line?.state !== 'typed')

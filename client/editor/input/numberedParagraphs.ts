@@ -3,7 +3,13 @@ import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin, type Transaction } from '@tiptap/pm/state'
 import type { TypedNumber } from '#shared/plan/numbering.ts'
-import { listKey, listMarker, nextMarker, paragraphNumber, renumbered } from '#shared/plan/paragraphNumbers.ts'
+import {
+  listKey,
+  listMarker,
+  nextMarker,
+  paragraphNumber,
+  renumbered,
+} from '#shared/plan/paragraphNumbers.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { inlineText, KEEPS_IDS } from '../commands/replaceText.ts'

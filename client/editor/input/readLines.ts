@@ -10,7 +10,7 @@ import { reviseLines, type Revision } from '#shared/reading/typing/reviseLines.t
 import { NODES } from '#shared/text/schema.ts'
 import { isPlaceholderTitle } from '../commands/blank.ts'
 import { inlineText, KEEPS_IDS } from '../commands/replaceText.ts'
-import { isTitle, setPlanTitle } from '../commands/title.ts'
+import { isTitle } from '../commands/title.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { asOneUndo } from '../yjs/undo.ts'
@@ -24,7 +24,8 @@ const idOf = (node: Node): BlockId => node.attrs['id'] as BlockId
 /** False once somebody else has written in the line, or she has chosen its kind or its line breaks. */
 function isStillNew(node: Node, line: TrackedLine): boolean {
   if (line.state === 'read') return node.eq(line.node)
-  if (line.state === 'returned' || node.type !== line.node.type || node.type.name === NODES.heading) return false
+  if (line.state === 'returned' || node.type !== line.node.type || node.type.name === NODES.heading)
+    return false
   if (hasSignatureLayout({ align: node.attrs['textAlign'], indent: node.attrs['indent'] })) return false
   if (isParagraph(node) && !node.textContent.startsWith(line.supplied)) return false
   return line.state === 'empty' ? hasNoWords(node, line) : !inlineText(node).includes('\n')
@@ -47,7 +48,9 @@ function linesToRead(editor: Editor, unfinished: unknown): Map<BlockId, NewLine>
 }
 
 const inlineOf = (schema: Schema, text: string): Node[] =>
-  (text.match(/\n|[^\n]+/gu) ?? []).map((one) => (one === '\n' ? schema.node(NODES.hardBreak) : schema.text(one)))
+  (text.match(/\n|[^\n]+/gu) ?? []).map((one) =>
+    one === '\n' ? schema.node(NODES.hardBreak) : schema.text(one),
+  )
 
 /** The revision's blocks as nodes. Their words are cut from the old nodes, so formats and layout stay. */
 function nodesOf(schema: Schema, { parts, blocks }: Revision, old: readonly Node[]): Node[] {
@@ -88,17 +91,26 @@ function replaceNodes(editor: Editor, old: readonly Node[], nodes: readonly Node
   editor.view.dispatch(tr)
 }
 
-/** A title that is typed below a blank plan's default one replaces it, as a pasted one does. */
+/** A title in a blank plan's first two lines replaces the default one, as a pasted title does. */
 function takeTitle(editor: Editor, lines: ReadonlyMap<BlockId, NewLine>): boolean {
-  const [title, first, next] = editor.state.doc.children
-  if (!title || !first || !next || !isTitle(title) || !isPlaceholderTitle(title.textContent)) return false
-  if (lines.get(idOf(first))?.isUnfinished !== false || !isParagraph(first)) return false
-  if (!isOwnTitle(first.textContent.trim())) return false
+  const [title, ...first] = editor.state.doc.children.slice(0, 3)
+  if (
+    !title ||
+    !isTitle(title) ||
+    !isPlaceholderTitle(title.textContent) ||
+    newLinesOf(editor).has(idOf(title))
+  )
+    return false
+  if (!first.every((node) => isParagraph(node) && lines.has(idOf(node)))) return false
+  const own = first.find(
+    (node) => !lines.get(idOf(node))?.isUnfinished && isOwnTitle(node.textContent.trim()),
+  )
+  if (own === undefined) return false
   asOneUndo(editor, () => {
-    setPlanTitle(editor, first.textContent.trim())
-    replaceNodes(editor, [first], [])
+    replaceNodes(editor, [title], [])
+    replaceNodes(editor, [own], [title.type.create({ ...title.attrs, id: idOf(own) }, own.content)])
   })
-  newLinesOf(editor).delete(idOf(first))
+  newLinesOf(editor).set(idOf(own), { node: title, state: 'read', supplied: '' })
   return true
 }
 
@@ -120,7 +132,7 @@ export function readLines(editor: Editor, unfinished: unknown): void {
     const nodes = nodesOf(editor.schema, revision, old)
     for (const node of old) tracked.delete(idOf(node))
     for (const [index, { block, line }] of revision.blocks.entries()) {
-      const [node, state] = [nodes[index], line.isUnfinished ? states.get(block.id) : 'read' as const]
+      const [node, state] = [nodes[index], line.isUnfinished ? states.get(block.id) : ('read' as const)]
       if (node && state) tracked.set(block.id, { ...line, node, state })
     }
     return Fragment.from(old).eq(Fragment.from(nodes)) ? [] : { old, nodes }

@@ -15,8 +15,9 @@ const whenNested = (rules: readonly InputRule[]): InputRule[] =>
       new InputRule({
         find: rule.find,
         handler: (props) => {
-const { $from } = props.state.selection
-return $from.depth > 1 && isConvertible($from) ? rule.handler(props) : null},
+          const { $from } = props.state.selection
+          return $from.depth > 1 && isConvertible($from) ? rule.handler(props) : null
+        },
       }),
   )
 

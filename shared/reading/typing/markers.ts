@@ -42,12 +42,27 @@ function amongBodyText(parts: readonly ReadPart[]): Set<ReadPart> {
   return new Set(sections.filter(hasBodyText).flat())
 }
 
+const hasTypedMarker = (part: Part | undefined): boolean =>
+  part?.line?.supplied === '' && listMarker(part.marker + part.words) !== ''
+
+/** Without the supplied markers. Only if she has been typing over them is a line without one a sign that a list ends. */
+function asTyped(parts: readonly Part[]): Part[] {
+  let typesMarkers = false
+  return parts.map((part, index) => {
+    typesMarkers ||= hasTypedMarker(part) && hasTypedMarker(parts[index - 1])
+    if (!part.line?.supplied) return part
+    const isListed = !typesMarkers
+    typesMarkers = false
+    return { ...part, marker: '', isListed }
+  })
+}
+
 /** Reads the lines as she typed them, and then again with the supplied markers of those that continue a list. */
 export function readWithMarkers(parts: readonly Part[]): ReadPart[] {
-  const typed = readParts(parts.map((part) => (part.line?.supplied ? { ...part, marker: '' } : part)))
+  const typed = readParts(asTyped(parts))
   const bodyText = amongBodyText(typed)
   let last = ''
-  const listed = typed.map((part, index): Part => {
+  const listed = typed.map((part, index): ReadPart => {
     const { block, line, words, read } = part
     const isFresh = line?.isUnfinished === true && block.text === '' && !line.endsList
     const above = last
@@ -60,9 +75,11 @@ export function readWithMarkers(parts: readonly Part[]): ReadPart[] {
       !isFieldLine(words) &&
       !bodyText.has(part) &&
       !endsList(part, typed[index - 1])
-    const marker = !continues ? '' : line.isUnfinished ? nextMarker(above) : (parts[index]?.marker ?? '')
-    if (continues) last = marker
+    const due = !continues ? '' : line.isUnfinished ? nextMarker(above) : (parts[index]?.marker ?? '')
+    if (continues) last = due
+    // 2. and 5公里 must not be read as 2.5公里.
+    const marker = due.endsWith('.') && /^\d/u.test(words) ? `${due} ` : due
     return { ...part, marker, line: { ...line, supplied: marker } }
   })
-  return readParts(listed)
+  return listed.some(({ line }) => line?.supplied) ? readParts(listed) : listed
 }

@@ -30,6 +30,7 @@ export type Part = {
   words: string
   /** The length of a supplied marker in a paragraph's text. */
   skip: number
+  isListed?: boolean
 }
 
 /** Offsets in the joined text, without the lead. */
@@ -89,10 +90,17 @@ function linesOf(parts: readonly ReadPart[]): { lines: Line[]; marked: Map<numbe
     const index = parts.findIndex(({ end }) => end > start)
     const [part, next] = [parts[index], parts[index + 1]]
     if (part === undefined) return line
-    if (part.line) return { ...line, endsMonth: part.line.endsList === true && start === part.start }
+    if (part.line)
+      return {
+        ...line,
+        isListed: part.isListed === true,
+        endsMonth: part.line.endsList === true && start === part.start,
+      }
     if (part.block.level !== undefined) marked.set(line.sourceLine, part.block.level)
+    // A remark between two tasks of a month does not end it.
     const isInMonth = Boolean(next?.block.months?.length) && next?.heading === ''
-    return { ...line, isParagraph: part.block.kind !== 'heading' && !isEntry(part.block) && !isInMonth }
+    const kind = part.block.kind === 'heading' || isEntry(part.block) ? part.block.kind : 'paragraph'
+    return { ...line, kind: kind === 'paragraph' && isInMonth ? 'monthlyItem' : kind }
   })
   return { lines, marked }
 }

@@ -27,7 +27,9 @@ function keepKinds(parts: readonly ReadPart[]): void {
       (line?.keepsKind === true || continuesGoals || (isAboveKept && sameRun(above?.block, block))) &&
       !endsList(part, above)
     isAboveKept = !line || isKept
-    const isAlike = read.every(({ kind, months }) => kind === block.kind && months?.join() === block.months?.join())
+    const isAlike = read.every(
+      ({ kind, months }) => kind === block.kind && months?.join() === block.months?.join(),
+    )
     if (!line || !isKept || isAlike || read.some((one) => one.start < start || one.end > end)) continue
     const number = marker || listMarker(words)
     const text = (marker + words).slice(number.length)
@@ -54,7 +56,9 @@ const wordsStart = ({ end, words }: ReadPart): number => end - words.length
 function revisionOf(parts: ReadPart[], makeId: () => BlockId): Revision {
   const unused = new Set(parts)
   const isAutomatic = ({ start, end }: ReadBlock): boolean =>
-    parts.some((part) => !part.block.monthHeading && part.start <= start && end <= part.start + part.heading.length)
+    parts.some(
+      (part) => !part.block.monthHeading && part.start <= start && end <= part.start + part.heading.length,
+    )
   const read = [...new Set(parts.flatMap((part) => part.read))].filter((one) => !isAutomatic(one))
   const blocks = read.map(({ start: _start, end, ...own }, index): RevisedBlock => {
     const start = end - own.text.length
@@ -62,7 +66,8 @@ function revisionOf(parts: ReadPart[], makeId: () => BlockId): Revision {
     if (part) unused.delete(part)
     const lead = index === 0 ? (parts[0]?.block.lead ?? null) : own.lead?.includes('\n') ? null : ''
     const block: Block = { ...own, id: part?.block.id ?? makeId(), lead }
-    if (part?.heading && !part.block.monthHeading && own.monthHeading === part.heading) block.monthHeading = null
+    if (part?.heading && !part.block.monthHeading && own.monthHeading === part.heading)
+      block.monthHeading = null
     const line = { supplied: '', ...part?.line, endsList: index === 0 && parts[0]?.line?.endsList === true }
     // The placeholder stands for words of any length.
     return { block, line, start, end: part?.words === UNFINISHED ? Infinity : end }
@@ -80,13 +85,15 @@ function withAutomaticLabels({ front, blocks }: Text, revisions: readonly Revisi
   const wanted = all.map((block, index) => {
     const typed = revised.has(block) ? typedNumber(block.number ?? '') : null
     // A single entry has no automatic number, and the unfinished line may still leave the list.
-    if (!typed || (isEntry(block) && typed.value === 1 && all[index + 1]?.text === UNFINISHED)) return undefined
+    if (!typed || (isEntry(block) && typed.value === 1 && all[index + 1]?.text === UNFINISHED))
+      return undefined
     const number = printNumber(front.numbering[(block.level ?? 3) - 1] ?? '', typed.value)
     return number.trim() === block.number?.trim() ? { number } : undefined
   })
   const automatic = all.map((block, index): Block => {
     if (!revised.has(block)) return block
-    const needsNoHeading = block.monthHeading === '' && (sameRun(all[index - 1], block) || !block.months?.length)
+    const needsNoHeading =
+      block.monthHeading === '' && (sameRun(all[index - 1], block) || !block.months?.length)
     return { ...block, ...(wanted[index] && { number: null }), ...(needsNoHeading && { monthHeading: null }) }
   })
   const stored = new Map(keepNumbers(front, automatic, wanted).map((block, index) => [all[index], block]))
@@ -98,7 +105,11 @@ function withAutomaticLabels({ front, blocks }: Text, revisions: readonly Revisi
 }
 
 /** What the new lines of a text are, in text order. All other blocks are only context. */
-export function reviseLines(text: Text, lines: ReadonlyMap<BlockId, NewLine>, makeId: () => BlockId): Revision[] {
+export function reviseLines(
+  text: Text,
+  lines: ReadonlyMap<BlockId, NewLine>,
+  makeId: () => BlockId,
+): Revision[] {
   const parts = readWithMarkers(partsOf(text.blocks, text.labels, lines))
   keepKinds(parts)
   const groups = groupsOf(parts).filter((group) => group.every(mayChange))

@@ -22,14 +22,14 @@ test('[P4][T11] typed month headings create monthly items for everyone, and undo
   expect(colleague.listing()).toEqual([
     'heading1 一、工作安排',
     '三月份：',
-    'monthlyItem3 1.庆祝三八妇女节',
-    'monthlyItem3 2.植树',
+    'monthlyItem3 庆祝三八妇女节',
+    'monthlyItem3 植树',
     '四月：',
     'monthlyItem4 1、教工春游',
     'paragraph 五月',
     '九月份：',
-    'monthlyItem9 1.迎新',
-    'monthlyItem9 2.',
+    'monthlyItem9 迎新',
+    'monthlyItem9',
   ])
   text.editor.commands.undo()
   expect(colleague.lines().at(-1)).toBe('九月份：迎新')
@@ -46,7 +46,7 @@ test('[T11] 3、4月份： is read as two months, not as list number 3', () => {
 
 test('[T2][T11] 七、八月份： is read as two months, and an out-of-sequence heading number is kept', () => {
   const text = typed('一、目标', '二、安排', '七、八月份：', '防暑', '九、十月份：', '秋游', '')
-  text.type('', '三、九月份要求', '五、保障')
+  text.type('', '三、九月份要求', '五、保障', '')
   expect(text.listing()).toEqual([
     'heading1 一、目标',
     'heading1 二、安排',
@@ -56,6 +56,7 @@ test('[T2][T11] 七、八月份： is read as two months, and an out-of-sequence
     'monthlyItem9,10 秋游',
     'heading1 三、九月份要求',
     'heading1 五、保障',
+    'paragraph',
   ])
 })
 
@@ -80,7 +81,7 @@ test('[T11] a section number ends a month, and a number typed in an item becomes
     'heading1 一、工作安排',
     '四月：',
     'monthlyItem4 1.教工春游',
-    'monthlyItem4 2.- 体检',
+    'monthlyItem4 -体检',
     'paragraph 五月：',
     'heading1 二、工作目标',
     'paragraph 新发展会员20名',

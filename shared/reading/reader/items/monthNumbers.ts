@@ -56,10 +56,19 @@ export function scanLine(text: string, number: TypedNumber | null): ScannedLine 
 type Step = -1 | 1
 
 /** The neighbouring number of the same list; null at the start or end of the list. */
-function neighbourNumber(lines: readonly ScannedLine[], from: number, step: Step): number | null {
+function neighbourNumber(
+  lines: readonly ScannedLine[],
+  from: number,
+  step: Step,
+  skipsMonths = false,
+): number | null {
   const level = lines[from]?.number?.level ?? 0
   for (let at = from + step, line = lines[at]; line !== undefined; at += step, line = lines[at])
-    if (line.number !== null && line.number.level <= level)
+    if (
+      line.number !== null &&
+      line.number.level <= level &&
+      !(skipsMonths && line.isAmbiguous && line.isHeading)
+    )
       return line.number.level === level ? line.number.value : null
   return null
 }
@@ -85,6 +94,9 @@ export function numberRoleAt(lines: readonly ScannedLine[], index: number): Numb
   const otherMonths = [neighbourMonths(lines, index, -1), laterMonths].filter((other) => other !== null)
   // 一、二月份 / 二、三月份: read as months, they would overlap.
   if (otherMonths.some((other) => other.isAmbiguous && other.months.some((month) => months.includes(month))))
+    return 'list'
+  // 二、安排 / 七、八月份： / 三、九月份要求: months that are no neighbours, after the list's last own number.
+  if (!areConsecutive(months) && !line.isHeading && neighbourNumber(lines, index, -1, true) === value - 1)
     return 'list'
   const previous = neighbourNumber(lines, index, -1)
   const next = neighbourNumber(lines, index, 1)

@@ -72,6 +72,17 @@ export class MonthRun {
     return !/[：:\s]$/u.test(text.slice(0, date.length)) && !/[；;。]./u.test(text)
   }
 
+  /** Under 4月, 7月初送清凉 heads nothing, so the lines below it are still April's. The table asks about it. */
+  holdsOtherTime(text: string): boolean {
+    const isSentence = monthHeadingOf(text) === null && !/[；;。]./u.test(text)
+    return (
+      this.standaloneHeading !== '' &&
+      this.months?.length === 1 &&
+      isSentence &&
+      !this.includes(leadingMonth(text, true)?.months ?? [])
+    )
+  }
+
   /** Opens a month whose heading is the whole line. */
   openAlone(months: readonly number[], heading: Line): void {
     this.end()

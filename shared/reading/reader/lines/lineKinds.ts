@@ -95,7 +95,7 @@ const ROLE_WORDS = words`
   treasurer officers? liaisons? presidents? elect directors? coordinators? staff office nominations?
   evaluation all and of the with [A-Z]{2,6}`
 /** Vice President and Treasurer: a cell of an owner column. */
-const ROLES_ONLY = withFlags('i', pattern`^(?:${ROLE_WORDS}(?:[\s/&,-]+|$))+$`)
+export const ROLES_ONLY = withFlags('i', pattern`^(?:${ROLE_WORDS}(?:[\s/&,-]+|$))+$`)
 
 const CONTENT_LABEL = /^(?:主要|具体|重点|本月|活动|工作){0,2}(?:活动|工作|内容|任务|安排|重点)[:：]$/u
 const SEASONS = /spring|summer|autumn|fall|winter/u

@@ -15,7 +15,7 @@ export type NumberParser = (text: string) => TypedNumber | null
 /** A style counts once this many lines use it. */
 const MIN_NUMBERED_LINES = 2
 
-/** 1 指导思想, 2.1 组建目标: decimal outline numbers. */
+/** 1 指导思想, 2.0 Aims, 2.1 组建目标: decimal outline numbers. */
 const DECIMAL = /^(\d{1,2})((?:[.．]\d{1,2}){0,2})[ \t\u3000]+(?=[^\d\s])/u
 
 const ORDINALS = words`first second third fourth fifth sixth seventh eighth ninth tenth`
@@ -64,8 +64,8 @@ function englishNumber(line: string): TypedNumber | null {
   const [text, ordinal, roman, bracketed, dotted] = ENGLISH_NUMBER.exec(line) ?? []
   if (text === undefined || line.length > MAX_ENGLISH_HEADING) return null
   const letter = bracketed ?? dotted
-  // A lowercase a. numbers a list under A.
-  if (dotted !== undefined && dotted !== dotted.toUpperCase()) return null
+  // A lowercase a. or i. numbers a list under A. or I.
+  if (/[a-z]/u.test(dotted ?? roman ?? '')) return null
   if (letter !== undefined) return { text, value: letter.toLowerCase().charCodeAt(0) - 96, level: 2 }
   const value =
     ordinal === undefined
@@ -84,7 +84,7 @@ function numberBelowFormal(text: string): TypedNumber | null {
 function decimalNumber(text: string): TypedNumber | null {
   const match = DECIMAL.exec(text)
   if (match === null) return null
-  const parts = [match[1] ?? '', ...(match[2] ?? '').split(/[.．]/u).slice(1)]
+  const parts = [match[1] ?? '', ...(match[2] ?? '').replace(/^.0$/u, '').split(/[.．]/u).slice(1)]
   const value = Number(parts.at(-1))
   return { text: match[0], value, level: parts.length === 1 ? 1 : parts.length === 2 ? 2 : 3 }
 }

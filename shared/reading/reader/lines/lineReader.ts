@@ -1,8 +1,10 @@
 import type { HeadingLevel } from '#shared/plan/block.ts'
 import { isFieldLine } from '#shared/plan/fields.ts'
 import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
+import { listMarker } from '#shared/plan/paragraphNumbers.ts'
 import type { SectionKind } from '#shared/plan/plan.ts'
 import { isLabelledGoal, MAX_FIELD_LINES, mayNameGoal } from '../fields/readFields.ts'
+import { isPeriodLine } from '../front/period.ts'
 import { reviewRange } from '../front/review.ts'
 import { isGoalsTitle, isTimeHeading, sectionKind } from '../front/sections.ts'
 import { signingMonthLine } from '../front/signingMonth.ts'
@@ -20,7 +22,8 @@ import { conventionsOf } from '../phrases/conventions.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { englishQuarter } from '../phrases/quarters.ts'
 import { isAllYear } from '../values/time.ts'
-import { englishHeadings } from './englishHeadings.ts'
+import { closingLines } from './closingLines.ts'
+import { labelHeadings } from './labelHeadings.ts'
 import {
   dateLabel,
   DAY_RANGE,
@@ -56,6 +59,9 @@ import { endsSchedule } from './scheduleEnds.ts'
 import { TableLines } from './tableLines.ts'
 import { bareNumeralHeadings, unnumberedHeadings } from './unnumberedHeadings.ts'
 
+const OPENING_LINES = 6
+const HALF_YEAR = 6
+
 /**
  * Classifies lines into blocks, in order. What a line is depends on its section and on the open month. Each
  * `read…` method returns whether it consumed the line. Number levels 1 and 2 (一、, （一）) are heading
@@ -68,7 +74,8 @@ export class LineReader {
   private readonly marked: MarkedHeadings
   private readonly titleIndex: number
   private readonly unnumberedHeadings: ReadonlySet<number>
-  private readonly englishHeadings: ReadonlyMap<number, HeadingLevel>
+  private readonly labelHeadings: ReadonlyMap<number, HeadingLevel>
+  private readonly closingLines: ReadonlySet<number>
   /** The first month of Q1. */
   private readonly firstMonth: number
   private readonly pageMarks: ReadonlySet<number>
@@ -99,11 +106,29 @@ export class LineReader {
     this.unnumberedHeadings = unnumberedHeadings(lines, this.titleIndex)
     this.pageMarks = pageMarks(lines)
     this.numberOf = numberParserFor(lines)
-    const isHeading = ({ text, sourceLine }: Line): boolean =>
-      marked.has(sourceLine) || standardHeadingLength(text) > 0 || (this.numberOf(text)?.level ?? 3) < 3
-    this.englishHeadings = englishHeadings(lines, this.titleIndex, isHeading)
-    this.firstMonth = conventionsOf(lines).firstMonth
+    const isOutlined = ({ text, sourceLine, kind }: Line, index: number): boolean =>
+      index !== this.titleIndex &&
+      ((marked.has(sourceLine) && !kind) ||
+        ((this.numberOf(text)?.level ?? 3) < 3 && !isMonthNumber(this.monthNumbers, index)))
     this.monthNumbers = monthNumbers(lines, this.numberOf)
+    const headings = lines.map(
+      (line, index) =>
+        isOutlined(line, index) ||
+        marked.has(line.sourceLine) ||
+        this.unnumberedHeadings.has(index) ||
+        standardHeadingLength(line.text) > 0 ||
+        isWholeLineHeading(line.text, lines[index + 1], lines[this.titleIndex]?.text),
+    )
+    this.labelHeadings = labelHeadings(lines, {
+      titleIndex: this.titleIndex,
+      isHeading: (index) => headings[index] === true,
+      hasOutline: lines.some(isOutlined),
+    })
+    this.closingLines = closingLines(
+      lines,
+      (index) => headings[index] === true || this.labelHeadings.has(index),
+    )
+    this.firstMonth = conventionsOf(lines).firstMonth
     this.monthList = monthListLines(lines, this.monthNumbers)
     this.hasOwnerColumn = hasOwnerColumn(lines)
     this.outlineSections = outlineSections(lines)
@@ -127,7 +152,20 @@ export class LineReader {
   /** Whether a line closes the list above it: a total, a closing remark, a signature or a date. */
   isClosing(index: number): boolean {
     const text = this.lines[index]?.text ?? ''
-    return index === this.signingMonthIndex || endsSchedule(text, this.lines[index + 1]) || isRemark(text, false)
+    return (
+      this.closingLines.has(index) ||
+      index === this.signingMonthIndex ||
+      endsSchedule(text, this.lines[index + 1]) ||
+      isRemark(text, false)
+    )
+  }
+
+  /** September 2027 – August 2028, among the first lines: when the plan runs, and no month heading. */
+  private isPeriod(index: number): boolean {
+    const text = this.lines[index]?.text ?? ''
+    return (
+      index < OPENING_LINES && isPeriodLine(text) && (monthHeadingOf(text)?.months.length ?? 0) > HALF_YEAR
+    )
   }
 
   private readLine(index: number): void {
@@ -146,8 +184,13 @@ export class LineReader {
       this.section = 'other'
       return
     }
-    if (line.endsMonth) this.month.end()
-    if (line.isSideCell || line.isParagraph || index === this.signingMonthIndex) {
+    if (line.endsMonth || this.closingLines.has(index)) this.month.end()
+    if (
+      line.isSideCell ||
+      line.kind === 'paragraph' ||
+      this.isPeriod(index) ||
+      index === this.signingMonthIndex
+    ) {
       this.month.endWithParagraph(line)
       return
     }
@@ -179,7 +222,7 @@ export class LineReader {
       this.blocks.push({ kind: 'paragraph', lead, text })
       return true
     }
-    const prefix = number?.text ?? ''
+    const prefix = number?.text ?? listMarker(text)
     const words = text.slice(prefix.length)
     const mayBeGoal = !this.month.isOpen && this.section !== 'schedule' && (number?.level ?? 3) > 2
     if (!mayBeGoal || this.unnumberedHeadings.has(index) || this.marked.has(sourceLine)) return false
@@ -253,7 +296,7 @@ export class LineReader {
       this.readProse(line, number)
       return true
     }
-    if (this.month.isDatedTask(text)) this.month.add(line, number)
+    if (this.month.isDatedTask(text) || this.month.holdsOtherTime(text)) this.month.add(line, number)
     else this.month.openWith(leading.months, line, from + leading.length, from > 0)
     return true
   }
@@ -277,7 +320,7 @@ export class LineReader {
 
   private readHeading(line: Line, number: TypedNumber | null, index: number): boolean {
     const { text } = line
-    const markedLevel = this.marked.get(line.sourceLine) ?? this.englishHeadings.get(index) ?? 0
+    const markedLevel = this.marked.get(line.sourceLine) ?? this.labelHeadings.get(index) ?? 0
     if (markedLevel > 0 && text.length <= MAX_HEADING_LENGTH) {
       if (number !== null) this.numbers.record(number)
       this.pushHeading(markedLevel, number?.text ?? '', line, text.length)
@@ -400,7 +443,7 @@ export class LineReader {
   private readProse({ lead, text }: Line, number: TypedNumber | null): void {
     if (spacedColumns(text) !== null) this.section = 'schedule' // 月份 活动内容 负责人: rows follow.
     if (isGoalLine(text, this.section === 'goals')) {
-      const prefix = number?.text ?? ''
+      const prefix = number?.text ?? listMarker(text)
       this.blocks.push({ kind: 'goal', lead, text: text.slice(prefix.length), number: prefix })
     } else this.blocks.push({ kind: 'paragraph', lead, text })
   }

@@ -12,6 +12,7 @@ import { datesIn } from '../phrases/dates.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { endsMidSentence } from '../repairs/wrappedLines.ts'
+import { statesWork } from './lineKinds.ts'
 
 /** The title is within this many lines, and before the first month heading. */
 const TITLE_SEARCH_LINES = 14
@@ -27,6 +28,19 @@ const couldBeTitle = ({ text }: Line): boolean =>
   typedNumber(text) === null &&
   monthHeadingOf(text) === null &&
   !isScheduleHeading(text)
+
+const isTooShortForTitle = (text: string): boolean =>
+  /\p{Script=Han}/u.test(text) ? text.length <= 6 : text.split(' ').length <= 2
+
+/** Chess club 2027, 城南小学工会全年活动: as a text's first line, that is its title. */
+const namesYearOrBody = (text: string): boolean =>
+  text.length <= (/\p{Script=Han}/u.test(text) ? 30 : 80) &&
+  /\p{L}.*\b20\d\d\b|^20\d\d\b.{4}|..工[会會].*[年期]|\b(?:year|plans?)\b/iu.test(text) &&
+  !/[，。；;|\t]|[.:：]$|^\P{L} |\d{4}[-/.]\d\d?[-/.]|^.{1,8}[:：]/u.test(text) &&
+  typedNumber(text) === null &&
+  datesIn(text).length === 0 &&
+  standardHeadingLength(text) === 0 &&
+  !statesWork(text, false)
 
 /** The index of the title, or -1: a line like …计划, else a notice's, else the last short line before the body. */
 export function titleIndex(lines: readonly Line[]): number {
@@ -48,7 +62,10 @@ export function titleIndex(lines: readonly Line[]): number {
   )
   // 老年协会计划【汇编3篇】 / … / 老年协会活动计划【第一篇】: prefer the plan's title to the collection's.
   const title = titles.find((index) => !isCollectionTitle(first[index]?.text ?? '')) ?? titles[0]
-  if (title !== undefined) return title
+  // Chess club 2027 / … / Monthly plan: the later line is a section.
+  const hasOwnTitle = namesYearOrBody(first[0]?.text ?? '')
+  if (title !== undefined)
+    return hasOwnTitle && title > 1 && isTooShortForTitle(first[title]?.text ?? '') ? 0 : title
   const goals = first.slice(0, 2).findIndex(({ text }) => isGoalsTitle(text))
   if (goals >= 0) return goals
   const notice = first.findIndex(
@@ -58,13 +75,13 @@ export function titleIndex(lines: readonly Line[]): number {
   if (notice >= 0) return notice
   const body = first.findIndex(({ text }) => text.length > 40)
   const beforeBody = first.slice(0, Math.max(0, Math.min(body, 3)))
-  return beforeBody.length > 0 && beforeBody.every(couldBeTitle) ? beforeBody.length - 1 : -1
+  if (beforeBody.length > 0 && beforeBody.every(couldBeTitle)) return beforeBody.length - 1
+  return hasOwnTitle ? 0 : -1
 }
 
 /** Whether a plan's first line is its title, and not the heading of a section, such as 活动安排 or Monthly plan. */
 export const isOwnTitle = (text: string): boolean =>
-  titleIndex([{ lead: '', text, sourceLine: 0 }]) === 0 &&
-  (/\p{Script=Han}/u.test(text) ? text.length > 6 : text.split(' ').length > 2)
+  titleIndex([{ lead: '', text, sourceLine: 0 }]) === 0 && !isTooShortForTitle(text)
 
 const SENTENCE_END = /[。；;！!？?：:.)）”"』」】]$/u
 

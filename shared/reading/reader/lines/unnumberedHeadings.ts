@@ -17,7 +17,7 @@ const BRACKETED = /^【[^【】]{2,16}】$/u
 const ADDRESSEES = words`们 同志 老师 朋友 会员 同仁 家长 同学`
 const FIELD_LABELS = words`时间 地点 主题 内容 对象 形式 附件? 备?注 负责人 责任人 联系人 主持人?`
 /** 各位老师：, 时间：, Dear all. */
-const SALUTATION_OR_FIELD = withFlags(
+export const SALUTATION_OR_FIELD = withFlags(
   'i',
   /^(?:各位|尊敬|亲爱|全体)/u,
   pattern`${ADDRESSEES}[：:]?$`,

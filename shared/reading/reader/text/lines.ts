@@ -1,4 +1,4 @@
-import type { HeadingLevel } from '#shared/plan/block.ts'
+import type { BlockKind, HeadingLevel } from '#shared/plan/block.ts'
 
 /** The placeholder line for a real table of an imported document. */
 export const TABLE = '\uFFFC'
@@ -22,8 +22,10 @@ export type Line = {
   isSideCell?: boolean
   /** The text is a table row that shares the month of the row above. */
   sharesMonth?: boolean
-  /** The line is already a paragraph of the plan, and stays one. */
-  isParagraph?: boolean
+  /** Set when the line is already a block of the plan, and only context for typed lines. */
+  kind?: BlockKind
+  /** The author typed the line after a number or dash that the editor supplied, so lacking one means nothing. */
+  isListed?: boolean
   /** The author ended the month above this line. */
   endsMonth?: boolean
 }
