@@ -36,7 +36,7 @@ test.each(ROUNDS)(
   },
 )
 
-test('[T15] on Android, typed numbers and months start sections and items, and Backspace leaves a list', async () => {
+test('[T15] on Android, typed numbers and months start sections and items, and Backspace takes one back', async () => {
   const { plan, keys } = await Typist.at('android')
   await plan.editor.selectAfter(BLOCKS.nextMonth)
   await keys.press('Enter', 'command')
@@ -49,15 +49,14 @@ test('[T15] on Android, typed numbers and months start sections and items, and B
   await keys.choose('三、')
   await keys.type('附则')
   await keys.press('Enter', 'text')
-  await keys.type('- ')
-  await expect.poll(() => plan.editor.listing()).toContain('附则\np •\n')
-  await keys.type('1. ')
-  await expect.poll(() => plan.editor.listing()).toContain('附则\np • 1.\n')
-  for (let count = 0; count < 3; count++) await keys.press('Backspace', 'text')
-  await keys.press('Backspace', 'command')
   await expect
     .poll(() => plan.editor.listing())
     .toMatch(/month 五月份：\nmonthlyItem .*体检\nh2 三、 附则\np\n/u)
+  await keys.type('（一）解释')
+  await keys.press('Enter', 'command')
+  await expect.poll(() => plan.editor.listing()).toContain('h3 （一） 解释\n')
+  await keys.press('Backspace', 'command')
+  await expect.poll(() => plan.editor.listing()).toContain('附则\np （一）解释\n')
 })
 
 test('[T15] a Backspace that cannot be cancelled selects a table without deleting it', async () => {

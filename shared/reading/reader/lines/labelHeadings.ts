@@ -87,6 +87,19 @@ function headsLines({ text, above, below, isSetOff, tasks }: Place, hasLaterMont
   return hasBody && (isSetOff || (isSentence(below) && !isSentence(above) && !shapes.has('sentence')))
 }
 
+const startsList = ({ text, kind }: Line): boolean =>
+  !kind &&
+  (isMonth(shapeOfLine(text)) || (shapeOfLine(text) === 'list' && (typedNumber(text)?.value ?? 1) === 1))
+
+/** False for a salutation, a field, a signature, and an entry that was typed after a supplied number or dash. */
+function mayBeHeading(label: string, [line, below]: readonly Line[], isInMonth: boolean): boolean {
+  if (!line || !below || line.kind || line.isSideCell || routineHeadingOf(label) !== null) return false
+  if (endsSchedule(below.text) && !isSentence(below.text) && sumsIn(below.text).length === 0) return false
+  if (namesSection(label)) return true
+  if (SALUTATION_OR_FIELD.test(label) || isIssuer(label) || endsSchedule(label)) return false
+  return !line.isListed || namesOnlyMoney(label) || (!isInMonth && startsList(below))
+}
+
 /** Labels without a number. In a text that numbers or styles its sections, only those after its last month count. */
 function plainHeadings(lines: readonly Line[], { titleIndex, isHeading, hasOutline }: Outline): number[] {
   const texts = lines.slice(0, signatureStart(lines)).map(({ text }) => text)
@@ -107,19 +120,11 @@ function plainHeadings(lines: readonly Line[], { titleIndex, isHeading, hasOutli
     const isCandidate =
       shapes[index] === 'label' &&
       index > titleIndex &&
-      !line?.kind &&
-      (!line?.isListed ||
-        namesSection(text) ||
-        namesOnlyMoney(text) ||
-        (tasks === null && ['list', 'month', 'monthLine'].includes(shapeOfLine(below)))) &&
-      !line?.isSideCell &&
       (tasks !== null || !isHeading(index)) &&
       (isAfterSchedule || (!hasOutline && !isTable)) &&
-      (namesSection(text) || !(SALUTATION_OR_FIELD.test(text) || isIssuer(text) || endsSchedule(text))) &&
-      routineHeadingOf(text) === null &&
-      !below.endsWith(UNFINISHED) &&
       !isWholeHeading(index + 1) &&
-      (sumsIn(below).length > 0 || isSentence(below) || !endsSchedule(below))
+      !below.endsWith(UNFINISHED) &&
+      mayBeHeading(text, lines.slice(index, index + 2), tasks !== null)
     const isSetOff =
       text !== whole ||
       /^[A-Z][^a-z]{4,}$/u.test(text) ||
