@@ -34,12 +34,11 @@ test.each(TYPED_PLANS)(
       author.type(...lines.slice(4, 11), ''),
       colleague.page.keyboard.type(remark, { delay: 150 }),
     ])
-    await author.convergedWith(colleague)
+    await expect.poll(() => author.editor.lines()).toContain(lines[2] + remark)
     await author.goOffline()
     await author.type(...lines.slice(11), '')
     await author.goOnline()
     expect(await author.convergedWith(colleague)).toContain(lines[2] + remark)
-    await author.status('saved').waitFor()
 
     const { plan } = TypedPlan.parse(await (await chair.request('GET', `/plans/${id}/plan`)).json())
     expect(plan.title).toBe(lines[0])

@@ -26,9 +26,10 @@ const markerOf = ({ kind, number, text }: NewBlock): string =>
  */
 function amongBodyText(parts: readonly ReadPart[]): Set<ReadPart> {
   const sections: ReadPart[][] = [[]]
-  for (const part of parts)
-    if (part.read.some(({ kind, monthHeading }) => kind === 'heading' || monthHeading)) sections.push([part])
-    else sections.at(-1)?.push(part)
+  for (const part of parts) {
+    sections.at(-1)?.push(part)
+    if (part.read.some(({ kind, monthHeading }) => kind === 'heading' || monthHeading)) sections.push([])
+  }
   const hasBodyText = (section: readonly ReadPart[]): boolean =>
     section
       .flatMap(({ marker, words, line }, index) => {
