@@ -18,27 +18,28 @@ const DEVICES = {
   en: { screen: { locale: 'en-GB' }, title: 'Work plan 2027', remark: ' It speaks for them.' },
 }
 
-const withoutSpaces = (text) => text.replace(/\s/gu, '')
+const withoutSpaces = (text: string) => text.replace(/\s/gu, '')
 
 test.each(TYPED_PLANS)(
   '[T11] a plan that is typed in $language needs no correction, and its Word file has every line',
   async ({ language, lines, sections, goals, items, costs, total }) => {
     const { screen, title, remark } = DEVICES[language]
+    const sentence = lines[2] ?? ''
     const id = await chair.createPlan(title)
     const [author, colleague] = [await open(chair, id, screen), await open(member, id)]
     await author.editor.clickEnd(title)
     await author.type('', ...lines.slice(0, 4), '')
     await colleague.editor.find('h2').nth(1).waitFor()
-    await colleague.editor.clickEnd(lines[2])
+    await colleague.editor.clickEnd(sentence)
     await Promise.all([
       author.type(...lines.slice(4, 11), ''),
       colleague.page.keyboard.type(remark, { delay: 150 }),
     ])
-    await expect.poll(() => author.editor.lines()).toContain(lines[2] + remark)
+    await expect.poll(() => author.editor.lines()).toContain(sentence + remark)
     await author.goOffline()
     await author.type(...lines.slice(11), '')
     await author.goOnline()
-    expect(await author.convergedWith(colleague)).toContain(lines[2] + remark)
+    expect(await author.convergedWith(colleague)).toContain(sentence + remark)
 
     const { plan } = TypedPlan.parse(await (await chair.request('GET', `/plans/${id}/plan`)).json())
     expect(plan.title).toBe(lines[0])
@@ -50,6 +51,6 @@ test.each(TYPED_PLANS)(
 
     const word = await chair.request('GET', `/plans/${id}/export/docx`)
     const { value } = await mammoth.extractRawText({ buffer: Buffer.from(await word.arrayBuffer()) })
-    expect(withoutSpaces(value)).toContain(withoutSpaces(lines.with(2, lines[2] + remark).join('')))
+    expect(withoutSpaces(value)).toContain(withoutSpaces(lines.with(2, sentence + remark).join('')))
   },
 )

@@ -8,13 +8,13 @@ import { testId } from '../../harness/ids.ts'
 import { findCommands } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
 
-function typed(source, text = new HeadlessEditor()) {
+function typed(source: string, text = new HeadlessEditor()) {
   text.type(source.replaceAll('¶', '\n'))
   return text
 }
-const shown = (text) => text.listing().join('¶')
+const shown = (text: HeadlessEditor) => text.listing().join('¶')
 
-function below(source, words) {
+function below(source: string, words: string) {
   const text = new HeadlessEditor(source.replaceAll('¶', '\n'))
   text.selectAfter(words)
   return text
@@ -207,7 +207,7 @@ test('[T11] whatever the order of lines, her words stay and a colleague sees the
     '全年',
   )
   let seed = 1
-  const pick = () => pool[(seed = (seed * 48_271) % 2_147_483_647) % pool.length]
+  const pick = () => pool[(seed = (seed * 48_271) % 2_147_483_647) % pool.length] ?? ''
   for (let run = 0; run < sampled(8, 300); run++) {
     const lines = Array.from({ length: 8 }, pick)
     const text = new HeadlessEditor()
