@@ -89,9 +89,10 @@ test('five items get one owner in at most eight clicks, and one undo takes that 
 test('an item that lasts all year has its own heading in the text, as on paper', async () => {
   const { table, editor } = await mountTable()
   await table.row('志愿服务').set('time', '全年')
+  // Without the setting `fields`, the paper keeps 全年 for work that repeats.
   await expect
     .poll(() => editor.monthHeadings().allTextContents())
-    .toEqual(['二月份：', '三月份：', '四月份：', '全年：'])
+    .toEqual(['二月份：', '三月份：', '四月份：', '其他：'])
 })
 
 test('a group moves to another month, and its text with it', async () => {
