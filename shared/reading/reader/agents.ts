@@ -28,7 +28,7 @@ const OFFICE = pattern`
 /** A word that has a capital only because it opens its sentence. */
 const OPENER = pattern`${[PRONOUNS, 'The|Our|There|These|Then|Every|Some(?:one|body)|In|On|By|At|From|Ask|Contact']}\b`
 const ONE = pattern`${[OFFICE, pattern`(?!${OPENER})${PERSON}`]}`
-const NAMES = withFlags('g', pattern`\b${ONE}(?:(?:, ${ONE}){0,4},? (?:and|&) ${ONE})?`)
+const NAMES = withFlags('g', pattern`\b${ONE}(?:(?:, ${ONE}){0,4},? (?:and|[&+]) ${ONE})?`)
 const OBJECT = /(?:the|an?|our|it|this|them|after|up|out|care)\b/u
 /** What follows a subject: "will be running", "has offered to", "looks after", "to book the hall", "in charge". */
 const PREDICATE = pattern`^(?:, [^,]{1,30},)? ${[
@@ -47,7 +47,9 @@ const APPOINTS = /\b(?:ask(?:ed)?|contact:?|who:|by|(?:down|up|falls|assigned) t
 /** "A sign by Whitsun", unlike "run by Sue": only a participle makes "by" name an agent. */
 const DEADLINE_BY = /(?<!ed|en|\b(?:run|done|made|kept|sent|held|out|up)) by $/u
 /** The name is a clause of its own: "Bake sale - Lucy", "Plant sale, Ann Lee, £40". */
-const SET_OFF = { before: /\S\s*(?:,| [–—-]|[–—]) ?$/u, after: /^\s*(?:$|[,;.()–—-])/u }
+const SET_OFF = { before: /\S\s*(?:,| [–—-]|[–—]) ?$/u, after: /^\s*(?:$|[,;.()\p{Sc}–—-])/u }
+/** "Blitz night Omar": no preposition ties the name to the work. */
+const AFTER_NOUN = /\b(?!from|near|into|over|about|around|before|after|until)[a-z]{4,} $/u
 /** Tickets, Training: the subject is a thing. */
 const COMMON_NOUN = /^\p{L}+(?:[^aeiousy]s|\p{L}{3}(?:ing|tion|ment|ship|ance))$/u
 /** A name is judged by this much of the text on either side. */
@@ -80,7 +82,8 @@ function englishOwners(text: string): string[] {
       APPOINTS.test(before) ||
       (OPENS_CLAUSE.test(before) && isActing) ||
       (POSSESSIVE.test(names) && /\b(?:is|be) $/u.test(before)) ||
-      (SET_OFF.before.test(before) && SET_OFF.after.test(after))
+      (SET_OFF.before.test(before) && /^ [a-z]{3,}ing\b/u.test(after)) ||
+      ((SET_OFF.before.test(before) || AFTER_NOUN.test(before)) && SET_OFF.after.test(after))
     return isOwner ? namesIn(names.replace(POSSESSIVE, '')).filter(isEnglishName) : []
   })
 }
@@ -133,6 +136,9 @@ function personFrom(text: string, start: number): Span[] {
   return isPerson(name) && isChineseName(name) ? [{ start, end: start + name.length }] : []
 }
 
+/** The work, perhaps its date, and a separator. A date alone comes before the work: 3月，…. */
+const AFTER_WORK = /(?:\p{L}(?<![月份日])|\p{L}{2}[，,：:（(—–\s-].{1,8}[月份日])[，,（(—–\s-]{1,3}$/u
+
 function chineseOwners(written: string): string[] {
   const text = toSimplified(written)
   const appointed = matchesOf(text, HANDS_TO).flatMap(({ end }) => {
@@ -141,7 +147,7 @@ function chineseOwners(written: string): string[] {
   })
   const subjects = SUBJECT_STARTS.flatMap((rule) => matchesOf(text, rule)).flatMap(({ end }) => {
     // 羽毛球赛——陈刚: a name that is set off after the work needs no verb.
-    const isSetOff = /\p{L}(?<![月份日])[，,（(—–\s-]{1,3}$/u.test(text.slice(Math.max(0, end - 5), end))
+    const isSetOff = AFTER_WORK.test(text.slice(Math.max(0, end - CONTEXT), end))
     const names = namesFrom(text, end, isSetOff)
     const [person] = ALSO_A_WORD.test(text.slice(end, end + 2)) ? [] : personFrom(text, end)
     // 刘洋联系医院 ends like the name of a body.
@@ -150,12 +156,17 @@ function chineseOwners(written: string): string[] {
   return (appointed.length > 0 ? appointed : subjects).map(({ start, end }) => written.slice(start, end))
 }
 
+/** @小林, as in a chat. An email address has a letter or a digit before the sign. */
+const MENTION = /(?<=(?<![\w.])@)(?:\p{Script=Han}{2,4}(?!\p{L})|[A-Za-z]{2,20})/gu
+
 /** An owner is looked for in this much of a task's words. */
 const MAX_WORDS = 400
 
 /** The whole names of the agents, and the names in other places where a sentence may give its owner. */
 export function possibleOwners(words: string): string[] {
   const text = maskQuoted(words.slice(0, MAX_WORDS))
+  const mentioned = text.match(MENTION)
+  if (mentioned !== null) return [...mentioned]
   if (/\p{Script=Han}/u.test(text)) return chineseOwners(text)
   // "In May Tom will" has no May Tom.
   return englishOwners(

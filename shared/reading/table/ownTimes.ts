@@ -30,12 +30,15 @@ export function ownTimesIn(text: string, period: Period, conventions: TimeConven
     return sentence !== undefined && saysWhen(text, sentence, span)
   }
   const read = timesIn(text, conventions).slice(0, MAX_TIMES)
-  const dates = read.filter(isTime).map(({ start, end, time }): OwnTime => {
-    const months = time.months?.length ? time.months : lunarMonths(text.slice(start, end), period)
-    if (!time.dates[0]?.isFestival) return { start, end, allows: months, choices: [months] }
-    const allows = withNeighbours(months, text.slice(start, end + 1))
-    return { start, end, allows, choices: [...new Set(allows)].map((month) => [month]) }
-  })
+  // A day says when, also at the end of a task: Elections 16 November.
+  const dates = read
+    .filter((one) => isTime(one) || (one.time.time !== null && one.end >= text.trimEnd().length - 1))
+    .map(({ start, end, time }): OwnTime => {
+      const months = time.months?.length ? time.months : lunarMonths(text.slice(start, end), period)
+      if (!time.dates[0]?.isFestival) return { start, end, allows: months, choices: [months] }
+      const allows = withNeighbours(months, text.slice(start, end + 1))
+      return { start, end, allows, choices: [...new Set(allows)].map((month) => [month]) }
+    })
   const seasons = SEASONS.flatMap(([name, range]) =>
     matchesOf(text, name).map((span) => ({ ...span, range })),
   )

@@ -6,6 +6,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { givenName, namesOf, type Verdicts } from '#shared/plan/verdicts.ts'
 import { quoteSpan, sentenceAround } from '../reader/fields/spans.ts'
 import { possibleOwners } from '../reader/agents.ts'
+import { isListLine } from '../reader/items/routine.ts'
 import { nameFinder } from '../reader/phrases/knownNames.ts'
 import { isWholeName, namesIn as splitNames } from '../reader/values/people.ts'
 import { parseTime } from '../reader/values/time.ts'
@@ -29,12 +30,16 @@ function bracketedNames(words: string): string[] {
   return names.every((name) => isWholeName(name) && parseTime(name) === null) ? names : []
 }
 
-/** A row's sentence, up to the words of the rows beside it. An item block is its item's whole. */
+const MAX_ENTRY = 100
+
+/** A row's sentence, up to the words of the rows beside it. An item block, or a short list entry with one row, is that row's whole. */
 function wordsOf(rows: readonly TaskRow[], at: number, { kind, text }: TableBlock): string {
   const [before, row, after] = [rows[at - 1], rows[at], rows[at + 1]]
   if (row === undefined) return ''
   const own = quoteSpan(row.entry)
-  if (kind === 'monthlyItem' && row.entry.source === 'block') return maskFields(text)
+  const isAlone =
+    before?.block !== row.block && after?.block !== row.block && isListLine(text) && text.length <= MAX_ENTRY
+  if (isAlone || (kind === 'monthlyItem' && row.entry.source === 'block')) return maskFields(text)
   const { start, end } = sentenceAround(text, own)
   const from = before?.block === row.block ? Math.min(quoteSpan(before.entry).end, own.start) : 0
   const isShared = after?.block === row.block && own.end <= after.entry.start && after.entry.start < end

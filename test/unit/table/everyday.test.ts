@@ -151,3 +151,32 @@ test.each(['年底前新建一间母婴室。', '6月底前添置一台饮水机
   'making one thing by a date is one row: %s',
   (sentence) => expect(rowsIn(under('work', sentence)).map(({ kind }) => kind)).toEqual(['monthlyItem']),
 )
+
+describe('notes in shorthand', () => {
+  test.each([
+    ['3月：茶话会 @小周', '小周'],
+    ['March: Mend the fence @nell', 'nell'],
+    ['March: Write to hall@example.org', ''],
+    ['1、棋赛（5月，孙莉）', '孙莉'],
+    ['March: Bulb planting, Nell leading', 'Nell'],
+    ['March: Darts night Nell', 'Nell'],
+    ['March: Walk around Ely', ''],
+  ])('[R17] %s offers the owner %j', (line, owner) => {
+    expect(ownersIn(under('work', line))).toBe(owner)
+  })
+
+  test.each([
+    ['work', '3月：茶话会 2500', [2500]],
+    ['work', '3月：秋游，估计2万', [20_000]],
+    ['work', 'March: Meet in room 214', []],
+    ['budget', '场地费1800', [1800]],
+  ] as const)('a round figure in %s is asked about, and not counted: %s', (section, line, sums) => {
+    const text = under(section, line)
+    expect(decisionsOf(text).flatMap((one) => ('sum' in one ? one.sum.amount.value : []))).toEqual(sums)
+    expect([...costsIn(text), ...rowsIn(text).flatMap(({ cost }) => cost ?? [])]).toEqual([])
+  })
+
+  test('a day that ends a task under another month is asked about', () => {
+    expect(decisionsOf(under('work', 'March\n- Elections 16 November'))).toMatchObject([{ kind: 'own-time' }])
+  })
+})

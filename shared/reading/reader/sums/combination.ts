@@ -19,7 +19,8 @@ export function budgetedEntries({ monthly, goals, review, period }: Plan): Readi
   return [...monthly, ...goals].filter((entry: Reading & { kept?: object }) => {
     if (reviewed.has(entry.block)) return false
     const others = earlier.get(entry.block) ?? []
-    const hasNoCost = !hasBudget(entry) || others.some((one) => isSameBudget(entry, one)) || isTotalLine(entry, period)
+    const hasNoCost =
+      !hasBudget(entry) || others.some((one) => isSameBudget(entry, one)) || isTotalLine(entry, period)
     if (hasNoCost && !entry.kept) return false
     earlier.set(entry.block, [...others, entry])
     return true
@@ -32,12 +33,12 @@ export function covers(costs: readonly Amount[], entries: readonly Amount[]): bo
   return sumsOf(entries).every((total) => ceilingOf(total) <= (limits.get(currencyKey(total.unit)) ?? 0))
 }
 
-export function combinationOf({ costs = [], budget }: Plan, entries: readonly Amount[]): 'added' | 'included' | 'undecided' {
+export function combinationOf(
+  { costs = [], budget }: Plan,
+  entries: readonly Amount[],
+): 'added' | 'included' | 'undecided' {
   if (costs.length === 0 || entries.length === 0 || budget?.costsIncludeEntries === false) return 'added'
   // Entries that have outgrown the costs would otherwise overspend unseen.
   const amounts = costs.map(({ amount }) => amount)
-  return budget?.costsIncludeEntries && covers(amounts, entries)
-    ? 'included'
-    : 'undecided'
+  return budget?.costsIncludeEntries && covers(amounts, entries) ? 'included' : 'undecided'
 }
-

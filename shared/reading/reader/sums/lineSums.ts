@@ -266,9 +266,9 @@ export function bareSum(block: LiveBlock, unit: string | undefined, currency: st
   if (match === null || amount === null) return []
   const value: Value = { start: match.index, end: match.index + match[0].length, amount, role: 'sum' }
   const gap = /[:：…\s]*$/u.exec(block.text.slice(0, match.index))?.[0] ?? ''
-  if (gap === '' && !hasScale && unit === undefined) return []
+  if (gap === '' && !hasScale && unit === undefined && !/\d\d0$/u.test(match[0])) return []
   // One space does not set a figure apart: Room 12. A decimal without a unit may be in 万元.
   const isClear =
-    hasScale || unit !== undefined || (gap !== ' ' && (currency !== '元' || !match[0].includes('.')))
+    hasScale || unit !== undefined || (!/^ ?$/u.test(gap) && (currency !== '元' || !match[0].includes('.')))
   return sumsOf(block, [value]).map((one) => (isClear ? one : { ...one, shape: 'unclear' }))
 }
