@@ -80,7 +80,7 @@ function sentenceAt(text: string, span: Span): Sentence[] {
 
 /** Memoized, so that after an edit only the changed line is looked at again. */
 const sentencesOf = memoizeWeak((block: Block): Sentence[] =>
-  shapeOf(block).kind === 'text' && !/\S[\t|｜]/u.test(block.text.slice(markerLength(block.text)))
+  shapeOf(block).kind === 'text' && !/\S ?[\t|｜]/u.test(block.text.slice(markerLength(block.text)))
     ? sentencesIn(block.text).flatMap((span) => sentenceAt(block.text, span))
     : [],
 )
