@@ -155,6 +155,7 @@ test('[R12] one answer dates all rows whose day comes first', async () => {
   await plan.editor.clickEnd('办好食堂。')
   await plan.editor.paste({ text: '时间\t事项\n04/05/2027\t举办棋赛\n11/09/2027\t组织秋游' })
   await plan.table.openTab()
+  await plan.table.leftovers.checkbox(/组织秋游/u).waitFor()
   await plan.table.leftoversHead.checkbox('全选').check()
   await plan.table.leftovers.checkbox(/办好食堂/u).uncheck()
   await plan.table.leftoversHead.click('日在前（日/月）')
