@@ -51,13 +51,14 @@ export function placesToCheck(
       reason === 'overall' && !isDecided ? block : [],
     ),
   )
-  const timed = new Set(decisions.flatMap(({ kind, block }) => (kind === 'own-time' ? block : [])))
-  const isTimeAsked = ({ kind, block }: Finding): boolean =>
-    (kind === 'month-differs' || kind === 'festival-month') &&
-    (timed.has(block) ||
-      text.plan.monthly.some(
-        (item) => item.block === block && text.front?.verdicts?.[monthKey(item)] === 'right',
-      ))
+  const isAboutMonth = ({ kind }: Finding): boolean => kind === 'month-differs' || kind === 'festival-month'
+  const isMonthKept = (finding: Finding): boolean =>
+    isAboutMonth(finding) &&
+    text.plan.monthly.some(
+      (item) => item.block === finding.block && text.front?.verdicts?.[monthKey(item)] === 'right',
+    )
+  // Such a finding has a quick fix, so it is listed in place of its row's question.
+  const misplaced = new Set(findings.filter(isAboutMonth).map(({ block }) => block))
   const isAsked = ({ kind, block }: Finding): boolean =>
     kind === 'doubt' ? asked.has(block) : kind.startsWith('goal-no-') && offered.has(block)
   const [excess, sum] = [excessOf(table), text.plan.budget?.stated]
@@ -66,8 +67,8 @@ export function placesToCheck(
       sum && excess && excess.value > 0
         ? { kind: 'overspent', block: sum.block, quote: sum.quote, stated: sum.amount, excess }
         : null,
-    decisions,
-    findings: withOneYearPerMask(findings).filter((finding) => !isAsked(finding) && !isTimeAsked(finding)),
+    decisions: decisions.filter(({ kind, block }) => kind !== 'own-time' || !misplaced.has(block)),
+    findings: withOneYearPerMask(findings).filter((finding) => !isAsked(finding) && !isMonthKept(finding)),
     proofs: proofs.filter(({ kind, block }) => kind !== 'total' || !totals.has(block)),
   }
 }

@@ -73,6 +73,19 @@ test.each([
     '1、抓学习¶每人读书。¶2、办实事¶修好食堂。',
     'paragraph 1、抓学习¶paragraph 每人读书。¶paragraph 2、办实事¶paragraph 修好食堂。',
   ],
+  ['May: Fair¶Summer: Paint the hut', 'May:¶monthlyItem5 Fair¶monthlyItem Summer: Paint the hut'],
+  [
+    'May: Fair¶Spending will not exceed £900',
+    'May:¶monthlyItem5 Fair¶paragraph Spending will not exceed £900',
+  ],
+  [
+    'May¶Quiz night¶Garden party¶Dates may still change.',
+    'May¶monthlyItem5 Quiz night¶monthlyItem5 Garden party¶paragraph Dates may still change.',
+  ],
+  [
+    '1月¶拔河；¶跳绳；¶给退休职工送年货，写春联。',
+    '1月¶monthlyItem1 拔河；¶monthlyItem1 跳绳；¶monthlyItem1 给退休职工送年货，写春联。',
+  ],
   ['3月：植树；看望病号。', '3月：¶monthlyItem3 植树；¶monthlyItem3 看望病号。'],
   ['3月¶1、植树¶负责人：王芳¶2、棋赛', '3月¶monthlyItem3 1、植树\n负责人：王芳¶monthlyItem3 2、棋赛'],
 ])('[T11] %s is read alike when typed and when imported', (source, expected) => {

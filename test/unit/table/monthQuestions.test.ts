@@ -58,11 +58,8 @@ describe('a line whose words name another time', () => {
   ])('%s asks, and one answer moves it with its words', (line, months) => {
     const text = inMarch(line)
     expect(asked(text)).toEqual(['own-time'])
-    expect(
-      placesToCheck(text, check(text.plan, text.front, text.blocks), []).findings.filter(({ kind }) =>
-        kind.includes('month'),
-      ),
-    ).toEqual([])
+    const { findings, decisions } = placesToCheck(text, check(text.plan, text.front, text.blocks), [])
+    expect([...decisions, ...findings.filter(({ kind }) => kind.includes('month'))]).toHaveLength(1)
     const moved = answered(text, 0)
     expect(moved.blocks.at(-1)).toMatchObject({ text: line, months })
     expect([moved.plan.monthly.at(-1)?.months, asked(moved)]).toEqual([months, []])
@@ -134,9 +131,11 @@ describe('an empty time cell', () => {
     expect(items(open)).toEqual(['3 植树', ' 棋赛', ' 歌会'])
   })
 
-  test('does not repeat the day that follows another task', () => {
-    const text = planOf(tableOf('Task|Date|Lead', 'Barn dance|9 October|Ann', 'Postage||Raj'))
-    expect([items(text), asked(text)]).toEqual([['10 Barn dance', ' Postage'], ['lines']])
+  test('does not give the day of another task to a row with its own sum', () => {
+    const text = planOf(tableOf('Task|Date|Cost', 'Barn dance|9 October|£90', 'Postage||£20'))
+    expect(items(text)).toEqual(['10 Barn dance', ' Postage'])
+    const unpriced = planOf(tableOf('Task|Date|Lead', 'Barn dance|9 October|Ann', 'Raffle||Raj'))
+    expect([items(unpriced), asked(unpriced)]).toEqual([['10 Barn dance', '10 Raffle'], ['inherited']])
   })
 
   test('has the month of a row across the table without asking', () => {

@@ -88,8 +88,8 @@ const END_COLUMN = /^(?:[结結]束|[终終]止|end\b)/iu
 const MAX_TIME_NAME = 5
 
 /**
- * An empty or merged time cell repeats the time above. A day that follows its task (Fair | 5 June) groups no rows, so an
- * empty cell does not repeat that. Headers, totals and subheadings are left out.
+ * An empty or merged time cell repeats the time above. But below Fair | 5 June, a row with its own sum and no date is
+ * undated spending. Headers, totals and subheadings are left out.
  */
 function rowsOfGroup(layout: TableLayout, from: number, to: number): ScheduleRow[] {
   const rows: ScheduleRow[] = []
@@ -148,6 +148,7 @@ function rowsOfGroup(layout: TableLayout, from: number, to: number): ScheduleRow
     else if (
       time?.day &&
       isTimeAfterTask(columns) &&
+      cellsFor('amount').some(({ text }) => /\d/u.test(text)) &&
       cellsFor('task').some(({ cell }) => cell?.row === index)
     )
       time = monthRowTime ?? NO_TIME

@@ -6,7 +6,7 @@ import { isAction, namesWork } from '../items/workWords.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { isDetailLine } from '../phrases/details.ts'
 import { frequencyIn } from '../phrases/recurrence.ts'
-import { hasPeriod, namesOnlyMoney } from '../sums/stated.ts'
+import { hasPeriod, limitsAllSpending, namesOnlyMoney } from '../sums/stated.ts'
 import { type Line, UNFINISHED } from '../text/lines.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { moneyIn } from '../values/proseSums.ts'
@@ -25,14 +25,14 @@ const ADDRESSES_READER =
   /\b(?:I|[Yy]our?|me|[Pp]lease|[Tt]hanks?|[Tt]his plan)\b|[!！]$|本(?:计划|方案)|[请迎](?:大家|各)/u
 
 const endsInRole = (text: string): boolean =>
-  ROLES_ONLY.test(text.split(' ').at(-1) ?? '') && /(?:r|ry|nt|on|ve|ee)$/u.test(text) && !namesWork(text)
+  ROLES_ONLY.test(text.split(' ').at(-1) ?? '') && /(?:r|ry|nt|on|ve)$/u.test(text) && !namesWork(text)
 
-function isSigned(text: string, below: string): boolean {
+function isSigned(above: string, text: string, below: string): boolean {
   const [name, role] = NAME.exec(text) ?? []
   if (name === undefined || namesWork(text)) return VALEDICTION.test(text)
   return role
     ? endsInRole(role)
-    : isIssuer(text) ||
+    : (isIssuer(text) && shapeOfLine(above) !== 'label') ||
         (NAME.exec(below)?.[1] === undefined && NAME.test(below) && endsInRole(below) && / /u.test(text))
 }
 
@@ -48,18 +48,21 @@ export function signatureStart(lines: readonly Line[]): number {
       ['list', 'sentence', 'money', 'monthLine'].includes(shapeOfLine(text))
     )
       break
-    if (isSigned(text, below)) start = index
+    if (isSigned(above, text, below)) start = index
   }
   return start
 }
 
 /** 全年控制在6万元以内, Total budget: £900. */
 function isAboutAllMoney(text: string): boolean {
-  const before = toSimplified(
-    text.slice(0, moneyIn(text)[0]?.start ?? Math.max(0, text.search(/[\d.]+[万萬]/u))),
-  )
+  const [sum] = moneyIn(text)
+  const before = toSimplified(text.slice(0, sum?.start ?? Math.max(0, text.search(/[\d.]+[万萬]/u))))
+  if (sum && !isFieldLine(text) && limitsAllSpending(before.trim(), sum.amount)) return true
   return hasPeriod(before) ? namesOnlyMoney(`${before}经费`) : !isFieldLine(text) && namesOnlyMoney(before)
 }
+
+const lacksEnd = (entries: readonly Line[]): boolean =>
+  /[。；]$/u.test(entries.at(-2)?.text ?? '') && !/。$/u.test(entries.at(-1)?.text ?? '')
 
 /** Whether a line at the end of a section is unlike the entries above it. */
 function isUnlike({ text, isListed }: Line, entries: readonly Line[], isAboveSignature: boolean): boolean {
@@ -77,9 +80,11 @@ function isUnlike({ text, isListed }: Line, entries: readonly Line[], isAboveSig
     return false
   // A line that she adds to a list that was there before needs no marker and may have any shape.
   if (entries.length < 2 || entries.some(({ kind }) => kind) || (isListed && !isAboveSignature)) return false
+  // 给退休职工送年货。: a single Chinese clause has the shape of a task. And a line may complete the entry above.
+  if (/^[^，]+。$/u.test(text) || lacksEnd(entries)) return false
   const isMarked = ({ text: one }: Line): boolean => ['list', 'monthLine'].includes(shapeOfLine(one))
   return (
-    entries.filter((one) => isSentence(one.text)).length <= entries.length / 4 ||
+    entries.filter((one) => /[。；;.!！]$/u.test(one.text)).length <= entries.length / 4 ||
     (entries.length > 2 && entries.every(isMarked))
   )
 }

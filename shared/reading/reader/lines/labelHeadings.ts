@@ -55,12 +55,22 @@ const MAX_LABEL_SHARE = 0.5
 const MAX_TASKS = 40
 
 /** A label and its neighbours. `tasks` are the lines since the first month above it, if no heading came between. */
-type Place = { text: string; above: string; below: string; isSetOff: boolean; tasks: string[] | null }
+type Place = {
+  text: string
+  above: string
+  below: string
+  isSetOff: boolean
+  isNearEnd: boolean
+  tasks: string[] | null
+}
 
 const isMonth = (shape: LineShape): boolean => shape === 'month' || shape === 'monthLine'
 
 /** Whether a label heads the lines below it, and is no entry of the list above it. */
-function headsLines({ text, above, below, isSetOff, tasks }: Place, hasLaterMonth: boolean): boolean {
+function headsLines(
+  { text, above, below, isSetOff, isNearEnd, tasks }: Place,
+  hasLaterMonth: boolean,
+): boolean {
   const [before, after] = [shapeOfLine(above), shapeOfLine(below)]
   const isNamed = namesSection(text)
   if (tasks === null) {
@@ -84,7 +94,9 @@ function headsLines({ text, above, below, isSetOff, tasks }: Place, hasLaterMont
     (hasBody || hasSum || (!hasPlainTasks && after !== 'label'))
   )
     return true
-  return hasBody && (isSetOff || (isSentence(below) && !isSentence(above) && !shapes.has('sentence')))
+  // Among tasks of a few words, the last one may stand above a closing sentence.
+  const mayBeTask = isNearEnd && !hasSum && shapes.has('label')
+  return hasBody && (isSetOff || (isSentence(below) && !shapes.has('sentence') && !mayBeTask))
 }
 
 const startsList = ({ text, kind }: Line): boolean =>
@@ -129,6 +141,7 @@ function plainHeadings(lines: readonly Line[], { titleIndex, isHeading, hasOutli
       text !== whole ||
       /^[A-Z][^a-z]{4,}$/u.test(text) ||
       (isAfterSchedule && /\n\s*\n/u.test(line?.lead ?? ''))
+    const isNearEnd = (texts[index + 2] ?? UNFINISHED).endsWith(UNFINISHED)
     // Right below a heading stands its first entry, and below the title its author.
     const isFirst =
       index === titleIndex + 1
@@ -138,7 +151,7 @@ function plainHeadings(lines: readonly Line[], { titleIndex, isHeading, hasOutli
       isCandidate &&
       !isFirst &&
       headsLines(
-        { text, above: index === titleIndex + 1 ? '' : above, below, isSetOff, tasks },
+        { text, above: index === titleIndex + 1 ? '' : above, below, isSetOff, isNearEnd, tasks },
         index < lastMonth,
       )
     ) {

@@ -17,6 +17,8 @@ import { festivalMonth, leadingFestivalMonths } from '../phrases/festivals.ts'
 import { figuresIn } from '../values/figures.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../text/toSimplified.ts'
+import { isOpenAnswer } from '../values/open.ts'
+import { isAllYear } from '../values/time.ts'
 import { whenOf } from '../phrases/when.ts'
 
 /** (二)每季度末召开一次例会, 一、新建工会20家: a task or goal numbered like a heading. A stage is a heading. */
@@ -118,6 +120,14 @@ export const REMARKS: readonly Rule<string>[] = [
   },
   patternRule('season or term', '第二学期', withFlags('i', pattern`^${[SEASONS, TERMS]}\s?[:：]?$`)),
 ]
+
+const SEASON_LABEL = withFlags('i', pattern`^${SEASONS}$`)
+
+/** Summer: …, 全年：…: the line has a time of its own, so it is no task of the month above it. */
+export function hasMonthlessLabel(text: string): boolean {
+  const label = /^[^:：]{2,20}(?=[:：]\s*\S)/u.exec(text)?.[0]
+  return label !== undefined && (SEASON_LABEL.test(label) || isAllYear(label) || isOpenAnswer(label))
+}
 
 export const isRemark = (text: string, hasOwners: boolean): boolean =>
   matchesAny(REMARKS, text) || (hasOwners && text.length <= 60 && ROLES_ONLY.test(text))

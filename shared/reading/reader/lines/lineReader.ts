@@ -28,6 +28,7 @@ import {
   dateLabel,
   DAY_RANGE,
   datedItems,
+  hasMonthlessLabel,
   hasOwnerColumn,
   isBeforePlan,
   isContestRule,
@@ -435,7 +436,8 @@ export class LineReader {
       this.blocks.push(...dated)
       return dated.length > 0
     }
-    if (number === null && continuesTask(this.lines, index, this.numberOf)) this.month.continueTask(line)
+    if (hasMonthlessLabel(text)) this.month.endWithTask(line, '')
+    else if (number === null && continuesTask(this.lines, index, this.numberOf)) this.month.continueTask(line)
     else this.month.add(line, number)
     return true
   }

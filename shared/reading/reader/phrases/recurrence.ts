@@ -44,7 +44,7 @@ const BARE = pattern`${STARTS_INTERVAL}(?:半年|
  * at once (办好学期一次的大会), or end the clause (坚持周检查一次).
  */
 const LONE_UNIT = pattern`${STARTS_INTERVAL}${[
-  pattern`(?<!\p{Script=Han})${UNIT}|季度|${UNIT}(?=${TIMES})(?<!季)`,
+  pattern`(?:(?<!\p{Script=Han})|(?<=坚持|做到))${UNIT}|季度|${UNIT}(?=${TIMES})(?<!季)`,
   pattern`[周月](?=${ONCE}(?!\p{Script=Han}))`,
 ]}`
 /** Only the words after a bare interval make it a frequency: 两周一次, 一月组织一次, 一季一评, 月例会. */

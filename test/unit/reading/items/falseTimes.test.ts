@@ -22,6 +22,7 @@ test('consecutive days under a time header are dates', async () =>
 test.each([
   ['冬季组织一次长跑。', [' 冬季组织一次长跑']],
   ['安全月举办一次演练。', []],
+  ['坚持月召开一次例会。', [' month 坚持月召开一次例会']],
   ['坚持周检查一次。', [' week 坚持周检查一次']],
   ['开好学期一次的座谈会。', [' half-year 开好学期一次的座谈会']],
 ])('the end of a word is no interval: %s', (line, items) =>
