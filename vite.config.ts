@@ -62,8 +62,8 @@ export default defineConfig({
     target: Object.entries(TARGETS).map(([browser, version]) => browser + version),
     // A chunk's own stylesheet is not requested again after a failed load, so there is only one.
     cssCodeSplit: false,
-    // The largest chunk is the editor.
-    chunkSizeWarningLimit: 900,
+    // The largest chunk is the reader, which loads after the editor.
+    chunkSizeWarningLimit: 950,
     rolldownOptions: {
       checks: { pluginTimings: false },
       output: { codeSplitting: { groups: chunkGroups() } },

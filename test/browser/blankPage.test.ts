@@ -1,6 +1,7 @@
 /** A whole plan is typed on a blank page, with one Enter after each line, while a colleague types in it. */
 import mammoth from 'mammoth'
 import { expect, test } from 'vitest'
+import { typedNumber } from '#shared/plan/numbering.ts'
 import { TypedPlan } from '#shared/wire/routes/typedPlan.ts'
 import { TYPED_PLANS } from '../fixtures/typedPlans.ts'
 import { PHONE } from '../harness/device.ts'
@@ -18,7 +19,12 @@ const DEVICES = {
   en: { screen: { locale: 'en-GB' }, title: 'Work plan 2027', remark: ' It speaks for them.' },
 }
 
-const withoutSpaces = (text: string) => text.replace(/\s/gu, '')
+/** Word numbers its own lists, and mammoth drops those numbers. */
+const wordsOf = (lines: string[]) =>
+  lines
+    .map((line) => line.slice(typedNumber(line)?.text.length))
+    .join('')
+    .replace(/\s/gu, '')
 
 test.each(TYPED_PLANS)(
   '[T11] a plan that is typed in $language needs no correction, and its Word file has every line',
@@ -51,6 +57,7 @@ test.each(TYPED_PLANS)(
 
     const word = await chair.request('GET', `/plans/${id}/export/docx`)
     const { value } = await mammoth.extractRawText({ buffer: Buffer.from(await word.arrayBuffer()) })
-    expect(withoutSpaces(value)).toContain(withoutSpaces(lines.with(2, sentence + remark).join('')))
+    expect(value).toContain(lines[0])
+    expect(wordsOf(value.split('\n'))).toContain(wordsOf(lines.with(2, sentence + remark).slice(1)))
   },
 )

@@ -72,6 +72,7 @@ export const ITEMS: readonly Item[] = [
         'schedules',
         'sums',
       ].map((name) => `property/${name}`),
+      'unit/editor/typedLines',
     ],
     scenarios: 0,
     weight: 2,

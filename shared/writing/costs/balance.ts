@@ -12,11 +12,10 @@ import {
 } from '#shared/reading/reader/sums/balance.ts'
 import { BALANCE_LABELS } from '#shared/reading/reader/sums/balanceLabels.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
-import { endOf } from '../addEntry.ts'
 import type { Step } from '../change.ts'
 import { deleteBlock } from '../deleteEntry.ts'
 import { type ReadText, WorkingCopy } from '../workingCopy.ts'
-import { budgetRange, removeEmptySection } from './budgetSection.ts'
+import { budgetRange, endOfBudget, removeEmptySection } from './budgetSection.ts'
 import { colonFor, fillsLine, replacing, titleOf } from './costWords.ts'
 import { isTotalOfLines, type PlacedSum, sumsIn, sumsOfBlock } from './sums.ts'
 
@@ -65,7 +64,7 @@ function placeFor(copy: WorkingCopy, kind: BalanceKind): number {
   const [from, to] = budgetRange(copy)
   const section = copy.blocks.slice(from, to)
   const sumsOf = ({ id }: Block): PlacedSum[] => sumsOfBlock(copy.first, id)
-  const end = Math.max(from, endOf(copy.blocks, to))
+  const end = endOfBudget(copy)
   if (kind === 'rest') return end
   const isPlain = section.every((block) => block.kind === 'paragraph' && !sumsOf(block).some(isTotalOfLines))
   const next = section.findIndex((block) => {

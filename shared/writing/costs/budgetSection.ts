@@ -5,6 +5,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import { sectionKind } from '#shared/reading/reader/front/sections.ts'
 import { isTotalRow } from '#shared/reading/reader/items/tables.ts'
+import { endsSchedule } from '#shared/reading/reader/lines/scheduleEnds.ts'
 import { sumsOf } from '#shared/reading/reader/sums/add.ts'
 import { shapeOf } from '#shared/reading/reader/sums/found.ts'
 import { parseMoney } from '#shared/reading/reader/values/money.ts'
@@ -43,6 +44,15 @@ export function budgetRange({ blocks }: WorkingCopy): readonly [from: number, to
   const headings = blocks.filter(headsBudget)
   const heading = headings.find(({ level }) => level === 1) ?? headings[0]
   return heading ? sectionAround(blocks, blocks.indexOf(heading)) : [0, 0]
+}
+
+/** Where a new line ends the budget section. Unless a program adds it, that is above the plan's closing remarks. */
+export function endOfBudget(copy: WorkingCopy): number {
+  const [from, to] = budgetRange(copy)
+  const section = copy.blocks.slice(from, endOf(copy.blocks, to))
+  const isRemark = ({ kind, text }: Block): boolean =>
+    kind === 'paragraph' && /^\D+[。.]$/u.test(text) && endsSchedule(text)
+  return from + 1 + section.findLastIndex((block) => copy.first.isForProgram || !isRemark(block))
 }
 
 const NAMES_AMOUNT = /金[额額]|[经經][费費]|[预預]算|amount|cost/iu
@@ -104,7 +114,7 @@ export function addToBudgetSection(
   const paragraphs = blocks.slice(from, to).filter(({ kind }) => kind === 'paragraph')
   const total =
     paragraphs.findLast((one) => totals.has(one.id)) ?? paragraphs.find((one) => one.id === rest?.block)
-  const before = place === 'start' ? blocks[from] : (total ?? blocks[Math.max(from, endOf(blocks, to))])
+  const before = place === 'start' ? blocks[from] : (total ?? blocks[endOfBudget(copy)])
   const line: Block = { id, kind: 'paragraph', text, lead: null, tail: null }
   copy.apply({ type: 'insert', blocks: [line], before: before?.id ?? null })
 }

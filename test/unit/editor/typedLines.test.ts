@@ -86,6 +86,14 @@ test.each([
     '1月¶拔河；¶跳绳；¶给退休职工送年货，写春联。',
     '1月¶monthlyItem1 拔河；¶monthlyItem1 跳绳；¶monthlyItem1 给退休职工送年货，写春联。',
   ],
+  [
+    'Choir plan 2027¶Part A: Music¶We sing folk songs.¶Part B: Trips¶We go by bus.',
+    'heading0 Choir plan 2027¶heading1 Part A: Music¶paragraph We sing folk songs.¶heading1 Part B: Trips¶paragraph We go by bus.',
+  ],
+  [
+    '3月：植树¶经费（单位：元）¶树苗 900',
+    '3月：¶monthlyItem3 植树¶heading1 经费（单位：元）¶paragraph 树苗 900',
+  ],
   ['3月：植树；看望病号。', '3月：¶monthlyItem3 植树；¶monthlyItem3 看望病号。'],
   ['3月¶1、植树¶负责人：王芳¶2、棋赛', '3月¶monthlyItem3 1、植树\n负责人：王芳¶monthlyItem3 2、棋赛'],
 ])('[T11] %s is read alike when typed and when imported', (source, expected) => {

@@ -202,3 +202,24 @@ describe.each<[string, ReadText, Edit, Edit, number[]]>([
     expect([figuresOf(current), decisionsOf(read(current))]).toEqual([figures, []])
   })
 })
+
+test('the lines go above a closing remark, and give no rest until each sum is decided', () => {
+  const source =
+    '2027年工作计划\n一、每月安排\n3月：植树（经费：500元）\n二、经费预算\n全年总预算4000元。\n饮水：80元/5桶/周\n以上安排以通知为准。'
+  const open = after(annexed(source), cost('报刊', '600'))
+  expect(sectionOf(open).slice(2)).toEqual([
+    '各项任务经费（见附件）：500元',
+    '报刊：600元',
+    '以上安排以通知为准。',
+  ])
+  const answers = (open.plan.budget?.leftOut ?? []).map((sum): Operation => ({
+    type: 'sum',
+    sum,
+    as: 'cost',
+    total: '900',
+  }))
+  expect(sectionOf(written(open, ...answers)).slice(-2)).toEqual([
+    '尚未安排的经费：2000元',
+    '以上安排以通知为准。',
+  ])
+})

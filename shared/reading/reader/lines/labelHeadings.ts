@@ -11,6 +11,7 @@ import { sumsIn } from '../values/proseSums.ts'
 import { signatureStart } from './closingLines.ts'
 import { hasOwnerColumn, isRemark } from './lineKinds.ts'
 import { isLabel, isSentence, type LineShape, namesSection, shapeOfLine } from './lineShapes.ts'
+import { standardHeadingLength } from './outline.ts'
 import { endsSchedule } from './scheduleEnds.ts'
 import { SALUTATION_OR_FIELD } from './unnumberedHeadings.ts'
 
@@ -48,7 +49,7 @@ function numberedHeadings(texts: readonly string[]): number[] {
 }
 
 /** A. Staffing, Part 1: Aims. */
-const ENUMERATOR = /^(?:[A-H][.)]|[A-Z][a-z]{3,8} \d[:.]?(?: [-–—])?) (?=[A-Z])/u
+const ENUMERATOR = /^(?:[A-H][.)]|[A-Z][a-z]{3,8} (?:\d[:.]?(?: [-–—])?|[A-H](?:[:.]| [-–—]))) (?=[A-Z])/u
 /** A text with a greater share of labels is a table that was copied cell by cell. */
 const MAX_LABEL_SHARE = 0.5
 /** A label is compared with this many tasks above it, which keeps reading linear. */
@@ -106,15 +107,29 @@ const startsList = ({ text, kind }: Line): boolean =>
 /** False for a salutation, a field, a signature, and an entry that was typed after a supplied number or dash. */
 function mayBeHeading(label: string, [line, below]: readonly Line[], isInMonth: boolean): boolean {
   if (!line || !below || line.kind || line.isSideCell || routineHeadingOf(label) !== null) return false
-  if (endsSchedule(below.text) && !isSentence(below.text) && sumsIn(below.text).length === 0) return false
+  if (
+    endsSchedule(below.text) &&
+    !isSentence(below.text) &&
+    standardHeadingLength(below.text) === 0 &&
+    sumsIn(below.text).length === 0
+  )
+    return false
   if (namesSection(label)) return true
+  // This year we intend to: a sentence that its list completes.
+  if (/^(?:\S+ ){4,}\S+:$/u.test(label)) return false
   if (SALUTATION_OR_FIELD.test(label) || isIssuer(label) || endsSchedule(label)) return false
   return !line.isListed || namesOnlyMoney(label) || (!isInMonth && startsList(below))
 }
 
+/** 费用（单位：元） is a label, despite its note. */
+function withoutUnit({ text }: Line): string {
+  const name = text.replace(/ ?[（(][^()（）]{1,12}[)）]$/u, '')
+  return name !== text && namesOnlyMoney(name) ? name : text
+}
+
 /** Labels without a number. In a text that numbers or styles its sections, only those after its last month count. */
 function plainHeadings(lines: readonly Line[], { titleIndex, isHeading, hasOutline }: Outline): number[] {
-  const texts = lines.slice(0, signatureStart(lines)).map(({ text }) => text)
+  const texts = lines.slice(0, signatureStart(lines)).map(withoutUnit)
   const shapes = texts.map((text) => shapeOfLine(text.replace(ENUMERATOR, '')))
   const lastMonth = shapes.findLastIndex(
     (shape, at) => isMonth(shape) && at < texts.length - Number(shape === 'month'),

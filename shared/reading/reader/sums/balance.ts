@@ -30,6 +30,8 @@ const signOf = ({ title }: Sum): number => (balanceLabelOf(title) === 'over' ? -
 
 export const signedValue = (line: Sum): number => signOf(line) * line.amount.value
 
+const MAY_BE_SPENT: ReadonlySet<string> = new Set(['partial', 'rate', 'unclear'])
+
 /** What the lines should say. Null while the costs may repeat the tasks. Sums in other currencies are in neither line. */
 export function balanceOf(plan: Plan): Balance | null {
   const tasks = budgetedEntries(plan)
@@ -47,9 +49,12 @@ export function balanceOf(plan: Plan): Balance | null {
     sum(amounts.filter((one) => currencyKey(one.unit) === currencyKey(unit)).map(ceilingOf))
   const exactly = (value: number): Amount => ({ comparator: '=', value, valueMax: null, unit })
   const listsTasks = combination === 'added' && (stated ?? plan.costs) !== undefined
+  const rest = stated && sum([ceilingOf(stated), -added(counted)])
+  // An undecided sum may be spending, so only an excess is certain.
+  const isOpen = plan.budget?.leftOut.some(({ isDecided, reason }) => !isDecided && MAY_BE_SPENT.has(reason))
   return {
     tasks: listsTasks ? exactly(added(tasks)) : null,
-    rest: stated ? exactly(sum([ceilingOf(stated), -added(counted)])) : null,
+    rest: rest === undefined || (isOpen && rest >= 0) ? null : exactly(rest),
   }
 }
 
