@@ -19,12 +19,12 @@ const DEVICES = {
   en: { screen: { locale: 'en-GB' }, title: 'Work plan 2027', remark: ' It speaks for them.' },
 }
 
-/** Word numbers its own lists, and mammoth drops those numbers. */
+/** Word numbers its own lists, and mammoth drops those numbers and bullets. */
 const wordsOf = (lines: string[]) =>
   lines
     .map((line) => line.slice(typedNumber(line)?.text.length))
     .join('')
-    .replace(/\s/gu, '')
+    .replace(/[\s-]/gu, '')
 
 test.each(TYPED_PLANS)(
   '[T11] a plan that is typed in $language needs no correction, and its Word file has every line',
@@ -45,7 +45,7 @@ test.each(TYPED_PLANS)(
     await author.goOffline()
     await author.type(...lines.slice(11), '')
     await author.goOnline()
-    expect(await author.convergedWith(colleague)).toContain(sentence + remark)
+    await expect.poll(() => colleague.editor.listing()).toBe(await author.editor.listing())
 
     const { plan } = TypedPlan.parse(await (await chair.request('GET', `/plans/${id}/plan`)).json())
     expect(plan.title).toBe(lines[0])
