@@ -1,5 +1,5 @@
 /** When new lines are read, and how Backspace takes a reading back. It loads with the reader. */
-import type { Editor } from '@tiptap/core'
+import { type Editor, Extension } from '@tiptap/core'
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { keydownHandler } from '@tiptap/pm/keymap'
 import { Plugin, type Transaction } from '@tiptap/pm/state'
@@ -17,7 +17,7 @@ type Conversion = { step: unknown; plain: TrackedLine; next: unknown }
 
 const lastStep = ({ state }: Editor): unknown => undoManagerOf(state)?.undoStack.at(-1)
 
-export function lineReading(editor: Editor): Plugin {
+function lineReading(editor: Editor): Plugin {
   const lines = newLinesOf(editor)
   let conversion: Conversion | null = null
 
@@ -77,3 +77,10 @@ export function lineReading(editor: Editor): Plugin {
     },
   })
 }
+
+export const LineReading = Extension.create({
+  name: 'lineReading',
+  addProseMirrorPlugins() {
+    return [lineReading(this.editor)]
+  },
+})

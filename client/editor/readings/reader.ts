@@ -10,7 +10,6 @@ import { makeReader } from '#shared/reading/reader/read.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'
 import { lastReading } from '../../sync/merge/lastReading.ts'
-import { lineReading } from '../input/lineReading.ts'
 import { bindingOf } from '../yjs/binding.ts'
 import { undoRepairKey } from '../yjs/safeUndo.ts'
 import { repairTails } from '../yjs/undoTails.ts'
@@ -76,7 +75,6 @@ export const Reader = Extension.create({
         props: { handleDOMEvents: readingEvents },
       }),
       new Plugin({ key: undoRepairKey, repair: repairTails }),
-      lineReading(this.editor),
     ]
   },
 })

@@ -7,6 +7,7 @@ import { draftRedline } from '../../editor/draftRedline.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { Outline } from '../../editor/navigation/Outline.tsx'
 import { PlanPaste } from '../../editor/paste/planPaste.ts'
+import { LineReading } from '../../editor/input/lineReading.ts'
 import { Reader } from '../../editor/readings/reader.ts'
 import { PlanEditor } from '../../editor/PlanEditor.tsx'
 import { UndoButtons } from '../../editor/toolbar/UndoButtons.tsx'
@@ -56,6 +57,7 @@ function CopyEditor({
   const extensions = useMemo(
     () => [
       Reader,
+      LineReading,
       CopyAsShown,
       MoveBlock,
       draftRedline(leavesOf(copy.base).map(({ text }) => text)),

@@ -15,6 +15,7 @@ import { ConflictMarkers } from '../../editor/conflictMarkers.ts'
 import { DraftNotes, useDraftNotes } from '../../editor/draftNotes.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
+import { LineReading } from '../../editor/input/lineReading.ts'
 import { Reader } from '../../editor/readings/reader.ts'
 import { SlashMenu } from '../../editor/slash/slashMenu.ts'
 import { type TableTarget, tableTarget } from '../../features/check/tableTarget.ts'
@@ -145,6 +146,7 @@ export function usePlanScreen(
   const extensions = useMemo(
     () => [
       Reader,
+      LineReading,
       CopyAsShown,
       MoveBlock,
       SlashMenu,

@@ -35,6 +35,8 @@ function withOneYearPerMask(findings: readonly Finding[]): Finding[] {
   })
 }
 
+const isAboutMonth = ({ kind }: Finding): boolean => kind === 'month-differs' || kind === 'festival-month'
+
 /** Leaves out the findings that the task table asks about. */
 export function placesToCheck(
   text: ReadPlan,
@@ -51,7 +53,6 @@ export function placesToCheck(
       reason === 'overall' && !isDecided ? block : [],
     ),
   )
-  const isAboutMonth = ({ kind }: Finding): boolean => kind === 'month-differs' || kind === 'festival-month'
   const isMonthKept = (finding: Finding): boolean =>
     isAboutMonth(finding) &&
     text.plan.monthly.some(

@@ -20,6 +20,17 @@ export function endsList({ read, heading, words, isClosing }: ReadPart, above?: 
 const markerOf = ({ kind, number, text }: NewBlock): string =>
   kind === 'heading' ? '' : number || listMarker(text)
 
+const hasBodyText = (section: readonly ReadPart[]): boolean =>
+  section
+    .flatMap(({ marker, words, line }, index) => {
+      const number = paragraphNumber(marker + words)
+      return number ? { index, line, key: listKey(number), value: number.value } : []
+    })
+    .some(({ index, line, key, value }, at, numbered) => {
+      const last = numbered[at - 1]
+      return line && last?.key === key && last.value === value - 1 && last.index < index - 1
+    })
+
 /**
  * 1.加强学习 / a paragraph / 2.开展活动: she typed the number that the paragraph was given, so in this section the
  * lines without a number of their own are text below the entries. Returns the parts of such sections.
@@ -30,16 +41,6 @@ function amongBodyText(parts: readonly ReadPart[]): Set<ReadPart> {
     sections.at(-1)?.push(part)
     if (part.read.some(({ kind, monthHeading }) => kind === 'heading' || monthHeading)) sections.push([])
   }
-  const hasBodyText = (section: readonly ReadPart[]): boolean =>
-    section
-      .flatMap(({ marker, words, line }, index) => {
-        const number = paragraphNumber(marker + words)
-        return number ? { index, line, key: listKey(number), value: number.value } : []
-      })
-      .some(({ index, line, key, value }, at, numbered) => {
-        const last = numbered[at - 1]
-        return line && last?.key === key && last.value === value - 1 && last.index < index - 1
-      })
   return new Set(sections.filter(hasBodyText).flat())
 }
 

@@ -46,12 +46,13 @@ export function budgetRange({ blocks }: WorkingCopy): readonly [from: number, to
   return heading ? sectionAround(blocks, blocks.indexOf(heading)) : [0, 0]
 }
 
+const isRemark = ({ kind, text }: Block): boolean =>
+  kind === 'paragraph' && /^\D+[。.]$/u.test(text) && endsSchedule(text)
+
 /** Where a new line ends the budget section. Unless a program adds it, that is above the plan's closing remarks. */
 export function endOfBudget(copy: WorkingCopy): number {
   const [from, to] = budgetRange(copy)
   const section = copy.blocks.slice(from, endOf(copy.blocks, to))
-  const isRemark = ({ kind, text }: Block): boolean =>
-    kind === 'paragraph' && /^\D+[。.]$/u.test(text) && endsSchedule(text)
   return from + 1 + section.findLastIndex((block) => copy.first.isForProgram || !isRemark(block))
 }
 

@@ -11,7 +11,7 @@ import { readSource } from '#shared/reading/reader/source.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { testId } from '../ids.ts'
-import { MoveBlock, Reader, extensionsOf, typedPlanOf } from './clientModules.ts'
+import { LineReading, MoveBlock, Reader, extensionsOf, typedPlanOf } from './clientModules.ts'
 
 const NEED_DOM = ['collaborationCaret', 'layOutInChunks', 'leaveByTab', 'lineStart', 'virtualKeyboard']
 /** Their plugins start work when the view opens, as those of Yjs do. */
@@ -42,6 +42,7 @@ export class HeadlessEditor {
       ...extensionsOf({ doc } as PlanSession, '', null, isWordsOnly),
       SafeUndo,
       Reader,
+      LineReading,
       MoveBlock,
     ]
     const editor = new Editor({

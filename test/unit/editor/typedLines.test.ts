@@ -94,6 +94,7 @@ test.each([
     '3月：植树¶经费（单位：元）¶树苗 900',
     '3月：¶monthlyItem3 植树¶heading1 经费（单位：元）¶paragraph 树苗 900',
   ],
+  ['May¶Fair¶Thank the helpers', 'May¶monthlyItem5 Fair¶monthlyItem5 Thank the helpers'],
   ['3月：植树；看望病号。', '3月：¶monthlyItem3 植树；¶monthlyItem3 看望病号。'],
   ['3月¶1、植树¶负责人：王芳¶2、棋赛', '3月¶monthlyItem3 1、植树\n负责人：王芳¶monthlyItem3 2、棋赛'],
 ])('[T11] %s is read alike when typed and when imported', (source, expected) => {

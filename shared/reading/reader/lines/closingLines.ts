@@ -22,7 +22,7 @@ const NAME =
 const VALEDICTION = /^[A-Z][a-z]+(?: [a-z]+){0,4},$/u
 /** Tasks are impersonal. A line that speaks to its readers, or about the plan itself, is none. */
 const ADDRESSES_READER =
-  /\b(?:I|[Yy]our?|me|[Pp]lease|[Tt]hanks?|[Tt]his plan)\b|[!！]$|本(?:计划|方案)|[请迎](?:大家|各)/u
+  /\b(?:I|(?<!-)[Yy]ou|me|[Pp]lease|[Tt]hanks|[Tt]his plan)\b|[!！]$|本(?:计划|方案)|[请迎](?:大家|各)/u
 
 const endsInRole = (text: string): boolean =>
   ROLES_ONLY.test(text.split(' ').at(-1) ?? '') && /(?:r|ry|nt|on|ve)$/u.test(text) && !namesWork(text)
@@ -62,13 +62,16 @@ function isAboutAllMoney(text: string): boolean {
 }
 
 const lacksEnd = (entries: readonly Line[]): boolean =>
-  /[。；]$/u.test(entries.at(-2)?.text ?? '') && !/。$/u.test(entries.at(-1)?.text ?? '')
+  /[。；]$/u.test(entries.at(-2)?.text ?? '') && !entries.at(-1)?.text.endsWith('。')
+
+const addresses = (one: string): boolean => ADDRESSES_READER.test(toSimplified(one))
+
+const isMarked = ({ text: one }: Line): boolean => ['list', 'monthLine'].includes(shapeOfLine(one))
 
 /** Whether a line at the end of a section is unlike the entries above it. */
 function isUnlike({ text, isListed }: Line, entries: readonly Line[], isAboveSignature: boolean): boolean {
   if (isListLine(text) || isDetailLine(text) || shapeOfLine(text) === 'monthLine') return false
   if (isAboutAllMoney(text)) return true
-  const addresses = (one: string): boolean => ADDRESSES_READER.test(toSimplified(one))
   if (addresses(text) && !entries.some((one) => addresses(one.text))) return true
   if (
     !isSentence(text) ||
@@ -82,7 +85,6 @@ function isUnlike({ text, isListed }: Line, entries: readonly Line[], isAboveSig
   if (entries.length < 2 || entries.some(({ kind }) => kind) || (isListed && !isAboveSignature)) return false
   // 给退休职工送年货。: a single Chinese clause has the shape of a task. And a line may complete the entry above.
   if (/^[^，]+。$/u.test(text) || lacksEnd(entries)) return false
-  const isMarked = ({ text: one }: Line): boolean => ['list', 'monthLine'].includes(shapeOfLine(one))
   return (
     entries.filter((one) => /[。；;.!！]$/u.test(one.text)).length <= entries.length / 4 ||
     (entries.length > 2 && entries.every(isMarked))
