@@ -13,7 +13,7 @@ const DEVICES = {
   'zh-Hans': { screen: { locale: 'zh-CN' }, title: '2027年工会工作计划', remark: '多听意见，多办实事。' },
   'zh-Hant': {
     screen: { ...PHONE, locale: 'zh-TW' },
-    title: '2027年工會工作計劃',
+    title: '2027年工會工作計畫',
     remark: '多聽意見，凝聚人心。',
   },
   en: { screen: { locale: 'en-GB' }, title: 'Work plan 2027', remark: ' It speaks for them.' },
