@@ -1,6 +1,6 @@
 /** What can be done to a plan's goals, items and costs. Every reference is to the text as the caller read it. */
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { Part } from '#shared/plan/plan.ts'
+import type { Part, Sum } from '#shared/plan/plan.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import type { Span } from '#shared/reading/reader/text/clauses.ts'
 import type { Changes } from './fields/rewrite.ts'
@@ -91,6 +91,12 @@ export type DecideSum = {
   total?: string
 }
 
+/** Says what a figure is that the reader took for no sum (table/moneyOffers.ts). To count, it gains its currency or a label. */
+export type DecideFigure = { type: 'figure'; sum: Sum; as: 'cost' | 'stated' | 'leftOut' } & Pick<
+  DecideSum,
+  'total'
+>
+
 /** Answers whether the costs include the budgets of the goals and items. */
 export type IncludeEntries = { type: 'costsInclude'; entries: boolean }
 
@@ -106,6 +112,7 @@ export type Operation =
   | Reorder
   | ChangeKind
   | DecideSum
+  | DecideFigure
   | IncludeEntries
   | SetBudget
 

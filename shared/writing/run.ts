@@ -7,7 +7,7 @@ import { changeKindWithSum, countAgain, leaveSumsOut, makeCost, makeEntry } from
 import { changeCost, deleteCost } from './costs/formerEntry.ts'
 import { setBudget } from './costs/setBudget.ts'
 import { costAt, type PlacedSum, sumsOfBlock } from './costs/sums.ts'
-import { countAs } from './costs/typedSum.ts'
+import { countAs, countFigure } from './costs/typedSum.ts'
 import { deleteEntry, deleteProse, dropEntry } from './deleteEntry.ts'
 import { type Entry, entryIn, entryOfSource } from './fields/entry.ts'
 import type { ChangeKind, CostRef, DecideSum, EntryRef, Operation, Refusal, SetFields } from './operations.ts'
@@ -18,7 +18,13 @@ import type { WorkingCopy } from './workingCopy.ts'
 type OnRow = Extract<Operation, { entry: object }>
 
 /** The operations whose result is a verdict or a mark. */
-const BEYOND_WORDS: ReadonlySet<Operation['type']> = new Set(['drop', 'kind', 'sum', 'costsInclude'])
+const BEYOND_WORDS: ReadonlySet<Operation['type']> = new Set([
+  'drop',
+  'kind',
+  'sum',
+  'figure',
+  'costsInclude',
+])
 
 /** Whether another operation gives an entry the same one value, so that a cell or words which both share may be replaced. */
 function isAlsoSet(
@@ -150,6 +156,9 @@ export function run(copy: WorkingCopy, operation: Operation, all: readonly Opera
       return toKind(copy, operation)
     case 'sum':
       return decide(copy, operation)
+    case 'figure':
+      // Leaving it out is only a verdict, which `write` adds.
+      return operation.as === 'leftOut' ? null : countFigure(copy, operation)
     case 'budget':
       return setBudget(copy, operation.words)
     case 'costsInclude':

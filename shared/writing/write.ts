@@ -1,7 +1,7 @@
 /** The writer's entry: a text and a list of operations in, a change out. It is pure, so new ids are passed in. */
 import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { COSTS_INCLUDE_ENTRIES, type Verdicts } from '#shared/plan/verdicts.ts'
+import { COSTS_INCLUDE_ENTRIES, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
 import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { applyChange, type Change, type Text } from './change.ts'
@@ -107,6 +107,8 @@ function changeOf(
     if (isWritten) Object.assign(answers, renameVerdicts(copy, operation))
     if (isWritten && operation.type === 'costsInclude')
       answers[COSTS_INCLUDE_ENTRIES] = operation.entries ? 'right' : 'wrong'
+    if (isWritten && operation.type === 'figure' && operation.as === 'leftOut')
+      Object.assign(answers, sumVerdicts(operation.sum, 'leftOut'))
     if (isWritten && operation.type === 'drop' && operation.entry.kind !== 'cost' && operation.entry.span)
       Object.assign(answers, dropProse(copy.first, operation.entry.block, operation.entry.span))
   }

@@ -120,6 +120,24 @@ test('a sum that was only partly read is typed in its offer', async () => {
   expect((await plan.editor.lines()).join()).toContain('饮水：80元/5桶/周（经费：960元）')
 })
 
+test('bare figures are counted or typed in their offers, and a wrong result is corrected', async () => {
+  const plan = await mountTable(
+    '2027年工作计划\n一、月度安排\n3月：插花课，花材600\n4月：春游，每人80\n二、经费预算\n车票：20张×40元=900元',
+  )
+  const { table } = plan
+  const text = () => expect.poll(async () => (await plan.editor.lines()).join())
+  await table.button('计入600元').click()
+  await text().toContain('花材600（经费：600元）')
+  await table.button('计入600元').waitFor({ state: 'detached' })
+  await table.button('填写总额…').click()
+  await table.popover.root.getByRole('textbox').fill('2400元')
+  await plan.press('Enter')
+  await text().toContain('每人80（经费：2400元）')
+  await table.button('改为800元').click()
+  await text().toContain('20张×40元=800元')
+  await table.root.locator('.leftovers').waitFor({ state: 'detached' })
+})
+
 test('the total budget is typed and cleared in the head, and overspending leads the last look', async () => {
   const plan = await mountTable('2027年工作计划\n一、月度安排\n三月份：\n1、春游（经费：53610元）')
   const { table, adoption } = plan

@@ -90,7 +90,7 @@ export function decisionsOf(
   const cost = table.combination === 'undecided' ? table.costs[0] : undefined
   return [
     ...questions,
-    ...leftoversOf(text, asked),
+    ...leftoversOf(text, asked, table),
     ...(cost
       ? [{ kind: 'combination' as const, block: cost.block, start: cost.start, quote: cost.title }]
       : []),

@@ -1,7 +1,7 @@
 /** What the reader saw and did not take: the list below the task table's rows (RULES R12). */
 import type { Block, Front } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { Amount, LeftOutSum, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
+import type { LeftOutSum, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
 import { overlap } from '../reader/fields/spans.ts'
 import { type Gap, isQuoted, type Passage, passageOf } from '../reader/gaps/gap.ts'
 import { gapsOf } from '../reader/gaps/gaps.ts'
@@ -12,6 +12,8 @@ import { figuresIn } from '../reader/values/figures.ts'
 import { datedHeadings } from './datedHeadings.ts'
 import { entryOffers } from './entryOffers.ts'
 import { lostItems } from './lostItems.ts'
+import { type MoneyOffer, moneyOffers } from './moneyOffers.ts'
+import { type TaskTable, taskTableOf } from './table.ts'
 
 export type ReadPlan = { plan: Plan; blocks: readonly Block[]; front?: Front | undefined }
 
@@ -32,13 +34,13 @@ export type SumLine = Line & { kind: 'sum'; sum: LeftOutSum | TotalSum; passage:
 
 /**
  * - `sum`: a sum that is in no total, and that nobody has decided.
- * - `wrong-total`: a total whose `parts` come to another sum.
+ * - `wrong-total`, `price`, `overall`: see moneyOffers.ts.
  * - `lines`, `figures`, `column`: a gap's passage, or its table (gaps/gap.ts).
  * - `unread`: an amount that the money grammar cannot read.
  */
 export type Leftover =
   | SumLine
-  | (Line & { kind: 'wrong-total'; sum: TotalSum; parts: Amount; role: 'stated' | 'subtotal' })
+  | (Line & MoneyOffer)
   | (Line & { kind: 'lines' | 'figures' | 'unread'; passage: Passage })
   | (Line & { kind: 'column'; gap: Gap & { kind: 'column' } })
 
@@ -123,7 +125,11 @@ function inOrder<T extends Line>(lines: readonly T[], blocks: readonly Block[]):
 }
 
 /** The open lines. `asked` are the sums that are answered in their entries' rows. */
-export function leftoversOf(text: ReadPlan, asked: ReadonlySet<Sum>): Leftover[] {
+export function leftoversOf(
+  text: ReadPlan,
+  asked: ReadonlySet<Sum>,
+  table: TaskTable = taskTableOf(text.plan, withoutStruck(text.blocks)),
+): Leftover[] {
   const { plan, blocks, front } = text
   const { sumsIn, lineOf } = sumFinder(text)
   const lines: Leftover[] = []
@@ -160,6 +166,10 @@ export function leftoversOf(text: ReadPlan, asked: ReadonlySet<Sum>): Leftover[]
   for (const sum of stated ? [...subtotals, stated] : subtotals) {
     const role = sum === stated ? 'stated' : 'subtotal'
     if (sum.parts) lines.push({ ...lineOf(sum), kind: 'wrong-total', sum, parts: sum.parts, role })
+  }
+  for (const offer of moneyOffers(text, table, allSums(plan))) {
+    const { passage: _passage, ...line } = lineOf(offer.sum)
+    lines.push({ ...line, ...offer, key: `${line.key} ${offer.kind}` })
   }
   return inOrder(lines, blocks)
 }

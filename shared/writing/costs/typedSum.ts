@@ -1,15 +1,16 @@
-/** Counts a rate, or a sum that was only partly read, as the sum that the author types. Her words stay. */
+/** Counts a rate, a bare figure or a sum that was only partly read, as the author says. Her words stay. */
 import { fieldsIn } from '#shared/plan/fields.ts'
-import type { Plan } from '#shared/plan/plan.ts'
+import type { Plan, Sum } from '#shared/plan/plan.ts'
 import { REST_OF_VALUE } from '#shared/reading/reader/sums/lineSums.ts'
 import { cellsOf } from '#shared/reading/reader/sums/tableSums.ts'
 import { withTotal } from '#shared/reading/reader/values/money.ts'
+import { sumsIn } from '#shared/reading/reader/values/proseSums.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
 import { writtenSpan } from '../editEntry.ts'
-import type { Refusal } from '../operations.ts'
+import type { DecideFigure, Passage, Refusal } from '../operations.ts'
 import type { WorkingCopy } from '../workingCopy.ts'
 import { amountWords, replacing } from './costWords.ts'
-import type { PlacedSum } from './sums.ts'
+import { type PlacedSum, sumsOfBlock } from './sums.ts'
 
 const LABELLED: Record<Plan['lang'], (sum: string) => string> = {
   'zh-Hans': (sum) => `（经费：${sum}）`,
@@ -48,5 +49,45 @@ export function countAs(copy: WorkingCopy, old: PlacedSum, typed: string): Refus
   // The old figure may have been counted as it stood.
   if (old.role === 'cost') copy.decideSum(old.words, 'subtotal')
   copy.expectSum({ words: { block, start: at, end: at + added.length }, role: 'cost' })
+  return null
+}
+
+const wordsOf = ({ block, start, quote }: Sum): Passage => ({ block, start, end: start + quote.length })
+
+/** 约800 becomes 约800元, and 180 becomes £180. Null if the words would not then read as the same amount. */
+function addCurrency(copy: WorkingCopy, sum: Sum): Passage | null {
+  const { unit, value } = sum.amount
+  const words = copy.passageNow(wordsOf(sum))
+  const text = copy.block(sum.block)?.text ?? ''
+  const [, lead = '', figure] = /^(\D*)(\d[\d,.]*[千万萬]?)[^\da-z块塊]*$/iu.exec(sum.quote) ?? []
+  // The capitals of KSh 5,000 may name another currency.
+  const isNamed = /[A-Z]\w?\.? ?$|\p{Sc} ?$/u.test(text.slice(0, words.start))
+  if (figure === undefined || isNamed || text.startsWith(unit, words.end)) return null
+  const at = words.start + lead.length + (/\p{Sc}/u.test(unit) ? 0 : figure.length)
+  const [read] = sumsIn(text.slice(words.start, at) + unit + text.slice(at, words.end))
+  if (read?.amount.value !== value || text.slice(words.start, words.end) !== sum.quote) return null
+  copy.apply(replacing({ ...words, start: at, end: at }, unit))
+  return { ...words, end: words.end + unit.length }
+}
+
+function addLabel(copy: WorkingCopy, sum: Sum, label: string): Passage {
+  const { block, end } = copy.passageNow(wordsOf(sum))
+  const [rest = ''] = REST_OF_VALUE.exec(copy.block(block)?.text.slice(end) ?? '') ?? []
+  const start = end + rest.trimEnd().length
+  copy.apply(replacing({ block, start, end: start }, label))
+  return { block, start, end: start + label.length }
+}
+
+export function countFigure(copy: WorkingCopy, { sum, as, total }: DecideFigure): Refusal | null {
+  const { first } = copy
+  const { lang } = first.plan
+  const amount = total === undefined ? sum.amount : amountWords(first, total, sum)?.amount
+  if (copy.block(sum.block) === undefined) return 'gone'
+  if (amount === undefined) return 'needsAmount'
+  // 奖品 300；茶点 200: a last figure is read without a currency only while its line has no other sum.
+  for (const other of sumsOfBlock(first, sum.block))
+    if (!other.line.isRow && sumsIn(other.sum.quote).length === 0) addCurrency(copy, other.sum)
+  const priced = total === undefined ? addCurrency(copy, sum) : null
+  copy.expectSum({ words: priced ?? addLabel(copy, sum, LABELLED[lang](showAmount(amount, lang))), role: as })
   return null
 }

@@ -47,7 +47,7 @@ export const focusedLine = (root: HTMLElement | null): number =>
   )
 
 const reasonOf = (line: Leftover): string =>
-  line.kind === 'sum' && 'reason' in line.sum ? line.sum.reason : ''
+  line.kind === 'sum' && 'reason' in line.sum ? line.sum.reason : line.kind
 
 type SettledProps = Pick<Props, 'onGo'> & {
   lines: readonly SumLine[]
@@ -103,7 +103,10 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
   const lines = decisionsIn(typed).filter(isLeftover)
   const { shown, moreButton } = usePaged(lines)
   const [ticks, setTicks] = useState<ReadonlySet<string>>(new Set())
-  const [typing, setTyping] = useState<{ line: SumLine; anchor: HTMLElement } | null>(null)
+  const [typing, setTyping] = useState<{
+    line: Leftover & { kind: 'sum' | 'price' }
+    anchor: HTMLElement
+  } | null>(null)
   const lastTicked = useRef('')
   const canDecide = editor !== null && !typed.isWordsOnly
   const tickable = canDecide ? lines.filter(({ kind }) => kind !== 'column') : []
@@ -140,6 +143,7 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
     // A balance line at 0 may turn from a rest into an excess, whose sum is another.
     if (name === 'correct' && line.kind === 'wrong-total' && line.parts.value > 0)
       return words.correctTo(sumText(line.parts))
+    if (name === 'cost' && line.kind === 'price') return words.countSum(sumText(line.sum.amount))
     return name === 'dismiss' && reasonOf(line) === 'target' ? words.onlyTarget : words.answers[name]
   }
   const buttons = (own: readonly Leftover[], describedBy: string, onDone?: () => void): ReactNode => (
@@ -153,7 +157,8 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
           aria-haspopup={name === 'total' ? 'dialog' : undefined}
           onClick={({ currentTarget: anchor }) => {
             const [line] = own
-            if (name === 'total' && line?.kind === 'sum') return setTyping({ line, anchor })
+            if (name === 'total' && (line?.kind === 'sum' || line?.kind === 'price'))
+              return setTyping({ line, anchor })
             answer(own, name)
             onDone?.()
           }}
@@ -192,13 +197,11 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
               </span>
               {editor && !canDecide && <small className="soft">{words.notSuggestible}</small>}
             </div>
-            {/* A wrong total has none of the other lines' answers, so each kind gets its own. */}
+            {/* A total has few of the other lines' answers, so each kind gets its own. */}
             {Array.from(
-              Map.groupBy(ticked, ({ kind }) => kind === 'wrong-total'),
-              ([isTotal, own]) => (
-                <Fragment key={String(isTotal)}>
-                  {buttons(own, `${id}count`, () => setTicks(new Set()))}
-                </Fragment>
+              Map.groupBy(ticked, ({ kind }) => (kind === 'wrong-total' || kind === 'overall' ? kind : '')),
+              ([kind, own]) => (
+                <Fragment key={kind}>{buttons(own, `${id}count`, () => setTicks(new Set()))}</Fragment>
               ),
             )}
           </div>

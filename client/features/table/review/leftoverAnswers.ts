@@ -30,15 +30,45 @@ const DATE_ORDERS = ['monthFirst', 'dayFirst'] as const
 
 const decide = (sum: Sum, as: DecideSum['as']): Operation => ({ type: 'sum', sum, as })
 
+/** A figure in a row's line becomes that row's budget, and any other a cost. */
+function priceEffects(
+  { sum, task, isWhole }: Leftover & { kind: 'price' },
+  { plan }: TypedPlanState,
+  total: string,
+): [AnswerName, Operation][] {
+  const count = (typed?: string): Operation =>
+    task
+      ? {
+          type: 'set',
+          entry: { block: task.block, kind: task.kind, index: task.index },
+          changes: { budget: typed ?? showAmount(sum.amount, plan.lang) },
+          keepsSentence: true,
+        }
+      : { type: 'figure', sum, as: 'cost', ...(typed !== undefined && { total: typed }) }
+  const effects: [AnswerName, Operation][] = [
+    ['dismiss', { type: 'figure', sum, as: 'leftOut' }],
+    ['cost', count()],
+    ['total', count(total)],
+    ['stated', { type: 'figure', sum, as: 'stated' }],
+  ]
+  return effects.filter(([name]) => isWhole || name === 'dismiss' || name === 'total')
+}
+
 /** What each answer to a line does, in the order in which they are offered. `total` is the sum that was typed. */
 function effectsOf(line: Leftover, typed: TypedPlanState, total = ''): [AnswerName, Operation | Step][] {
   const { plan, blocks } = typed
   if (line.kind === 'column') return []
+  if (line.kind === 'price') return priceEffects(line, typed, total)
+  if (line.kind === 'overall')
+    return [
+      ['stated', decide(line.sum, 'stated')],
+      [line.role, decide(line.sum, line.role)],
+    ]
   const { block } = line
   if (line.kind === 'wrong-total') {
     const { sum, parts, role } = line
     const [from, to] = [sum.start, sum.start + sum.quote.length]
-    const keep: [AnswerName, Operation] = ['keep', decide(sum, role)]
+    const keep: [AnswerName, Operation] = ['keep', decide(line.whole ?? sum, role)]
     // Struck words inside the figure leave no one range to replace.
     if (blocks.find(({ id }) => id === block)?.text.slice(from, to) !== sum.quote) return [keep]
     const text = (parts.valueMax === null && withValue(sum, parts.value)) || showAmount(parts, plan.lang)

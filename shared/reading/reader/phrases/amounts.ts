@@ -10,6 +10,7 @@ import { parseMoney } from '../values/money.ts'
 import { moneyIn, type Sum, sumsIn } from '../values/proseSums.ts'
 import { partialDoubt } from '../values/englishNumbers.ts'
 import { gluedDoubt } from '../values/figures.ts'
+import { withWorking } from '../values/working.ts'
 import { spendingDoubt } from './spending.ts'
 
 export const amountIn = (text: string): Amount | null => moneyIn(text)[0]?.amount ?? null
@@ -81,6 +82,10 @@ export function figureDoubt(text: string, sum: Sum): MonthlyItem['doubt'] {
 /** /4筒/月, 每筒: a rate that the grammar stopped at. In 300元/场地200元 the slash only parts two costs. */
 const UNREAD_RATE = /^(?: ?[/／] ?\d|[/／每](?!\p{L}{2,8}[:： ]{0,2}\p{Sc}?\d)\p{L})/u
 
+/** The "issue" of "£60 an issue". The grammar knows only some nouns, and gains none because it also reads adopted plans. */
+export const unlistedRate = (text: string, { end, role }: Sum): string | undefined =>
+  role === 'sum' ? /^ an? ([a-z]+)/u.exec(text.slice(end, end + 24))?.[1] : undefined
+
 /** Whether a value goes on beyond the words that were read: 150元/2次/月, 每筒200元, 5 400元. */
 export function isCutShort(text: string, { start, end, role }: Sum): boolean {
   const [before, quote] = [text.slice(Math.max(0, start - 5), start), text.slice(start, end)]
@@ -92,21 +97,18 @@ export function isCutShort(text: string, { start, end, role }: Sum): boolean {
   )
 }
 
-/** 门票：30张×60元=1800元: the words that govern a result stand before its working. */
-function withWorking(text: string, sum: Sum): Sum {
-  const working = sumsIn(text).findLast(({ end }) => end <= sum.start)
-  return working && /^ ?[=＝] ?$/u.test(text.slice(working.end, sum.start))
-    ? { ...sum, start: working.start, role: 'sum' }
-    : sum
-}
-
 /** Why a person should look at the amount of a sentence: its figure may be wrong, or may not be the work's budget. */
 export function amountDoubt(text: string): MonthlyItem['doubt'] {
   const [sum] = moneyIn(text)
   if (sum === undefined) return null
   // This is no part of `figureDoubt`, which also reads the totals of adopted plans.
-  const cut = isCutShort(text, sum) ? { reason: 'partial', readings: [String(sum.amount.value)] } : null
-  return (
-    figureDoubt(text, sum) ?? cut ?? (spendingDoubt(text, withWorking(text, sum)) && spendingDoubt(text, sum))
+  const cut =
+    isCutShort(text, sum) || unlistedRate(text, sum)
+      ? { reason: 'partial', readings: [String(sum.amount.value)] }
+      : null
+  // 门票：30张×60元=1800元: the words that govern a result stand before its working.
+  const worked = withWorking(text, sumsIn(text)).find(
+    ({ result }) => result?.end === sum.end && !result.expected,
   )
+  return figureDoubt(text, sum) ?? cut ?? (spendingDoubt(text, worked ?? sum) && spendingDoubt(text, sum))
 }

@@ -103,7 +103,7 @@ const totalSumOf = (account: Account): TotalSum =>
   account.parts ? { ...sumOf(account), parts: account.parts } : sumOf(account)
 
 /** The title of a partly read sum may have the start of its value: 饮水：每桶, Hall: 1. */
-const START_OF_VALUE = /[:：]\s*[每\d].{0,4}$/u
+const START_OF_VALUE = /[:：]\s*[每\d−].{0,4}$/u
 
 const withoutEnd = (words: string): string => words.slice(0, endOfWords(words))
 

@@ -1,9 +1,9 @@
 /** The sums of a block of running text or of a list, each with the words that it is for. */
 import { fieldsIn, withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { ceilingOf } from '#shared/plan/plan.ts'
+import { type Amount, ceilingOf, type Sum } from '#shared/plan/plan.ts'
 import { markerLength } from '../items/proseTask.ts'
-import { isCutShort, lostDashDoubt } from '../phrases/amounts.ts'
+import { isCutShort, lostDashDoubt, unlistedRate } from '../phrases/amounts.ts'
 import { isCost, isQualified, isSpent } from '../phrases/spending.ts'
 import { sentencesIn, type Span, trimTrailing } from '../text/clauses.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
@@ -12,15 +12,10 @@ import { toSimplified } from '../text/toSimplified.ts'
 import { BUDGET_NOUNS } from '../values/budgetWords.ts'
 import { partialDoubt } from '../values/englishNumbers.ts'
 import { parseMoney } from '../values/money.ts'
-import { type Sum, sumsIn } from '../values/proseSums.ts'
+import { sumsIn } from '../values/proseSums.ts'
+import { REACH, type Value, withWorking, workingStart } from '../values/working.ts'
 import { type Found, type Shape, shapeOf, styleOf, sumAt } from './found.ts'
 import { limitsAllSpending } from './stated.ts'
-
-/** A value that may have several figures: 每人200元，共8000元. */
-type Value = Sum & { isLabelled?: boolean }
-
-/** A value's working is searched this far. */
-const REACH = 80
 
 /** The values of labelled budgets, which need no currency, and the sums outside them. */
 function valuesIn(text: string): Value[] {
@@ -38,44 +33,6 @@ function valuesIn(text: string): Value[] {
     labelled.every(({ start, end }) => sum.end <= start || end <= sum.start),
   )
   return [...labelled, ...others].toSorted((a, b) => a.start - b.start)
-}
-
-/** 每人200元，共40人; 18份，每份120元: a rate with the count beside it, if the two read as one sum. */
-function withCount(text: string, rate: Value, from: number, to: number): Value {
-  const [before = ''] =
-    /(?<![\d.,])\d{1,5} ?\p{L}{1,2}[，,]? ?$/u.exec(
-      text.slice(Math.max(from, rate.start - REACH), rate.start),
-    ) ?? []
-  const [after = ''] =
-    /^[，,] ?[^，,。；;()（）\n]+(?=[。；;)）\n]|$)/u.exec(
-      text.slice(rate.end, Math.min(to, rate.end + REACH)),
-    ) ?? []
-  const spans = [
-    ...(after === '' ? [] : [{ start: rate.start, end: rate.end + after.length }]),
-    ...(before === '' ? [] : [{ start: rate.start - before.length, end: rate.end }]),
-  ]
-  const products = spans.flatMap((span): Value[] => {
-    const amount = parseMoney(text.slice(span.start, span.end))
-    return amount && !amount.per ? [{ ...span, amount, role: 'sum' }] : []
-  })
-  return products[0] ?? rate
-}
-
-/** Joins a price and its count or its result into one value. What follows an equals sign is the result. */
-function withWorking(text: string, values: readonly Value[]): Value[] {
-  const joined: Value[] = []
-  for (const [at, value] of values.entries()) {
-    const last = joined.at(-1)
-    const isNear = last !== undefined && value.end - last.start <= REACH
-    const between = isNear ? text.slice(last.end, value.start) : ''
-    const isPriced = isNear && last.role === 'rate' && value.role === 'total'
-    const isResult = /^[^，,。；;]*[=＝]\s*$/u.test(between)
-    const whole = isResult ? value.amount : isPriced ? parseMoney(text.slice(last.start, value.end)) : null
-    if (last && whole) joined[joined.length - 1] = { ...last, end: value.end, amount: whole, role: 'sum' }
-    else if (value.role !== 'rate' || value.isLabelled) joined.push(value)
-    else joined.push(withCount(text, value, last?.end ?? 0, values[at + 1]?.start ?? text.length))
-  }
-  return joined
 }
 
 /** What joins a title to its sum: 奖品预计需经费：, Hall hire is. */
@@ -134,14 +91,6 @@ function wordsFor(text: string, from: number, value: Span, to: number): string {
   return trimTrailing(withoutLabelled(title) || title, `${SEPARATORS}。`).trim()
 }
 
-/** Where the working before a sum starts: 饮用水：3桶×10元, 会餐800x25=20000元. Else the sum's own start. */
-export function workingStart(text: string, { start, end }: Span): number {
-  const lead = text.slice(Math.max(0, start - REACH), start)
-  const isWorked = /[×*＊=＝]\s*$/u.test(lead) || /[=＝]/u.test(text.slice(start, end))
-  const working = /(?<=[:：]\s*)\d[^:：，,；;。]*$|(?:\d[\d.]* ?\p{L}{0,2} ?[×x*＊=＝] ?)+$/u
-  return start - ((isWorked && working.exec(lead)?.[0].length) || 0)
-}
-
 /** 设立， in 按300元设立，二等奖200元: the rest of the previous sum's clause. */
 const PREVIOUS_CLAUSE = /^[^，,；;:：（(]*[，,；;]\s*(?=\p{L}{2})/u
 
@@ -195,7 +144,11 @@ export type LineSum = Found & {
   whole?: Found
   /** The rate or the partly read sum just before, whose amount this one gives: 200元/4筒/月（经费：2400元）. */
   overrules?: Found
+  /** The 900元 of 20张×40元=900元, and what the working comes to. */
+  wrongResult?: { sum: Sum; parts: Amount }
   isLabelled: boolean
+  /** 共900元, £900 in all. */
+  isCalledTotal: boolean
 }
 
 /** What follows a sum in its clause: /4筒/月. */
@@ -242,7 +195,14 @@ function sumsOf(block: LiveBlock, values: readonly Value[]): LineSum[] {
       shape: shape === 'overall' ? shape : (inherited ?? shape),
       isSpent: Boolean(value.isLabelled) || isCost(text, value),
       isLabelled: Boolean(value.isLabelled),
+      isCalledTotal: value.role === 'total' && !value.result,
       style,
+      ...(value.result?.expected && {
+        wrongResult: {
+          sum: sumAt(block, value.result, title, value.amount).sum,
+          parts: value.result.expected,
+        },
+      }),
       ...(overrules && { overrules }),
       ...(whole && ceilingOf(value.amount) <= ceilingOf(whole.sum.amount) && { whole }),
     })
@@ -250,9 +210,15 @@ function sumsOf(block: LiveBlock, values: readonly Value[]): LineSum[] {
   return found
 }
 
+function withRate(text: string, value: Value): Value {
+  const per = unlistedRate(text, value)
+  return per === undefined ? value : { ...value, role: 'rate', amount: { ...value.amount, per } }
+}
+
 export const lineSums = memoizeWeak((block: LiveBlock): LineSum[] => {
-  const values = valuesIn(block.text)
-  return values.length === 0 ? [] : sumsOf(block, withWorking(block.text, values))
+  const { text } = block
+  const values = withWorking(text, valuesIn(text)).map((value) => withRate(text, value))
+  return values.length === 0 ? [] : sumsOf(block, values)
 })
 
 /** 春季健步走：3000, 器材1.5万. A year is no sum. */
@@ -266,9 +232,9 @@ export function bareSum(block: LiveBlock, unit: string | undefined, currency: st
   if (match === null || amount === null) return []
   const value: Value = { start: match.index, end: match.index + match[0].length, amount, role: 'sum' }
   const gap = /[:：…\s]*$/u.exec(block.text.slice(0, match.index))?.[0] ?? ''
-  if (gap === '' && !hasScale && unit === undefined && !/\d\d0$/u.test(match[0])) return []
+  if (gap === '' && !hasScale && unit === undefined) return []
   // One space does not set a figure apart: Room 12. A decimal without a unit may be in 万元.
   const isClear =
-    hasScale || unit !== undefined || (!/^ ?$/u.test(gap) && (currency !== '元' || !match[0].includes('.')))
+    hasScale || unit !== undefined || (gap !== ' ' && (currency !== '元' || !match[0].includes('.')))
   return sumsOf(block, [value]).map((one) => (isClear ? one : { ...one, shape: 'unclear' }))
 }

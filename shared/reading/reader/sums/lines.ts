@@ -114,17 +114,6 @@ const unitIn = memoizeWeak(
 const topicOfSection = (kind: SectionKind, heading: Block): Topic =>
   kind === 'budget' && topicOf(heading) === 'none' ? 'budget' : kind === 'goals' ? 'none' : topicOf(heading)
 
-const endsInRoundFigure = memoizeWeak(
-  ({ kind, text }: Block): boolean =>
-    kind === 'monthlyItem' && /(?:[ ：:]\d[\d,]+0|\d[万萬])[。.]?$/u.test(text.slice(-16)),
-)
-
-/** 茶话会 3000, 露营，预计4万: the round figure that ends a task may be its price, so it is asked about. */
-const barePrice = (block: Block, currency: string): LineSum[] =>
-  endsInRoundFigure(block)
-    ? bareSum(block, undefined, currency).map((one) => ({ ...one, shape: 'unclear' }))
-    : []
-
 type Opened = { topic: Topic; section?: Section }
 
 /** Where in the plan a block stands. */
@@ -191,11 +180,7 @@ function findLines(plan: Plan, blocks: readonly Block[], currency: string): Line
     const isRow = block.kind === 'cell' || hasCells(block)
     const written = isRow ? [] : lineSums(block)
     const mayBeBare = written.length === 0 && !isRow && place.isBudget
-    const own = mayBeBare
-      ? bareSum(block, place.unit, currency)
-      : written.length > 0 || isRow
-        ? written
-        : barePrice(block, currency)
+    const own = mayBeBare ? bareSum(block, place.unit, currency) : written
     const section = block.kind === 'heading' ? sections.get(block.id) : undefined
     if (section)
       place.enterSection(section, block, isRow || own.some(({ shape }) => !mayBeBare || shape !== 'unclear'))

@@ -121,7 +121,8 @@ export function openAccounts(
     goal: Goal | undefined,
   ): Proposal => {
     const cost = entry && costOf(entry, plan)
-    if (typeof cost === 'string') return leftOut(cost === 'rate' ? cost : 'unclear')
+    const isRate = cost === 'rate' || (found.shape === 'rate' && entry?.doubt?.reason === 'partial')
+    if (typeof cost === 'string') return leftOut(isRate ? 'rate' : 'unclear')
     if (cost !== undefined) return COUNTED
     if (claims.repeats.has(found) && line.topic !== 'budget') return SUBTOTAL
     const own = propose(

@@ -120,7 +120,7 @@ const highest = (one: Amount): number =>
   one.comparator === '>=' ? Infinity : (one.valueMax ?? one.value) + slack(one)
 
 /** Whether a stated total agrees with the calculation beside it. A rate alone gives no sum to compare. */
-function agrees(total: Amount, calculation: Amount | null): boolean {
+export function agrees(total: Amount, calculation: Amount | null): boolean {
   if (calculation === null || calculation.per !== total.per) return true
   return (
     calculation.unit === total.unit &&

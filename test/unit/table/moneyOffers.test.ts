@@ -1,0 +1,107 @@
+import { describe, expect, test } from 'vitest'
+import { decisionsOf } from '#shared/reading/table/decisions.ts'
+import type { MoneyOffer } from '#shared/reading/table/moneyOffers.ts'
+import type { ReadText } from '#shared/writing/workingCopy.ts'
+import { costsIn, entryWith, linesIn, planOf, rowsIn, written } from '../../harness/operations.ts'
+
+const isChinese = (text: string): boolean => /\p{Script=Han}/u.test(text)
+const inMay = (body: string): ReadText =>
+  planOf(isChinese(body) ? `## 月度安排\n5月：${body}` : `## Schedule\nMay: ${body}`)
+const inBudget = (body: string): ReadText => planOf(`## ${isChinese(body) ? '经费预算' : 'Budget'}\n${body}`)
+const offersIn = (text: ReadText): MoneyOffer[] =>
+  decisionsOf(text).filter(
+    (one) => one.kind === 'price' || one.kind === 'overall' || one.kind === 'wrong-total',
+  )
+const firstOffer = (text: ReadText): MoneyOffer => offersIn(text)[0] ?? expect.unreachable()
+
+describe('[R14] a figure that nothing accounts for', () => {
+  test.each([
+    ['插花课，花材600上下', 600, true],
+    ['棋赛 3k', 3000, true],
+    ['秋游，门票大概1.2万，自愿参加', 12_000, true],
+    ['花2000买书', 2000, true],
+    ['棋赛，奖品三千', 3000, true],
+    ['棋赛 1500 张伟', 1500, true],
+    ['Seminar, UGX 45,000', 45_000, true],
+    ['Quiz, 150 for prizes', 150, true],
+    ['Quiz, 90 bucks', 90, true],
+    ['春游，每人80', 80, false],
+    ['棋赛，经费500元，奖品300', 300, false],
+  ])('is offered until its row has a budget: %s', (line, value, isWhole) => {
+    const text = inMay(line)
+    expect(offersIn(text)).toMatchObject([{ kind: 'price', sum: { amount: { value } }, isWhole }])
+    expect(text.plan.budget).toBeUndefined()
+    const entry = entryWith(text, line.slice(0, 2), 'monthlyItem')
+    const after = written(text, { type: 'set', entry, changes: { budget: '7000' }, keepsSentence: true })
+    expect([offersIn(after), rowsIn(after)[0]?.cost?.value]).toEqual([[], 7000])
+    expect(linesIn(after).join()).toContain(line)
+  })
+
+  test.each([
+    '组织200人参加1500米长跑',
+    '满意率达到95%',
+    '千方百计办好2027年运动会',
+    '发粽子，每人50，共4000元',
+    '报名电话13912345678',
+    'Invite 300 new members at 19:45',
+    'Review 2026',
+  ])('%s has none', (line) => {
+    expect(offersIn(inMay(line))).toEqual([])
+  })
+
+  test.each([
+    ['场地费1800', undefined, '场地费1800元', [1800]],
+    ['奖品 300；茶点：200', undefined, '奖品 300元；茶点：200元', [300, 200]],
+    ['Hall: £50\n120 for prizes', undefined, '£120 for prizes', [50, 120]],
+    ['午餐每人40', '800', '午餐每人40（经费：800元）', [800]],
+  ])('becomes a cost, or is left out: %s', (body, total, line, values) => {
+    const text = inBudget(body)
+    const { sum } = firstOffer(text)
+    const counted = written(text, { type: 'figure', sum, as: 'cost', ...(total && { total }) })
+    expect([
+      linesIn(counted).at(-1),
+      costsIn(counted).map(({ amount }) => amount.value),
+      offersIn(counted),
+    ]).toEqual([line, values, []])
+    const left = written(text, { type: 'figure', sum, as: 'leftOut' })
+    expect([linesIn(left), left.plan, offersIn(left)]).toEqual([linesIn(text), text.plan, []])
+  })
+
+  test('becomes the total budget', () => {
+    const text = inBudget('奖品：300元\n拢共900')
+    const after = written(text, { type: 'figure', sum: firstOffer(text).sum, as: 'stated' })
+    expect([after.plan.budget?.stated?.amount.value, offersIn(after)]).toEqual([900, []])
+  })
+})
+
+test.each([
+  inMay('棋赛，经费300元\n6月：春游，经费600元\n## 其他事项\n以上共需经费900元，由行政承担。'),
+  inBudget('Hall: £300\nPrizes: £600\nThe lot: £900'),
+  inBudget('Hall: £300\nPrizes: £450\nWe hope to spend £900 in all.'),
+])('[R14] a sum that covers the others is offered as the total budget: %#', (text) => {
+  const offer = firstOffer(text)
+  expect(offer).toMatchObject({ kind: 'overall', sum: { amount: { value: 900 } } })
+  const stated = written(text, { type: 'sum', sum: offer.sum, as: 'stated' })
+  expect([stated.plan.budget?.stated?.amount.value, offersIn(stated)]).toEqual([900, []])
+  expect(offersIn(written(text, { type: 'sum', sum: offer.sum, as: 'subtotal' }))).toEqual([])
+})
+
+test.each(['车票：20张×40元=900元', '饮水：20桶×40元＝900元', '午餐20x40=900元', 'Tickets: 20 x £40 = £900'])(
+  '[R14] the result of %s is asked about, and stays in the typed plan',
+  (line) => {
+    const text = inBudget(line)
+    expect(offersIn(text)).toMatchObject([{ kind: 'wrong-total', parts: { value: 800 } }])
+    const sum = costsIn(text)[0] ?? expect.unreachable()
+    expect(sum.amount.value).toBe(900)
+    expect(offersIn(written(text, { type: 'sum', sum, as: 'cost' }))).toEqual([])
+    expect(offersIn(inBudget(line.replace('900', '800')))).toEqual([])
+  },
+)
+
+test.each([
+  [inMay('Print the bulletins, at about £45 an edition'), 'edition'],
+  [inMay('Clean the windows, costing £45 a visit'), 'visit'],
+  [inBudget('Mulch: £45 a load'), 'load'],
+])('[R14] a price for one of anything is asked about as a rate: %#', (text, per) => {
+  expect(text.plan.budget?.leftOut).toMatchObject([{ reason: 'rate', amount: { value: 45, per } }])
+})
