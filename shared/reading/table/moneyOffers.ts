@@ -53,7 +53,7 @@ function openFigures({ block, rows, sums, isBudget }: Line): LooseFigure[] {
     const isTarget = rows.some(
       ({ entry }) =>
         'metric' in entry &&
-        [sum.amount.value, valueOf(sum)].includes(entry.value) &&
+        [sum.amount.value, valueOf(sum)].includes(entry.value ?? NaN) &&
         (entry.unit || !isBudget),
     )
     // 每人200，共8000元 and 场地800（经费：900元） say what the figure comes to.
@@ -128,11 +128,16 @@ function totalOffers(
   if (subtotal) return [{ kind: 'overall', sum: subtotal, role: 'subtotal', isOffer: true }]
   const open = [...leftOut.filter(({ reason }) => reason === 'unclear'), ...prices.map(({ sum }) => sum)]
   const readings = [tasks, costs, [...tasks, ...costs], [...tasks, ...costs, ...open.map(valueOf)]]
+  // A line that says when or who is about one task.
+  const ofTasks = new Set(
+    plan.monthly.flatMap(({ block, time, owners }) => (time || owners.length > 0 ? block : [])),
+  )
   const largest = Math.max(...tasks, ...costs)
   const found = [counted.at(-1), counted[0]].find(
     (one) =>
       one &&
       !one.isLabelled &&
+      !ofTasks.has(one.sum.block) &&
       valueOf(one.sum) >= largest &&
       readings.some((values) => coversOthers(one, values)),
   )

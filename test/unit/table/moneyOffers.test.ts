@@ -76,7 +76,7 @@ describe('[R14] a figure that nothing accounts for', () => {
 
 test.each([
   inMay('棋赛，经费300元\n6月：春游，经费600元\n## 其他事项\n以上共需经费900元，由行政承担。'),
-  inBudget('Hall: £300\nPrizes: £600\nThe lot: £900'),
+  inBudget('The lot: £900\nHall: £300\nPrizes: £600'),
   inBudget('Hall: £300\nPrizes: £450\nWe hope to spend £900 in all.'),
 ])('[R14] a sum that covers the others is offered as the total budget: %#', (text) => {
   const offer = firstOffer(text)
@@ -86,7 +86,7 @@ test.each([
   expect(offersIn(written(text, { type: 'sum', sum: offer.sum, as: 'subtotal' }))).toEqual([])
 })
 
-test.each(['车票：20张×40元=900元', '饮水：20桶×40元＝900元', '午餐20x40=900元', 'Tickets: 20 x £40 = £900'])(
+test.each(['车票：20张×40元=900元', '饮水：20桶×40元＝900元', '午餐20x40=900元', 'Chairs: 20 x £40 = £900'])(
   '[R14] the result of %s is asked about, and stays in the typed plan',
   (line) => {
     const text = inBudget(line)
