@@ -53,7 +53,10 @@ function Questions({ notes: { questions = [] }, canJudge }: CellNotesProps) {
   const reading = useMessages(readingWords)
   return questions.map((question) => {
     const { kind, entry } = question
-    const doubt = kind === 'undated' || (kind === 'budget' && !isDoubtful(entry)) ? null : entry.doubt
+    const doubt =
+      kind === 'undated' || kind === 'remark' || (kind === 'budget' && !isDoubtful(entry))
+        ? null
+        : entry.doubt
     const why = doubt ? reading.why(doubt.reason, doubt.readings) : asks[kind]
     const all = answersTo(question)
     const offered = all.filter(({ isVerdict }) => canJudge || !isVerdict)

@@ -8,17 +8,23 @@ import { isDoubtful } from '../reader/sums/entryCost.ts'
 import { withoutStruck } from '../reader/text/struck.ts'
 import { type Leftover, leftoversOf, type ReadPlan } from './leftovers.ts'
 import { type MonthQuestion, monthQuestionsOf } from './monthQuestions.ts'
+import { remarkTest } from './remarkQuestions.ts'
 import { type TaskRow, type TaskTable, taskTableOf } from './table.ts'
 
 type Place = { block: BlockId; quote: string; start: number }
 
 /**
  * A question that is answered in its entry's row, whose `key` is `row`. `budget` asks whether a sum counts as the
- * entry's budget. `other` is a doubt that has no choices.
+ * entry's budget, and `remark` whether its words are work at all. `other` is a doubt that has no choices.
  */
 export type RowQuestion = { row: string } & (
   | EntryQuestion
-  | (Place & { entry: Entry } & ({ kind: 'budget'; sum: LeftOutSum } | { kind: 'other' } | MonthQuestion))
+  | (Place & { entry: Entry } & (
+        | { kind: 'budget'; sum: LeftOutSum }
+        | { kind: 'other' }
+        | { kind: 'remark' }
+        | MonthQuestion
+      ))
 )
 
 /** `combination` asks whether the costs include the entries' budgets. */
@@ -56,6 +62,7 @@ function sumsByRow({ plan, blocks }: ReadPlan, rows: readonly TaskRow[]): Map<Ta
 export function rowQuestionsOf(text: ReadPlan, { rows }: TaskTable): RowQuestion[] {
   const sums = sumsByRow(text, rows)
   const months = monthQuestionsOf(text, rows)
+  const mayBeRemark = remarkTest(text, rows)
   return rows.flatMap((one): RowQuestion[] => {
     const { entry, key: row } = one
     const sum = sums.get(one)
@@ -68,6 +75,7 @@ export function rowQuestionsOf(text: ReadPlan, { rows }: TaskTable): RowQuestion
     const asksDate = month?.kind === 'own-time' && entry.doubt?.reason === 'two-dates'
     const hasDoubt = entry.doubt !== null && !(sum && isDoubtful(entry)) && !asksDate
     return [
+      ...(mayBeRemark(one) ? [{ ...place, kind: 'remark' as const }] : []),
       ...(!hasDoubt ? [] : doubts.length > 0 ? doubts : [{ ...place, kind: 'other' as const }]),
       ...(month ? [{ ...place, ...month }] : []),
       ...undated,

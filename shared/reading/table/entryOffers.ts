@@ -3,9 +3,12 @@ import type { Block, Front } from '#shared/plan/block.ts'
 import { isFieldLine, withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Plan, SectionKind } from '#shared/plan/plan.ts'
+import { namesWork } from '../reader/front/sections.ts'
+import { hasOtherLabel } from '../reader/phrases/details.ts'
 import { isOpen, isQuoted, type Passage, passageOf } from '../reader/gaps/gap.ts'
 import { plannedParts } from '../reader/gaps/gaps.ts'
 import { shapeOf } from '../reader/gaps/lineShape.ts'
+import { COMMITMENT } from '../reader/goals/englishGoals.ts'
 import { tenseOf } from '../reader/goals/tense.ts'
 import { markerLength } from '../reader/items/proseTask.ts'
 import { isListLine } from '../reader/items/routine.ts'
@@ -16,8 +19,9 @@ import { peopleIn, PERSON, ROLES } from '../reader/phrases/people.ts'
 import { SEASONS } from '../reader/phrases/seasons.ts'
 import { timesIn } from '../reader/phrases/times.ts'
 import { clausesOf, sentencesIn, type Span } from '../reader/text/clauses.ts'
-import { oneOf, pattern } from '../reader/text/patterns.ts'
+import { oneOf, pattern, withFlags } from '../reader/text/patterns.ts'
 import { toSimplified } from '../reader/text/toSimplified.ts'
+import { MONTH } from '../reader/values/time/months.ts'
 
 /** A `definite` sentence says when or who, and a `promise` only that something will be done. */
 type Sentence = Span & { months: readonly number[]; sign: 'definite' | 'promise' | 'none' }
@@ -25,6 +29,12 @@ type Sentence = Span & { months: readonly number[]; sign: 'definite' | 'promise'
 /** We will, we'll, we hope to, it needs. */
 const PROMISE =
   /\b(?:will|shall|should|must|needs?|going to|let['’]s|(?:we|I)\S{0,3}(?: [a-z]+){1,3} to)\b|['’]ll\b/iu
+/** We hope to grow; The priority is getting a rep; Aim: a rep on each floor. */
+const AIM = withFlags(
+  'i',
+  PROMISE,
+  /\b(?:is (?:to|[a-z]+ing)|hopes?|wants?|aims?|goal|objective|target|priority|we may)\b|目[标標]|[争爭][创創取]|力[争爭]|希望/u,
+)
 /** By Easter, 开学后: a time that names no month. */
 const OCCASION = /\b(?:[Bb]y|[Bb]efore|[Aa]fter|[Uu]ntil) \p{Lu}|^\p{Script=Han}{2,4}(?:[前后]|期间)/u
 /** We are a small club: how things stand. */
@@ -54,11 +64,22 @@ const isNoteLine = memoizeWeak(({ text }: Block): boolean => isNote(withoutLabel
 const namesOwner = (words: string): boolean =>
   peopleIn(words).owners.length > 0 || possibleOwners(words).length > 0
 
+const LOWER_CASE_MONTH = withFlags('gi', pattern`\b(?!may [a-z]|march on)${MONTH}`)
+
+/** "bbq in august": the reader takes no month in lower case, but an offer may suggest it. */
+const withCapitalMonths = (words: string): string =>
+  words.replace(LOWER_CASE_MONTH, (month) => month.charAt(0).toUpperCase() + month.slice(1))
+
 function sentenceAt(text: string, span: Span): Sentence[] {
   const start = span.start + markerLength(text.slice(span.start, span.end))
   const words = toSimplified(text.slice(start, span.end))
   const isPromise = PROMISE.test(words)
-  if (words.length > MAX_SENTENCE || !/\p{L}{3}/u.test(words) || NO_ENTRY.test(words) || isFieldLine(words))
+  if (
+    words.length > MAX_SENTENCE ||
+    !/\p{L}{3}|\p{Script=Han}{2}/u.test(words) ||
+    NO_ENTRY.test(words) ||
+    (isFieldLine(words) && !AIM.test(words))
+  )
     return []
   if (
     !isPromise &&
@@ -68,7 +89,7 @@ function sentenceAt(text: string, span: Span): Sentence[] {
       tenseOf(words, null, false) !== null)
   )
     return []
-  const [date] = timesIn(words)
+  const [date] = timesIn(withCapitalMonths(words))
   const isDefinite =
     date !== undefined ||
     OCCASION.test(words) ||
@@ -80,7 +101,9 @@ function sentenceAt(text: string, span: Span): Sentence[] {
 
 /** Memoized, so that after an edit only the changed line is looked at again. */
 const sentencesOf = memoizeWeak((block: Block): Sentence[] =>
-  shapeOf(block).kind === 'text' && !/\S ?[\t|｜]/u.test(block.text.slice(markerLength(block.text)))
+  (shapeOf(block).kind === 'text' || /^(?:goal|objective|target):/iu.test(block.text)) &&
+  (markerLength(block.text) > 0 || !/\S ?[\t|｜]/u.test(block.text)) &&
+  !/\S\t/u.test(block.text.slice(markerLength(block.text)))
     ? sentencesIn(block.text).flatMap((span) => sentenceAt(block.text, span))
     : [],
 )
@@ -88,23 +111,48 @@ const sentencesOf = memoizeWeak((block: Block): Sentence[] =>
 const isLine = ({ kind, text }: Block): boolean =>
   (kind === 'paragraph' || kind === 'listItem' || kind === 'goal') && text !== ''
 
+/** A. Repaint the hall / Estimate: £900: subheadings with nothing below them, or only labelled lines, may be tasks. */
+function leafHeadings(blocks: readonly Block[]): Block[] {
+  return blocks.filter(({ level = 0, text }, index) => {
+    const below = blocks[index + 1]
+    if (level < 2 || !namesWork(text)) return false
+    if (below === undefined) return true
+    return below.level ? below.level <= level : below.kind === 'paragraph' && hasOtherLabel(below.text)
+  })
+}
+
 /** `isNotes`: the plan, or nearly each line of the section, is short. In an essay every sentence promises something. */
-type Setting = { kind: SectionKind | 'preamble'; isNotes: boolean }
+type Setting = { kind: SectionKind | 'preamble'; isNotes: boolean; isShort: boolean }
 
 /** The sections around the work. */
 const FRAMING: ReadonlySet<Setting['kind']> = new Set(['preamble', 'guiding', 'principles', 'closing'])
 
-function isOffered(block: Block, { sign, start, end }: Sentence, { kind, isNotes }: Setting): boolean {
+function isOffered(
+  block: Block,
+  { sign, start, end }: Sentence,
+  { kind, isNotes, isShort }: Setting,
+): boolean {
   const words = block.text.slice(start, end)
+  const isListed = (block.kind === 'listItem' || isListLine(block.text)) && start <= markerLength(block.text)
+  // Where the headings are missing, goals and tasks stand in the preamble too.
+  if (
+    kind === 'preamble' &&
+    isShort &&
+    (isListed || AIM.test(words) || (isNote(words) && words.search(COMMITMENT) === 0))
+  )
+    return true
   if (FRAMING.has(kind)) return sign === 'definite' && isNotes
   if (PROMISE.test(words) || (sign === 'definite' && (isNotes || isNote(words)))) return true
   if (kind === 'goals' || kind === 'schedule') return isNotes || isNoteLine(block)
   if (!isNotes || kind === 'budget') return false
-  const isListed = (block.kind === 'listItem' || isListLine(block.text)) && start <= markerLength(block.text)
   return (
     sign === 'promise' ||
     isListed ||
-    (kind === 'measures' && isNote(words) && PHRASE.test(words) && !DESCRIPTION.test(words))
+    (isShort && AIM.test(words)) ||
+    ((kind === 'measures' || isShort) &&
+      isNote(words) &&
+      (PHRASE.test(words) || (isShort && words === block.text)) &&
+      !DESCRIPTION.test(words))
   )
 }
 
@@ -134,9 +182,10 @@ export function entryOffers(plan: Plan, written: readonly Block[], front?: Front
     MAX_SHORT_PLAN * (plan.lang === 'en' ? LETTERS : 1)
   const dropped = new Set(plan.dropped?.map(({ block, quote }) => `${block} ${quote}`))
   return parts.flatMap(({ section, blocks, isPast }) => {
-    const lines = isPast ? [] : blocks.filter(isLine)
+    const lines = isPast ? [] : [...blocks.filter(isLine), ...(isShort ? leafHeadings(blocks) : [])]
     const setting: Setting = {
       kind: section?.kind ?? (parts.length > 1 ? 'preamble' : 'measures'),
+      isShort,
       isNotes: isShort || lines.filter((line) => isNoteLine(line)).length >= lines.length * MIN_NOTE_SHARE,
     }
     return lines.flatMap((block) => {

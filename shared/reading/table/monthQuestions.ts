@@ -10,7 +10,7 @@ import { type Conventions, conventionsOf } from '../reader/phrases/conventions.t
 import type { Span } from '../reader/text/clauses.ts'
 import { withoutStruck } from '../reader/text/struck.ts'
 import type { ReadPlan } from './leftovers.ts'
-import { type OwnTime, ownTimesIn } from './ownTimes.ts'
+import { MAX_NOTE, type OwnTime, ownTimesIn } from './ownTimes.ts'
 import type { TaskRow } from './table.ts'
 
 type Months = readonly number[]
@@ -62,8 +62,12 @@ function ownTimeQuestion(item: MonthlyItem, placed: Months, times: () => OwnTime
   const { months, quote, words: { due } = {} } = item
   if (item.source === 'block' && due !== undefined && quote.includes(due) && areApart(placed, months))
     return { kind: 'own-time', words: due, under: placed, choices: [months], halves: [] }
-  if (placed.length === 0 && due !== undefined && item.source !== 'block') return null
-  const other = times().find(({ allows }) => areApart(allows, months))
+  if (placed.length === 0 && due !== undefined && item.source !== 'block' && quote.length > MAX_NOTE)
+    return null
+  // Under a quarter, 年底前完成考核 names one of its months.
+  const isNarrower = ({ allows }: OwnTime): boolean =>
+    item.recurrence === null && times().length === 1 && months.some((month) => !allows.includes(month))
+  const other = times().find((time) => areApart(time.allows, months) || isNarrower(time))
   if (other === undefined) return null
   const words = quote.slice(other.start, other.end)
   return { kind: 'own-time', words, under: months, choices: other.choices, halves: halvesAt(item, other) }

@@ -4,6 +4,7 @@ import { lunarMonths } from '#shared/plan/lunar.ts'
 import type { Period } from '#shared/plan/plan.ts'
 import { matchesOf, overlap } from '../reader/fields/spans.ts'
 import { MAX_TIMES } from '../reader/items/datedItems.ts'
+import { maskOldDates } from '../reader/items/rescheduled.ts'
 import { namedPeriodAt } from '../reader/phrases/quarters.ts'
 import { SEASONS } from '../reader/phrases/seasons.ts'
 import { timesIn } from '../reader/phrases/times.ts'
@@ -24,17 +25,39 @@ function withNeighbours(months: Months, words: string): Months {
   return months.flatMap((month) => steps.map((step) => ((month + step + 11) % 12) + 1))
 }
 
+/** In a longer text, a date without a preposition is more often that of something else. */
+export const MAX_NOTE = 100
+
+/** 体检还是6月，…, "Elections 16 November": no noun follows the time, so it is no part of a name. */
+const isSetOff = (text: string, { end }: Span): boolean =>
+  !/^(?:(?![了吧])\p{Script=Han}|['’]s| (?!at |in |with |for )[a-z])/u.test(text.slice(end, end + 6)) &&
+  maskOldDates(text).charAt(end - 1) === text.charAt(end - 1)
+
+/** "Moves from June to July" is no range. */
+const MOVED_FROM = /\b(?:mov(?:es?|ed|ing)|postponed) from $/iu
+/** 5·12护士节, 暂定8/15: too unsure to be read, because 2/3 is a fraction. */
+const SHORT_DATE = /(?<![\d./])(?:1[0-2]|[1-9])(?:·\d\d?|\/[1-3]\d)(?![\d/])/gu
+
+function shortDates(text: string): OwnTime[] {
+  if (!/\p{Script=Han}/u.test(text)) return []
+  return matchesOf(text, SHORT_DATE).map((span) => {
+    const months = [parseInt(text.slice(span.start), 10)]
+    return { ...span, allows: months, choices: [months] }
+  })
+}
+
 export function ownTimesIn(text: string, period: Period, conventions: TimeConventions): OwnTime[] {
   const isTime = (span: Span): boolean => {
     const sentence = sentencesIn(text).find(({ end }) => span.start < end)
     return sentence !== undefined && saysWhen(text, sentence, span)
   }
   const read = timesIn(text, conventions).slice(0, MAX_TIMES)
-  // A day says when, also at the end of a task: Elections 16 November.
   const dates = read
-    .filter((one) => isTime(one) || (one.time.time !== null && one.end >= text.trimEnd().length - 1))
+    .filter((one) => isTime(one) || (text.length <= MAX_NOTE && isSetOff(text, one)))
     .map(({ start, end, time }): OwnTime => {
       const months = time.months?.length ? time.months : lunarMonths(text.slice(start, end), period)
+      if (MOVED_FROM.test(text.slice(0, start)))
+        return { start, end, allows: months.slice(-1), choices: [months.slice(-1)] }
       if (!time.dates[0]?.isFestival) return { start, end, allows: months, choices: [months] }
       const allows = withNeighbours(months, text.slice(start, end + 1))
       return { start, end, allows, choices: [...new Set(allows)].map((month) => [month]) }
@@ -56,7 +79,7 @@ export function ownTimesIn(text: string, period: Period, conventions: TimeConven
       const choices = [...(holiday ? [holiday] : []), ...months.map((month) => [month])]
       return [{ start, end, allows: withNeighbours(months, text.charAt(end)), choices }]
     })
-  return [...dates, ...seasons].filter(
+  return [...dates, ...seasons, ...(read.length === 0 ? shortDates(text) : [])].filter(
     (time) =>
       time.allows.length > 0 &&
       !fieldsIn(text).some(({ from, to }) => overlap(time, { start: from, end: to })),

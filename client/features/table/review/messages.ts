@@ -5,6 +5,8 @@ import { plural } from '../../../i18n/readings.ts'
 export const reviewWords = messages({
   'zh-Hans': {
     correct: '更正…',
+    dropRemark: '只留在正文',
+    keepRow: '列入任务表',
     asShown: '表里的没错',
     noMonthYet: '待定',
     countSum: (sum: string) => `计入${sum}`,
@@ -67,6 +69,8 @@ export const reviewWords = messages({
   },
   en: {
     correct: 'Correct…',
+    dropRemark: 'Keep in the text only',
+    keepRow: 'Keep in the table',
     asShown: 'The row is right',
     noMonthYet: 'Not decided',
     countSum: (sum) => `Count ${sum}`,

@@ -2,7 +2,9 @@
 import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
 import { isDoubtful } from '#shared/reading/reader/sums/entryCost.ts'
 import type { RowQuestion } from '#shared/reading/table/decisions.ts'
+import { workKey } from '#shared/reading/table/remarkQuestions.ts'
 import type { EntryRef } from '#shared/writing/operations.ts'
+import { applyToEditor } from '../../../editor/commands/write.ts'
 import { FIX_FIELDS, type FixField, LABELLED_AS, requestFix } from '../../../editor/readings/fixRequest.ts'
 import { amountWords } from '../../../editor/readings/targetWords.ts'
 import { messagesNow } from '../../../i18n/messages.ts'
@@ -37,6 +39,15 @@ export function answersTo(question: AskedInRow): RowAnswer[] {
       requestFix(anchor, ref, fieldOf(question))
     },
   })
+  if (question.kind === 'remark')
+    return [
+      { label: words.dropRemark, isVerdict: true, operation: { type: 'drop', entry: ref } },
+      {
+        label: words.keepRow,
+        isVerdict: true,
+        run: (editor) => applyToEditor(editor, { steps: [], verdicts: { [workKey(entry)]: 'right' } }),
+      },
+    ]
   if (question.kind === 'inherited') return monthAnswers(question)
   if (question.kind === 'own-time') return [...monthAnswers(question), form()]
   if (question.kind === 'other' || (question.kind === 'doubt' && question.choices.length === 0))

@@ -60,6 +60,21 @@ export class MonthRun {
     return this.isOpen && months.every((month) => this.months?.includes(month))
   }
 
+  /** Whether the open month's heading is a whole line. */
+  get hasOwnLine(): boolean {
+    return this.standaloneHeading !== ''
+  }
+
+  get hasTask(): boolean {
+    return this.isOpen && this.pendingHeading === null
+  }
+
+  /** After 6月包粽子, the line 11月办棋赛 starts the next month, in any section. */
+  isFollowedBy(text: string): boolean {
+    const months = this.isOpen && !this.hasOwnLine ? leadingMonth(text, true)?.months : undefined
+    return months !== undefined && !this.includes(months)
+  }
+
   get hasNumberedTasks(): boolean {
     return this.isOpen && this.lastTaskHasNumber
   }
@@ -76,7 +91,7 @@ export class MonthRun {
   holdsOtherTime(text: string): boolean {
     const isSentence = monthHeadingOf(text) === null && !/[；;。]./u.test(text)
     return (
-      this.standaloneHeading !== '' &&
+      this.hasOwnLine &&
       this.months?.length === 1 &&
       isSentence &&
       !this.includes(leadingMonth(text, true)?.months ?? [])

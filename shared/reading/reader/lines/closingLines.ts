@@ -1,17 +1,17 @@
 /** Finds, by their place and shape, the lines that close a list or a schedule, and the signature. */
 import { isFieldLine } from '#shared/plan/fields.ts'
 import { isIssuer } from '../front/signature.ts'
-import { isListLine } from '../items/routine.ts'
-import { isAction, namesWork } from '../items/workWords.ts'
-import { datesIn } from '../phrases/dates.ts'
+import { remarkSign } from '../items/remarks.ts'
+import { namesWork } from '../items/workWords.ts'
 import { isDetailLine } from '../phrases/details.ts'
-import { frequencyIn } from '../phrases/recurrence.ts'
 import { hasPeriod, limitsAllSpending, namesOnlyMoney } from '../sums/stated.ts'
 import { type Line, UNFINISHED } from '../text/lines.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { moneyIn } from '../values/proseSums.ts'
-import { ROLES_ONLY } from './lineKinds.ts'
-import { isSentence, shapeOfLine } from './lineShapes.ts'
+import { isRemark, ROLES_ONLY } from './lineKinds.ts'
+import { isMonth, type Look, lookOf } from './lineLook.ts'
+import { isAside } from './remarkSigns.ts'
+import { shapeOfLine } from './lineShapes.ts'
 import { endsSchedule } from './scheduleEnds.ts'
 
 const MAX_SIGNATURE_LINES = 4
@@ -20,9 +20,6 @@ const NAME =
   /^[A-Z][\p{L}’'.-]*(?: [A-Z][\p{L}’'.-]*){0,2}(?:(?:,| [-–—]| (?=\()) ?\(?([\p{L} -]{3,40})\)?(?:,.{4,40})?)?$/u
 /** In solidarity, */
 const VALEDICTION = /^[A-Z][a-z]+(?: [a-z]+){0,4},$/u
-/** Tasks are impersonal. A line that speaks to its readers, or about the plan itself, is none. */
-const ADDRESSES_READER =
-  /\b(?:I|(?<!-)[Yy]ou|me|[Pp]lease|[Tt]hanks|[Tt]his plan)\b|[!！]$|本(?:计划|方案)|[请迎](?:大家|各)/u
 
 const endsInRole = (text: string): boolean =>
   ROLES_ONLY.test(text.split(' ').at(-1) ?? '') && /(?:r|ry|nt|on|ve)$/u.test(text) && !namesWork(text)
@@ -61,60 +58,65 @@ function isAboutAllMoney(text: string): boolean {
   return hasPeriod(before) ? namesOnlyMoney(`${before}经费`) : !isFieldLine(text) && namesOnlyMoney(before)
 }
 
-const lacksEnd = (entries: readonly Line[]): boolean =>
-  /[。；]$/u.test(entries.at(-2)?.text ?? '') && !entries.at(-1)?.text.endsWith('。')
+/** A line is compared with this many entries above it, which keeps reading linear. */
+const MAX_RUN = 40
 
-const addresses = (one: string): boolean => ADDRESSES_READER.test(toSimplified(one))
+const MAX_CLOSING_LINES = 4
 
-const isMarked = ({ text: one }: Line): boolean => ['list', 'monthLine'].includes(shapeOfLine(one))
+const opensRun = (look: Look): boolean => isMonth(look) || look.shape === 'list'
 
-/** Whether a line at the end of a section is unlike the entries above it. */
-function isUnlike({ text, isListed }: Line, entries: readonly Line[], isAboveSignature: boolean): boolean {
-  if (isListLine(text) || isDetailLine(text) || shapeOfLine(text) === 'monthLine') return false
-  if (isAboutAllMoney(text)) return true
-  if (addresses(text) && !entries.some((one) => addresses(one.text))) return true
-  if (
-    !isSentence(text) ||
-    isFieldLine(text) ||
-    isAction(text.slice(0, 6)) ||
-    datesIn(text).length > 0 ||
-    frequencyIn(text)
-  )
-    return false
-  // A line that she adds to a list that was there before needs no marker and may have any shape.
-  if (entries.length < 2 || entries.some(({ kind }) => kind) || (isListed && !isAboveSignature)) return false
-  // 给退休职工送年货。: a single Chinese clause has the shape of a task. And a line may complete the entry above.
-  if (/^[^，]+。$/u.test(text) || lacksEnd(entries)) return false
-  return (
-    entries.filter((one) => /[。；;.!！]$/u.test(one.text)).length <= entries.length / 4 ||
-    (entries.length > 2 && entries.every(isMarked))
-  )
-}
+/** False for a line that other rules read: a marked entry, a field, a table row, or a known remark. */
+const isUndecided = ({ text, kind }: Line): boolean =>
+  !kind &&
+  !opensRun(lookOf(text)) &&
+  !isDetailLine(text) &&
+  !isFieldLine(text) &&
+  !endsSchedule(text) &&
+  !isRemark(text, false) &&
+  !/[\t|｜]/u.test(text)
 
-const MAX_CLOSING_LINES = 6
+type NumberedLine = Line & { index: number }
 
-/** The indexes of the closing lines of each section. */
-export function closingLines(lines: readonly Line[], isHeading: (index: number) => boolean): Set<number> {
-  const signature = signatureStart(lines)
-  const found = new Set([...lines.keys()].slice(signature))
-  const sections: (Line & { index: number })[][] = [[]]
-  for (const [index, line] of lines.slice(0, signature).entries())
-    if (isHeading(index)) sections.push([])
-    else if (!line.text.endsWith(UNFINISHED)) sections.at(-1)?.push({ ...line, index })
-  for (const section of sections) {
-    const first = section.findIndex(({ text }) => ['month', 'monthLine', 'list'].includes(shapeOfLine(text)))
-    if (first < 0) continue
-    for (let at = Math.max(first + 1, section.length - MAX_CLOSING_LINES); at < section.length; at++) {
-      if (shapeOfLine(section[at - 1]?.text ?? '') === 'month') continue
-      const entries = section.slice(first, at).filter(({ text }) => shapeOfLine(text) !== 'month')
-      const rest = section.slice(at)
-      const end = rest.findIndex(({ text }, below) => endsSchedule(text, rest[below + 1]))
-      const closing = end < 0 ? rest : rest.slice(0, end)
-      const isAboveSignature = end >= 0 || found.has((rest.at(-1)?.index ?? 0) + 1)
-      if (!closing.every((line) => isUnlike(line, entries, isAboveSignature))) continue
-      for (const { index } of closing) found.add(index)
-      break
-    }
+/** The indexes of the remarks among the lines of one section, from its first month or list entry on. */
+function remarksIn(run: readonly NumberedLine[], hasSignature: boolean): number[] {
+  const found: number[] = []
+  const entries: Look[] = []
+  const end = run.findLastIndex(({ text }, at) => !endsSchedule(text, run[at + 1])) + 1
+  const lastEntry = run.slice(0, end).findLastIndex(({ text }) => opensRun(lookOf(text)))
+  const isOld = run.some(({ kind }) => kind)
+  for (const [at, line] of run.entries()) {
+    const { text, index, isListed } = line
+    const isFirstTask = shapeOfLine(run[at - 1]?.text ?? '') === 'month'
+    // A line that she adds to a list that was there before, or after a supplied marker, may have any shape.
+    const isComparable = !isOld && !isFirstTask && (!isListed || hasSignature || end < run.length)
+    const isClosing =
+      isUndecided(line) &&
+      (isFirstTask
+        ? remarkSign(text) === 'negation' && isMonth(lookOf(run[at + 1]?.text ?? ''))
+        : isAboutAllMoney(text) ||
+          isAside({
+            text,
+            entries: isComparable ? entries.slice(-MAX_RUN) : [],
+            isBelowRemark: found.at(-1) === index - 1,
+            isAtEnd: at > lastEntry && at >= end - MAX_CLOSING_LINES,
+            isLast: at === end - 1,
+          }))
+    if (isClosing) found.push(index)
+    else if (shapeOfLine(text) !== 'month') entries.push(lookOf(text))
   }
   return found
+}
+
+/** The indexes of the signature, and of the totals and remarks among or after the entries of a list or a schedule. */
+export function closingLines(lines: readonly Line[], isHeading: (index: number) => boolean): Set<number> {
+  const signature = signatureStart(lines)
+  const runs: NumberedLine[][] = [[]]
+  for (const [index, line] of lines.slice(0, signature).entries()) {
+    const run = runs.at(-1) ?? []
+    if (isHeading(index)) runs.push([])
+    else if (!line.text.endsWith(UNFINISHED) && (run.length > 0 || opensRun(lookOf(line.text))))
+      run.push({ ...line, index })
+  }
+  const remarks = runs.flatMap((run) => remarksIn(run, run === runs.at(-1) && signature < lines.length))
+  return new Set([...remarks, ...[...lines.keys()].slice(signature)])
 }

@@ -82,8 +82,11 @@ export const isHalfYear = (months: readonly number[]): boolean => months.length 
 export const isBeforePlan = (months: readonly number[], title = ''): boolean =>
   isHalfYear(months) && months[0] === 1 && title.includes('下半年')
 
-/** The 无 of 9月 无: a month without tasks. */
-export const NO_TASKS = /^(?:暂?无|暫?無|\/|[—–-]+|none|nil)[。.]?$/iu
+const NO_TASKS =
+  /^(?:暂?无|\/|[—–-]+|none|nil|no(?:thing)? [a-z]+|.{0,8}(?:不安?排|暂?无安排|不搞)(?:活动)?)[。.]?$/iu
+
+/** 9月 无, "August: no meeting": whether the words after a month say that it has no tasks. */
+export const hasNoTasks = (rest: string): boolean => NO_TASKS.test(toSimplified(rest))
 
 const OWNER_COLUMN =
   /^(?:persons?|people|owners?|responsible(?: person)?|who|负责人|责任人|责任单位|责任部门)$/iu
@@ -125,7 +128,7 @@ const SEASON_LABEL = withFlags('i', pattern`^${SEASONS}$`)
 
 /** Summer: …, 全年：…: the line has a time of its own, so it is no task of the month above it. */
 export function hasMonthlessLabel(text: string): boolean {
-  const label = /^[^:：]{2,20}(?=[:：]\s*\S)/u.exec(text)?.[0]
+  const label = /^[^:：]{2,20}(?=[:：]\s*\S)|^\p{Script=Han}{2}(?=\s)/u.exec(text)?.[0]
   return label !== undefined && (SEASON_LABEL.test(label) || isAllYear(label) || isOpenAnswer(label))
 }
 

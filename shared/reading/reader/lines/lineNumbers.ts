@@ -1,5 +1,6 @@
 /** Line numbers in context: the level of a numbering style depends on the other styles in the text. */
 import { isGrand, typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
+import type { SectionKind } from '#shared/plan/plan.ts'
 import { BULLET } from '../items/schedule.ts'
 import { isAction, namesWork } from '../items/workWords.ts'
 import { type Line, UNFINISHED } from '../text/lines.ts'
@@ -89,6 +90,21 @@ function decimalNumber(text: string): TypedNumber | null {
   return { text: match[0], value, level: parts.length === 1 ? 1 : parts.length === 2 ? 2 : 3 }
 }
 
+/**
+ * 3.1 Postage / 3.2 Insurance: a subheading's number with nothing below it numbers a list. Chinese numerals do so only
+ * among goals and costs, because elsewhere such a line is a measure that may get its text later.
+ */
+export function isOutlineLeaf(
+  lines: readonly Line[],
+  index: number,
+  numberOf: NumberParser,
+  section: SectionKind,
+): boolean {
+  const [above, own, below] = [-1, 0, 1].map((step) => numberOf(lines[index + step]?.text ?? ''))
+  if (own?.level !== 2 || !(/\w/u.test(own.text) || section === 'goals' || section === 'budget')) return false
+  return below?.level === 2 || (above?.level === 2 && below?.value !== 1)
+}
+
 const MAX_CONTINUATION_LINES = 3
 const ENDS_SENTENCE = /[。；;]$/u
 
@@ -97,7 +113,7 @@ const DESCRIBING_LABEL =
   /(?:[内內]容|要求|目[的标標]|主[题題]|口[号號]|[形方]式|措施|流程|分工|\b(?:aim|purpose|note|detail|description|theme)s?)$/iu
 
 /** 王芳：整理档案 is a task of its own. */
-function isLabelledTask(text: string): boolean {
+export function isLabelledTask(text: string): boolean {
   const [label = '', value = ''] = text.split(/[:：]\s*/u)
   const opening = /^[a-z]+(?= (?:an?|the) )/iu.exec(value)?.[0] ?? ''
   return !DESCRIBING_LABEL.test(label) && (isAction(value.slice(0, 4)) || namesWork(opening))

@@ -5,45 +5,37 @@ import { listMarker } from '#shared/plan/paragraphNumbers.ts'
 import type { SectionKind } from '#shared/plan/plan.ts'
 import { isLabelledGoal, MAX_FIELD_LINES, mayNameGoal } from '../fields/readFields.ts'
 import { isPeriodLine } from '../front/period.ts'
-import { reviewRange } from '../front/review.ts'
 import { isGoalsTitle, isTimeHeading, sectionKind } from '../front/sections.ts'
-import { signingMonthLine } from '../front/signingMonth.ts'
 import { isGoalLine } from '../goals/goals.ts'
 import { monthsOfLabel } from '../items/datedLists.ts'
-import { isMonthNumber, monthNumbers, type MonthNumbers } from '../items/monthNumbers.ts'
+import { isMonthNumber } from '../items/monthNumbers.ts'
 import { MonthRun, type NewBlock, undatedItem } from '../items/monthRun.ts'
 import { recordOf } from '../items/records.ts'
 import { isListLine, routineHeadingOf } from '../items/routine.ts'
-import { type MonthList, monthListLines } from '../items/schedule.ts'
 import { spacedColumns } from '../items/tables.ts'
 import { namesWork } from '../items/workWords.ts'
-import type { Line, LineRange, MarkedHeadings } from '../text/lines.ts'
-import { conventionsOf } from '../phrases/conventions.ts'
+import { type Line, type MarkedHeadings, UNFINISHED } from '../text/lines.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { englishQuarter } from '../phrases/quarters.ts'
 import { isAllYear } from '../values/time.ts'
-import { closingLines } from './closingLines.ts'
-import { labelHeadings } from './labelHeadings.ts'
+import { isTerm } from './labelHeadings.ts'
 import {
   dateLabel,
   DAY_RANGE,
   datedItems,
   hasMonthlessLabel,
-  hasOwnerColumn,
   isBeforePlan,
   isContestRule,
   isHalfYear,
   isRemark,
   leadingMonthHeading,
   listedItems,
-  NO_TASKS,
+  hasNoTasks,
   occasionMonths,
-  outlineSections,
-  pageMarks,
   readsAsProse,
   statesWork,
 } from './lineKinds.ts'
-import { continuesTask, isMonthGroupLabel, type NumberParser, numberParserFor } from './lineNumbers.ts'
+import { isOutlineLeaf, continuesTask, isMonthGroupLabel } from './lineNumbers.ts'
 import {
   continuesSentence,
   fitsDeepHeading,
@@ -54,11 +46,10 @@ import {
   NumberTracker,
   stageHeadingLength,
   standardHeadingLength,
-  titleIndex,
 } from './outline.ts'
 import { endsSchedule } from './scheduleEnds.ts'
+import { type Survey, surveyOf } from './survey.ts'
 import { TableLines } from './tableLines.ts'
-import { bareNumeralHeadings, unnumberedHeadings } from './unnumberedHeadings.ts'
 
 const OPENING_LINES = 6
 const HALF_YEAR = 6
@@ -73,22 +64,7 @@ export class LineReader {
   readonly numbers = new NumberTracker()
   private readonly lines: readonly Line[]
   private readonly marked: MarkedHeadings
-  private readonly titleIndex: number
-  private readonly unnumberedHeadings: ReadonlySet<number>
-  private readonly labelHeadings: ReadonlyMap<number, HeadingLevel>
-  private readonly closingLines: ReadonlySet<number>
-  /** The first month of Q1. */
-  private readonly firstMonth: number
-  private readonly pageMarks: ReadonlySet<number>
-  private readonly numberOf: NumberParser
-  private readonly monthNumbers: MonthNumbers
-  private readonly monthList: MonthList
-  private readonly hasOwnerColumn: boolean
-  private readonly outlineSections: ReadonlySet<string>
-  private readonly signingMonthIndex: number
-  private readonly hasSecondHeading: boolean
-  private readonly bareNumerals: ReadonlySet<number>
-  private readonly review: LineRange | null
+  private readonly survey: Survey
   private section: SectionKind = 'other'
   private readonly month = new MonthRun(this.blocks)
   private readonly table = new TableLines(this.month)
@@ -102,46 +78,7 @@ export class LineReader {
   constructor(lines: readonly Line[], marked: MarkedHeadings) {
     this.lines = lines
     this.marked = marked
-    const markedTitle = lines.findIndex(({ sourceLine }) => marked.get(sourceLine) === 0)
-    this.titleIndex = markedTitle < 0 ? titleIndex(lines) : markedTitle
-    this.unnumberedHeadings = unnumberedHeadings(lines, this.titleIndex)
-    this.pageMarks = pageMarks(lines)
-    this.numberOf = numberParserFor(lines)
-    const isOutlined = ({ text, sourceLine, kind }: Line, index: number): boolean =>
-      index !== this.titleIndex &&
-      ((marked.has(sourceLine) && !kind) ||
-        ((this.numberOf(text)?.level ?? 3) < 3 && !isMonthNumber(this.monthNumbers, index)))
-    this.monthNumbers = monthNumbers(lines, this.numberOf)
-    const headings = lines.map(
-      (line, index) =>
-        isOutlined(line, index) ||
-        marked.has(line.sourceLine) ||
-        this.unnumberedHeadings.has(index) ||
-        standardHeadingLength(line.text) > 0 ||
-        isWholeLineHeading(line.text, lines[index + 1], lines[this.titleIndex]?.text),
-    )
-    this.labelHeadings = labelHeadings(lines, {
-      titleIndex: this.titleIndex,
-      isHeading: (index) => headings[index] === true,
-      hasOutline: lines.some(isOutlined),
-    })
-    this.closingLines = closingLines(
-      lines,
-      (index) => headings[index] === true || this.labelHeadings.has(index),
-    )
-    this.firstMonth = conventionsOf(lines).firstMonth
-    this.monthList = monthListLines(lines, this.monthNumbers)
-    this.hasOwnerColumn = hasOwnerColumn(lines)
-    this.outlineSections = outlineSections(lines)
-    this.hasSecondHeading = lines.some(({ text }) => text.startsWith('二、'))
-    this.bareNumerals = bareNumeralHeadings(lines)
-    this.signingMonthIndex = signingMonthLine(lines.map(({ text }) => text))
-    const outline = lines.map(({ text, sourceLine }, index) => {
-      const number = this.numberOf(text)
-      const isTop = (marked.get(sourceLine) ?? number?.level) === 1 || this.unnumberedHeadings.has(index)
-      return { text: text.slice(number?.text.length), level: index === this.titleIndex ? 0 : isTop ? 1 : 2 }
-    })
-    this.review = reviewRange(outline)
+    this.survey = surveyOf(lines, marked)
   }
 
   read(): this {
@@ -154,11 +91,16 @@ export class LineReader {
   isClosing(index: number): boolean {
     const text = this.lines[index]?.text ?? ''
     return (
-      this.closingLines.has(index) ||
-      index === this.signingMonthIndex ||
+      this.survey.closingLines.has(index) ||
+      index === this.survey.signingMonthIndex ||
       endsSchedule(text, this.lines[index + 1]) ||
       isRemark(text, false)
     )
+  }
+
+  private isAboveTask(index: number): boolean {
+    const { text = UNFINISHED } = this.lines[index + 1] ?? {}
+    return !text.endsWith(UNFINISHED) && !this.isClosing(index + 1) && this.month.hasTask
   }
 
   /** September 2027 – August 2028, among the first lines: when the plan runs, and no month heading. */
@@ -173,34 +115,42 @@ export class LineReader {
     const line = this.lines[index]
     if (line === undefined) return
     const { lead, text } = line
-    const number = isMonthNumber(this.monthNumbers, index) ? null : this.numberOf(text)
-    if (index === this.titleIndex) {
+    const number = isMonthNumber(this.survey.monthNumbers, index) ? null : this.survey.numberOf(text)
+    if (index === this.survey.titleIndex) {
       if (sectionKind(text) === 'schedule') this.section = 'schedule'
       if (isGoalsTitle(text)) this.section = 'goals'
       this.blocks.push({ kind: 'heading', level: 0, number: '', lead, text })
       return
     }
-    if (this.review !== null && index >= this.review.from && index < this.review.to) {
+    if (this.survey.review !== null && index >= this.survey.review.from && index < this.survey.review.to) {
       if (!this.readHeading(line, number, index)) this.blocks.push({ kind: 'paragraph', lead, text })
       this.section = 'other'
       return
     }
-    if (line.endsMonth || this.closingLines.has(index)) this.month.end()
+    if (line.endsMonth) this.month.end()
+    if (this.survey.closingLines.has(index) && this.month.isOpen) {
+      // A remark between two tasks leaves their month open.
+      if (!this.isAboveTask(index)) this.month.end()
+      else return this.month.addRemark(line)
+    }
     if (
       line.isSideCell ||
       line.kind === 'paragraph' ||
       this.isPeriod(index) ||
-      index === this.signingMonthIndex
+      index === this.survey.signingMonthIndex
     ) {
       this.month.endWithParagraph(line)
       return
     }
     // 四、4月底举办…: a task that is numbered like a heading.
-    const isTask = number !== null && number.level < 3 && this.monthList.has(index)
+    const isTask = number !== null && number.level < 3 && this.survey.monthList.has(index)
     if (this.readLabelledGoal(line, number, index)) return
     // Among goals, a leading date is a deadline, however many lines start with one.
     const isDatedGoal =
-      this.section === 'goals' && !this.month.isOpen && this.monthList.has(index) && isGoalLine(text, true)
+      this.section === 'goals' &&
+      !this.month.isOpen &&
+      this.survey.monthList.has(index) &&
+      isGoalLine(text, true)
     const isRead =
       !isDatedGoal &&
       (this.readRecord(line, number) ||
@@ -226,7 +176,7 @@ export class LineReader {
     const prefix = number?.text ?? listMarker(text)
     const words = text.slice(prefix.length)
     const mayBeGoal = !this.month.isOpen && this.section !== 'schedule' && (number?.level ?? 3) > 2
-    if (!mayBeGoal || this.unnumberedHeadings.has(index) || this.marked.has(sourceLine)) return false
+    if (!mayBeGoal || this.survey.unnumberedHeadings.has(index) || this.marked.has(sourceLine)) return false
     const inGoals = this.section === 'goals'
     const next = inGoals && mayNameGoal(words) ? this.lines.slice(index + 1, index + 1 + MAX_FIELD_LINES) : []
     const end = next.findIndex((one) => !isFieldLine(one.text))
@@ -256,14 +206,16 @@ export class LineReader {
       this.month.openAlone([line.month], line)
       return true
     }
-    const isListed = this.monthList.has(index)
-    const inSchedule = this.section === 'schedule'
+    // Q3 / A. March on City Hall: under its own month heading, a lettered line is a task.
+    if (this.month.hasOwnLine && number?.level === 2 && /^\S+ [A-Z][a-z]+ [a-z]/u.test(text)) return false
+    const isListed = this.survey.monthList.has(index)
+    const inSchedule = this.section === 'schedule' || (number === null && this.month.isFollowedBy(text))
     const skip = number?.text.length ?? 0
     const above = this.lines[index - 1]?.text ?? ''
     const found = leadingMonthHeading(text, skip, inSchedule, isListed, above)
-    const heading = isBeforePlan(found?.months ?? [], this.lines[this.titleIndex]?.text) ? null : found
+    const heading = isBeforePlan(found?.months ?? [], this.lines[this.survey.titleIndex]?.text) ? null : found
     if (heading !== null)
-      heading.months = englishQuarter(text.slice(skip), this.firstMonth)?.months ?? heading.months
+      heading.months = englishQuarter(text.slice(skip), this.survey.firstMonth)?.months ?? heading.months
     // 二、下半年工作安排 is a section heading.
     if (heading !== null && !(skip > 0 && (number?.level ?? 3) < 3 && isHalfYear(heading.months))) {
       const rest = text.slice(heading.end)
@@ -277,22 +229,31 @@ export class LineReader {
         isListLine(next?.text ?? '')
       )
         return false
-      if (NO_TASKS.test(rest.trim())) this.month.endWithParagraph(line)
+      if (hasNoTasks(rest.trim())) this.month.endWithParagraph(line)
       else if (headsRecords) this.pushHeading(3, number?.text ?? '', line, text.length)
       else if (rest === '') this.month.openAlone(heading.months, line)
       else if (this.month.isDatedTask(text)) this.month.add(line, number)
       else this.month.openWith(heading.months, line, heading.end, skip > 0)
       return true
     }
+    const months =
+      monthHeadingOf(text) === null && number === null ? this.survey.timeHeadings.get(index) : undefined
+    if (months !== undefined) {
+      this.month.openAlone(months, line)
+      return true
+    }
     // 1、一月份…。…。: the number counts months, and the rest of the line can hold several tasks.
     const numbersMonths =
-      isListed && (inSchedule || (number?.level ?? 3) < 3 || this.monthList.get(index) === 'months')
+      isListed && (inSchedule || (number?.level ?? 3) < 3 || this.survey.monthList.get(index) === 'months')
     const from = number === null || !numbersMonths ? 0 : number.text.length
     const leading =
       number === null || numbersMonths ? leadingMonth(text.slice(from), isListed || inSchedule) : null
     if (leading === null) return false
     // 一季度工作 / 3月份召开大会。签订合同。: under an open month, every sentence is a task.
-    if (readsAsProse(text, !inSchedule && !isListed && !this.month.isOpen)) {
+    if (
+      hasNoTasks(text.slice(from + leading.length)) ||
+      readsAsProse(text, !inSchedule && !isListed && !this.month.isOpen)
+    ) {
       this.month.end()
       this.readProse(line, number)
       return true
@@ -308,7 +269,7 @@ export class LineReader {
     if (!mayBeDated || this.month.isOpen || (number?.level ?? 3) < 3) return false
     const prefix = number?.text ?? ''
     const text = line.text.slice(prefix.length)
-    const date = dateLabel(text, this.outlineSections, number !== null)
+    const date = dateLabel(text, this.survey.outlineSections, number !== null)
     if (date !== null) {
       this.month.openWith(date.months, line, prefix.length + date.length)
       this.month.end()
@@ -321,7 +282,7 @@ export class LineReader {
 
   private readHeading(line: Line, number: TypedNumber | null, index: number): boolean {
     const { text } = line
-    const markedLevel = this.marked.get(line.sourceLine) ?? this.labelHeadings.get(index) ?? 0
+    const markedLevel = this.marked.get(line.sourceLine) ?? this.survey.labelHeadings.get(index) ?? 0
     if (markedLevel > 0 && text.length <= MAX_HEADING_LENGTH) {
       if (number !== null) this.numbers.record(number)
       this.pushHeading(markedLevel, number?.text ?? '', line, text.length)
@@ -331,11 +292,17 @@ export class LineReader {
     if (number.level > 2) return this.readDeepHeading(line, number)
     if (this.routineLevel > 0 && number.level > this.routineLevel) return false
     const expected = this.numbers.expected(number.level)
-    if (this.month.isTaskNumber(number, expected)) return false
-    const isAfterHeading = this.blocks.at(-1)?.kind === 'heading'
+    if (
+      this.month.isTaskNumber(number, expected) ||
+      (this.month.hasOwnLine && number.level === 2 && /[A-H]/u.test(number.text))
+    )
+      return false
+    const isAfterHeading =
+      this.blocks.at(-1)?.kind === 'heading' ||
+      isOutlineLeaf(this.lines, index - 1, this.survey.numberOf, this.section)
     const above = isAfterHeading ? '' : (this.lines[index - 1]?.text ?? '')
     const isInSeries =
-      number.level === 1 && number.value === expected && (expected > 1 || this.hasSecondHeading)
+      number.level === 1 && number.value === expected && (expected > 1 || this.survey.hasSecondHeading)
     const end = headingLength(text, number, isInSeries)
     if (
       end === 0 ||
@@ -346,19 +313,24 @@ export class LineReader {
     this.numbers.record(number)
     const heading = text.slice(number.text.length, end)
     if (number.level > 1 && end === text.length && statesWork(heading, this.section === 'goals')) return false
+    if (
+      isOutlineLeaf(this.lines, index, this.survey.numberOf, this.section) &&
+      (end === text.length || /^[\d.]+ [^。]+$/u.test(text))
+    )
+      return false
     this.pushHeading(number.level, number.text, line, end)
     return true
   }
 
   private readUnnumberedHeading(line: Line, index: number): boolean {
     const { text } = line
-    if (this.bareNumerals.has(index) && !this.month.isOpen) {
+    if (this.survey.bareNumerals.has(index) && !this.month.isOpen) {
       this.pushHeading(2, '', line, text.length)
       return true
     }
     const isWholeLine =
-      this.unnumberedHeadings.has(index) ||
-      isWholeLineHeading(text, this.lines[index + 1], this.lines[this.titleIndex]?.text)
+      this.survey.unnumberedHeadings.has(index) ||
+      isWholeLineHeading(text, this.lines[index + 1], this.lines[this.survey.titleIndex]?.text)
     const length = isWholeLine ? text.length : this.month.isOpen ? 0 : standardHeadingLength(text)
     const stageLength = length === 0 ? stageHeadingLength(text) : 0
     if (length + stageLength === 0) return false
@@ -395,6 +367,7 @@ export class LineReader {
       this.routineLevel = routineHeadingOf(text) === null ? 0 : level
     // 会议时间 / 3月7日上午: the date of an event is not a schedule.
     const kind = isTimeHeading(text) ? 'other' : sectionKind(text)
+    if (this.section === 'goals' && isTerm(text)) this.section = 'other'
     if (level === 1 || kind === 'schedule' || (kind === 'goals' && text.length <= 10)) this.section = kind
     this.blocks.push({ kind: 'heading', level, number, lead: line.lead, text })
     if (end < line.text.length) this.readProse({ lead: '', text: line.text.slice(end), sourceLine: -1 }, null)
@@ -402,7 +375,7 @@ export class LineReader {
 
   private readTask(line: Line, number: TypedNumber | null, index: number): boolean {
     const { text } = line
-    if (this.monthList.has(index) && number !== null) {
+    if (this.survey.monthList.has(index) && number !== null) {
       this.month.end()
       const listed = listedItems(line, number)
       this.blocks.push(...listed)
@@ -413,10 +386,10 @@ export class LineReader {
       return true
     }
     // In a table with owners, an unnumbered line among numbered tasks is another column's cell.
-    const isOtherCell = this.hasOwnerColumn && number === null && this.month.hasNumberedTasks
+    const isOtherCell = this.survey.hasOwnerColumn && number === null && this.month.hasNumberedTasks
     if (
       this.month.isOpen &&
-      (isOtherCell || this.pageMarks.has(index) || isRemark(text, this.hasOwnerColumn))
+      (isOtherCell || this.survey.pageMarks.has(index) || isRemark(text, this.survey.hasOwnerColumn))
     ) {
       this.month.addRemark(line)
       return true
@@ -424,20 +397,21 @@ export class LineReader {
     const next = this.lines[index + 1]
     const endsMonth =
       this.month.isEndedBy(line, number, monthHeadingOf(next?.text ?? '') !== null) ||
-      isMonthGroupLabel(this.lines, index, this.numberOf)
+      isMonthGroupLabel(this.lines, index, this.survey.numberOf)
     if (endsSchedule(text, next) || isContestRule(text.slice(number?.text.length ?? 0)) || endsMonth) {
       this.month.end()
       return false
     }
     if (!this.month.isOpen) {
       // 2、3月组织春游: as an item its number is stored apart, so it is not read as two months.
-      const isTask = this.monthNumbers.get(index) === 'list' && !isGoalLine(text, true)
+      const isTask = this.survey.monthNumbers.get(index) === 'list' && !isGoalLine(text, true)
       const dated = this.section === 'schedule' || isTask ? datedItems(line, number) : []
       this.blocks.push(...dated)
       return dated.length > 0
     }
     if (hasMonthlessLabel(text)) this.month.endWithTask(line, '')
-    else if (number === null && continuesTask(this.lines, index, this.numberOf)) this.month.continueTask(line)
+    else if (number === null && continuesTask(this.lines, index, this.survey.numberOf))
+      this.month.continueTask(line)
     else this.month.add(line, number)
     return true
   }

@@ -7,6 +7,7 @@ import { datesIn } from '../phrases/dates.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { sumsIn } from '../values/proseSums.ts'
 import { statesWork } from './lineKinds.ts'
+import { monthsOfTimeLine } from './timeHeadings.ts'
 
 /** `month` is a month alone, and `monthLine` a month with its tasks. A `fragment` is anything else. */
 export type LineShape = 'month' | 'monthLine' | 'list' | 'label' | 'sentence' | 'dated' | 'money' | 'fragment'
@@ -32,7 +33,7 @@ export const isLabel = (text: string): boolean =>
 
 export const shapeOfLine = memoize((text): LineShape => {
   const month = monthHeadingOf(text)
-  if (month?.length === text.length) return 'month'
+  if (month?.length === text.length || monthsOfTimeLine(text)) return 'month'
   if (month ?? leadingMonth(text, true)) return 'monthLine'
   if (isListLine(text) || /^(?:[a-h]|[ivx]{1,4})[.)] /u.test(text)) return 'list'
   if (isLabel(text) && !/\d/u.test(text.replace(/\b20\d\d(?:[-/]\d+)?/u, ''))) return 'label'

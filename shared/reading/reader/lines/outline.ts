@@ -75,7 +75,8 @@ export function titleIndex(lines: readonly Line[]): number {
   if (notice >= 0) return notice
   const body = first.findIndex(({ text }) => text.length > 40)
   const beforeBody = first.slice(0, Math.max(0, Math.min(body, 3)))
-  if (beforeBody.length > 0 && beforeBody.every(couldBeTitle)) return beforeBody.length - 1
+  if (beforeBody.length > 0 && beforeBody.every(couldBeTitle))
+    return hasOwnTitle && /^\w/u.test(first[0]?.text ?? '') ? 0 : beforeBody.length - 1
   return hasOwnTitle ? 0 : -1
 }
 
@@ -240,9 +241,10 @@ const STANDARD_NAMES = [
   // 活动预算：, only alone on its line and with a colon.
   /(?:活动|工作|项目|经费|培训|比赛)(?:内容|预算|流程|保障|(?:效果)?评估)(?=\s*[:：]\s*$)/u,
 ]
+/** Target: 40 members, in the singular, is one goal, and the lines below it may be anything. */
 const STANDARD_HEADING = oneOf(
   pattern`^[【[]?${STANDARD_NAMES}[】\]]?\s*(?:[:：]\s*|$)`,
-  /^(?:[Tt]arget|[Gg]oal|[Oo]bjective)s?\s*:\s*/u,
+  /^(?:[Tt]arget|[Gg]oal|[Oo]bjective)s\s*:\s*/u,
 )
 const ENGLISH_STANDARD_NAMES = [
   /guiding (?:idea|thought|principle)s?|principles/u,

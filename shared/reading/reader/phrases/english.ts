@@ -13,7 +13,7 @@ const DAY = /(\d{1,2})(?:st|nd|rd|th)?/u
 const ANY_DAY = /(?:3[01]|[12]\d|0?[1-9])(?:st|nd|rd|th|\b)(?!%|[:.,]\d|\s?[ap]\.?m\b)/u
 /** March, June and September. */
 const LIST = /\s?(?:, and|,|\/|&|and|or)\s?/u
-const RANGE = /\s?(?:--?|–|—|to|through|until)\s?/u
+const RANGE = /\s?(?:--?|–|—|to|TO|through|thru|until)\s?/u
 const WEEKDAY_NAME = /(?:Mon|Tues?|Wed(?:nes)?|Thu(?:rs?)?|Fri|Sat(?:ur)?|Sun)(?:day)?\.?,? /u
 /** 12, 22nd – 24th, 3 and 4. */
 const DAYS = pattern`${ANY_DAY}(?:(?:${RANGE}| (?:and|&) )${WEEKDAY_NAME}?${ANY_DAY})?`

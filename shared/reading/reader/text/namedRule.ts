@@ -13,3 +13,9 @@ export const patternRule = (name: string, example: string, pattern: RegExp): Pat
   pattern,
   matches: (text) => pattern.test(text),
 })
+
+/** Evidence that decides nothing alone. A negative weight counts against. */
+export type Sign<Input> = readonly [weight: number, name: string, matches: (input: Input) => boolean]
+
+export const scoreOf = <Input>(signs: readonly Sign<Input>[], input: Input): number =>
+  signs.reduce((score, [weight, , matches]) => (matches(input) ? score + weight : score), 0)

@@ -1,0 +1,96 @@
+/** Weighs the evidence that a few words without a number are a heading, and no entry of the list above them. */
+import { isFieldLine } from '#shared/plan/fields.ts'
+import { sectionKind } from '../front/sections.ts'
+import { namesWork } from '../items/workWords.ts'
+import { timesIn } from '../phrases/times.ts'
+import { namesOnlyMoney } from '../sums/stated.ts'
+import { scoreOf, type Sign } from '../text/namedRule.ts'
+import { sumsIn } from '../values/proseSums.ts'
+import { isAllYear } from '../values/time.ts'
+import { isOpenAnswer } from '../values/open.ts'
+import { isMonth, isPlain, type Look } from './lineLook.ts'
+import { namesSection } from './lineShapes.ts'
+
+/** A line among its neighbours. */
+type Place = Record<'line' | 'above' | 'below' | 'afterNext', Look> & {
+  /** The last heading, and the lines since then. */
+  heading: Look | undefined
+  run: readonly Look[]
+  isBetweenMonths: boolean
+  isAboveFirstMonth: boolean
+  /** The number of lines in the text, and of the plain ones that stand between lines of other shapes. */
+  counts: { lines: number; lone: number }
+}
+
+/** Two Chinese characters count as a word. */
+const sizeOf = ({ words }: Look): number =>
+  /\p{sc=Han}/u.test(words) ? words.length / 2 : words.split(' ').length
+const isNamed = ({ isBare, words }: Look): boolean => isBare && (namesSection(words) || namesOnlyMoney(words))
+const isDated = (look: Look): boolean => isMonth(look) || timesIn(look.words).length > 0
+const isCost = (look: Look): boolean =>
+  (/\d{3}|\d[万萬kw]/u.test(look.words) || sumsIn(look.words).length > 0) && !isDated(look)
+const isUpperCase = ({ words }: Look): boolean => /^[A-Z][^a-z]{3,}$/u.test(words)
+
+/** Each heading may have its own emoji. */
+const styleOf = (look: Look): string =>
+  [look.marker, look.ending, isUpperCase(look) ? 'A' : '']
+    .join('')
+    .replace(/\p{Extended_Pictographic}.*/u, '*')
+
+/** What it costs, Our hopes, 要花的钱. */
+const TOPIC = /^(?:wh(?:at|ere|o|y|en)|how|our|the)\b|\bwe\b|[哪啥]|[什怎][么麼]|的.{0,2}$/iu
+/** Fixed costs, For the children, 日常工作. */
+const GROUP =
+  /^\w+ \w+[^s]s$|^\w+(?:s|ing)$|^(?:for|on|in|at|from|if|this|other|still|\w+ing) |(?:工作|事项|方面|类|任务)$/iu
+
+const SIGNS: readonly Sign<Place>[] = [
+  [6, 'is the name of a section', ({ line }) => isNamed(line)],
+  [3, 'has the word of a section', ({ line }) => sectionKind(line.words) !== 'measures'],
+  [8, 'announces a topic', ({ line }) => TOPIC.test(line.words)],
+  [4, 'names a group', ({ line }) => GROUP.test(line.words)],
+  [4, 'names an open time', ({ line }) => isAllYear(line.words) || isOpenAnswer(line.words)],
+  [-4, 'names work', ({ line }) => namesWork(line.words)],
+  [
+    -12,
+    'is a clause or an exclamation',
+    ({ line }) => /[!！]/u.test(line.ending) || /^(?!wh|how)\w.* (?:is|are) /iu.test(line.words),
+  ],
+  [3, 'is short', ({ line }) => sizeOf(line) <= 3],
+  [-3, 'is long', ({ line }) => sizeOf(line) > 5],
+  [4, 'is in capitals', ({ line, below }) => isUpperCase(line) && !isUpperCase(below)],
+  [5, 'has a letter or an ornament', ({ line }) => /^[^-•*·]/u.test(line.marker)],
+  [
+    5,
+    'is styled like the last heading',
+    ({ line, heading }) => styleOf(line) !== '' && styleOf(line) === (heading && styleOf(heading)),
+  ],
+  [-5, 'is styled unlike it', ({ line, heading = line }) => styleOf(line) !== styleOf(heading)],
+  [4, 'is above a list', ({ below }) => below.marker !== ''],
+  [2, 'is above other plain words', ({ below }) => isPlain(below)],
+  [6, 'is above costs', ({ below, afterNext }) => isCost(below) && isCost(afterNext)],
+  [2, 'is above a date', ({ below }) => isDated(below)],
+  [3, 'is above the first month', ({ isAboveFirstMonth }) => isAboveFirstMonth],
+  [3, 'is above a sentence', ({ below }) => below.shape === 'sentence'],
+  [3, 'is above a much longer line', ({ line, below }) => sizeOf(below) >= 2 * sizeOf(line)],
+  [-4, 'is above the name of a section', ({ below }) => isNamed(below)],
+  [-4, 'is above a field', ({ below }) => isFieldLine(below.words)],
+  [
+    -4,
+    'is above a signature',
+    ({ below, afterNext }) => afterNext.words === '' && /^[A-Z]\S+(?: [A-Z]\S+)?$/u.test(below.words),
+  ],
+  [-3, 'is above the last line', ({ afterNext }) => afterNext.words === ''],
+  [2, 'is below a much longer line', ({ line, above }) => sizeOf(above) >= 2 * sizeOf(line)],
+  [2, 'is below a list', ({ above, run }) => above.marker !== '' && run.length > 0],
+  [3, 'is one word below a longer line', ({ line, above }) => /^\w+$/u.test(line.words) && sizeOf(above) > 4],
+  [4, 'is below a sentence', ({ above }) => above.shape === 'sentence'],
+  [-4, 'is right below the title', ({ heading, run }) => run.length === 0 && heading === undefined],
+  [-7, 'is right below a heading', ({ heading, run }) => run.length === 0 && heading !== undefined],
+  [-4, 'is like the entries above', ({ run }) => run.some(isPlain)],
+  [-8, 'is between two months', ({ isBetweenMonths }) => isBetweenMonths],
+  [2, 'is one of several such lines', ({ counts }) => counts.lone > 2],
+  [-4, 'is in a text of a few lines', ({ counts }) => counts.lines < 9],
+]
+const MIN_SCORE = 7
+
+export const headsLines = (place: Place): boolean => scoreOf(SIGNS, place) >= MIN_SCORE
