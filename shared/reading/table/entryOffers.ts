@@ -11,8 +11,8 @@ import { shapeOf } from '../reader/gaps/lineShape.ts'
 import { COMMITMENT } from '../reader/goals/englishGoals.ts'
 import { tenseOf } from '../reader/goals/tense.ts'
 import { markerLength } from '../reader/items/proseTask.ts'
-import { isListLine } from '../reader/items/routine.ts'
 import { DOCUMENT_DATE, futureStart, INTENTION, isPastReport } from '../reader/items/tense.ts'
+import { lookOf } from '../reader/lines/lineLook.ts'
 import { possibleOwners } from '../reader/agents.ts'
 import { isDeadlineOnly } from '../reader/phrases/deadlines.ts'
 import { peopleIn, PERSON, ROLES } from '../reader/phrases/people.ts'
@@ -116,7 +116,8 @@ function leafHeadings(blocks: readonly Block[]): Block[] {
   return blocks.filter(({ level = 0, text }, index) => {
     const below = blocks[index + 1]
     if (level < 2 || !namesWork(text)) return false
-    if (below === undefined) return true
+    // A single subheading at the end is a section that is still empty.
+    if (below === undefined) return blocks[index - 1]?.level === level
     return below.level ? below.level <= level : below.kind === 'paragraph' && hasOtherLabel(below.text)
   })
 }
@@ -133,7 +134,8 @@ function isOffered(
   { kind, isNotes, isShort }: Setting,
 ): boolean {
   const words = block.text.slice(start, end)
-  const isListed = (block.kind === 'listItem' || isListLine(block.text)) && start <= markerLength(block.text)
+  const isListed =
+    (block.kind === 'listItem' || lookOf(block.text).marker !== '') && start <= markerLength(block.text)
   // Where the headings are missing, goals and tasks stand in the preamble too.
   if (
     kind === 'preamble' &&
@@ -151,16 +153,16 @@ function isOffered(
     (isShort && AIM.test(words)) ||
     ((kind === 'measures' || isShort) &&
       isNote(words) &&
-      (PHRASE.test(words) || (isShort && words === block.text)) &&
+      (PHRASE.test(words) || (isShort && /^\p{L}+$/u.test(block.text))) &&
       !DESCRIPTION.test(words))
   )
 }
 
-/** …, and win the cup; …，暑假再去疗休养: the later clauses of a row's sentence that add work of their own. */
+/** …, and win the cup; …，暑假再去疗休养: the clauses of a row's sentence that add work of their own. */
 function addedClauses({ text }: Block, { start, end }: Span, { kind }: Setting): Sentence[] {
   const [sentence = ''] = text.slice(start, end).split(/[（(]/u)
   return clausesOf(sentence, 'comma')
-    .slice(1)
+    .slice(kind === 'goals' ? 0 : 1)
     .flatMap((span) => {
       const words = toSimplified(sentence.slice(span.start, span.end))
       const link = /^and |^(?=\p{Script=Han})/u.exec(words)?.[0]

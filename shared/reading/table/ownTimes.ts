@@ -30,11 +30,11 @@ export const MAX_NOTE = 100
 
 /** 体检还是6月，…, "Elections 16 November": no noun follows the time, so it is no part of a name. */
 const isSetOff = (text: string, { end }: Span): boolean =>
-  !/^(?:(?![了吧])\p{Script=Han}|['’]s| (?!at |in |with |for )[a-z])/u.test(text.slice(end, end + 6)) &&
+  !/^(?:(?![了吧])\p{Script=Han}|['’]s| (?!at |in |with |for |this )[a-z])/u.test(text.slice(end, end + 6)) &&
   maskOldDates(text).charAt(end - 1) === text.charAt(end - 1)
 
 /** "Moves from June to July" is no range. */
-const MOVED_FROM = /\b(?:mov(?:es?|ed|ing)|postponed) from $/iu
+const MOVED_FROM = /\b(?:mov(?:es?|ed|ing)|postponed) from .{0,5}$/iu
 /** 5·12护士节, 暂定8/15: too unsure to be read, because 2/3 is a fraction. */
 const SHORT_DATE = /(?<![\d./])(?:1[0-2]|[1-9])(?:·\d\d?|\/[1-3]\d)(?![\d/])/gu
 
@@ -56,7 +56,7 @@ export function ownTimesIn(text: string, period: Period, conventions: TimeConven
     .filter((one) => isTime(one) || (text.length <= MAX_NOTE && isSetOff(text, one)))
     .map(({ start, end, time }): OwnTime => {
       const months = time.months?.length ? time.months : lunarMonths(text.slice(start, end), period)
-      if (MOVED_FROM.test(text.slice(0, start)))
+      if (MOVED_FROM.test(text.slice(0, start + 'from '.length)))
         return { start, end, allows: months.slice(-1), choices: [months.slice(-1)] }
       if (!time.dates[0]?.isFestival) return { start, end, allows: months, choices: [months] }
       const allows = withNeighbours(months, text.slice(start, end + 1))

@@ -71,8 +71,9 @@ export class MonthRun {
 
   /** After 6月包粽子, the line 11月办棋赛 starts the next month, in any section. */
   isFollowedBy(text: string): boolean {
-    const months = this.isOpen && !this.hasOwnLine ? leadingMonth(text, true)?.months : undefined
-    return months !== undefined && !this.includes(months)
+    if (!this.isOpen) return false
+    const next = this.hasOwnLine ? monthHeadingOf(text) : leadingMonth(text, true)
+    return next !== null && !this.includes(next.months)
   }
 
   get hasNumberedTasks(): boolean {

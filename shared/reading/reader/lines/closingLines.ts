@@ -19,7 +19,7 @@ const MAX_SIGNATURE_LINES = 4
 const NAME =
   /^[A-Z][\p{L}’'.-]*(?: [A-Z][\p{L}’'.-]*){0,2}(?:(?:,| [-–—]| (?=\()) ?\(?([\p{L} -]{3,40})\)?(?:,.{4,40})?)?$/u
 /** In solidarity, */
-const VALEDICTION = /^[A-Z][a-z]+(?: [a-z]+){0,4},$/u
+const VALEDICTION = /^[A-Z][a-z]+(?: [a-z]+){0,4},(?:$|\n)/u
 
 const endsInRole = (text: string): boolean =>
   ROLES_ONLY.test(text.split(' ').at(-1) ?? '') && /(?:r|ry|nt|on|ve)$/u.test(text) && !namesWork(text)

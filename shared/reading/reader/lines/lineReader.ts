@@ -53,6 +53,7 @@ import { TableLines } from './tableLines.ts'
 
 const OPENING_LINES = 6
 const HALF_YEAR = 6
+const RUNS_ON = /^[A-Z][a-z]+ (?!(?:to|and|or|through|thru|until) [A-Z])[a-z][^:]*$/u
 
 /**
  * Classifies lines into blocks, in order. What a line is depends on its section and on the open month. Each
@@ -202,12 +203,13 @@ export class LineReader {
   /** A month heading (三月份：), alone or followed by tasks, or a task that starts with its month. */
   private readMonth(line: Line, number: TypedNumber | null, index: number): boolean {
     const { text } = line
-    if (line.month !== undefined) {
-      this.month.openAlone([line.month], line)
+    const months = line.month === undefined ? this.survey.timeHeadings.get(index) : [line.month]
+    if (months !== undefined) {
+      this.month.openAlone(months, line)
       return true
     }
-    // Q3 / A. March on City Hall: under its own month heading, a lettered line is a task.
-    if (this.month.hasOwnLine && number?.level === 2 && /^\S+ [A-Z][a-z]+ [a-z]/u.test(text)) return false
+    // May / March on City Hall: under a month heading, English words that run on are a task.
+    if (this.month.hasOwnLine && RUNS_ON.test(text.slice(number?.text.length))) return false
     const isListed = this.survey.monthList.has(index)
     const inSchedule = this.section === 'schedule' || (number === null && this.month.isFollowedBy(text))
     const skip = number?.text.length ?? 0
@@ -234,12 +236,6 @@ export class LineReader {
       else if (rest === '') this.month.openAlone(heading.months, line)
       else if (this.month.isDatedTask(text)) this.month.add(line, number)
       else this.month.openWith(heading.months, line, heading.end, skip > 0)
-      return true
-    }
-    const months =
-      monthHeadingOf(text) === null && number === null ? this.survey.timeHeadings.get(index) : undefined
-    if (months !== undefined) {
-      this.month.openAlone(months, line)
       return true
     }
     // 1、一月份…。…。: the number counts months, and the rest of the line can hold several tasks.

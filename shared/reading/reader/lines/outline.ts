@@ -35,7 +35,9 @@ const isTooShortForTitle = (text: string): boolean =>
 /** Chess club 2027, 城南小学工会全年活动: as a text's first line, that is its title. */
 const namesYearOrBody = (text: string): boolean =>
   text.length <= (/\p{Script=Han}/u.test(text) ? 30 : 80) &&
-  /\p{L}.*\b20\d\d\b|^20\d\d\b.{4}|..工[会會].*[年期]|\b(?:year|plans?)\b/iu.test(text) &&
+  /\p{L}.*\b20\d\d\b|^20\d\d\b.{4}|..工[会會].*[年期]|^[明今新].{0,4}工[会會]|\b(?:y(?:ea)?r|plans?|2\d[/-]\d\d$)\b/iu.test(
+    text,
+  ) &&
   !/[，。；;|\t]|[.:：]$|^\P{L} |\d{4}[-/.]\d\d?[-/.]|^.{1,8}[:：]/u.test(text) &&
   typedNumber(text) === null &&
   datesIn(text).length === 0 &&

@@ -1,5 +1,6 @@
 /** "-- April --", 2027.3, 5月前后, "Term 2 (Apr–Jun)": a line that is only a time heads the lines below it, however it is written. */
 import { memoize } from '#shared/plan/memoize.ts'
+import { typedNumber } from '#shared/plan/numbering.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { type Line } from '../text/lines.ts'
 import { parseTime } from '../values/time.ts'
@@ -11,15 +12,17 @@ const NUMBERED_PERIOD = /^(?:term|semester) \d \((.+)\)$/iu
 
 /** Null for a day or a festival, which may be a task or the date of the line above. */
 export const monthsOfTimeLine = memoize((text): readonly number[] | null => {
-  if (text.length > MAX_LENGTH || /^[（(]|[。.]$|\n/u.test(text)) return null
+  if (text.length > MAX_LENGTH || typedNumber(text) || /^[（(]|[。.]$|\n/u.test(text)) return null
   const words = text.replace(ORNAMENTS, '').replace(NUMBERED_PERIOD, '$1')
   const time = /\p{L}|^20\d\d\D/u.test(words) && !/[（(，,]/u.test(words) ? parseTime(words) : null
   if (!time?.months?.length || time.months.length > HALF_YEAR) return null
   return time.dates.some(({ day, isFestival }) => day || isFestival) ? null : time.months
 })
 
+const isPlainMonth = (text: string): boolean => monthHeadingOf(text)?.length === text.length
+
 /**
- * The months of such lines, by index. One alone is more likely the date of the plan. In a table that was copied cell
+ * The months of such lines, by index, without plain month headings. One alone is more likely the date of the plan. In a table that was copied cell
  * by cell a time follows its task, so the first must be a month's name or stand right below a heading.
  */
 export function timeHeadings(
@@ -32,6 +35,8 @@ export function timeHeadings(
   })
   const [first = 0] = found[0] ?? []
   const text = lines[first]?.text ?? ''
-  const leads = isHeading(first - 1) || /[a-z]/iu.test(text) || monthHeadingOf(text) !== null
-  return new Map(found.length > 1 && leads ? found : [])
+  const leads = isHeading(first - 1) || /[a-z]/iu.test(text) || isPlainMonth(text)
+  return new Map(
+    found.length > 1 && leads ? found.filter(([at]) => !isPlainMonth(lines[at]?.text ?? '')) : [],
+  )
 }
