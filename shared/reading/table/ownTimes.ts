@@ -38,10 +38,14 @@ const MOVED_FROM = /\b(?:mov(?:es?|ed|ing)|postponed) from .{0,5}$/iu
 /** 5·12护士节, 暂定8/15: too unsure to be read, because 2/3 is a fraction. */
 const SHORT_DATE = /(?<![\d./])(?:1[0-2]|[1-9])(?:·\d\d?|\/[1-3]\d)(?![\d/])/gu
 
-function shortDates(text: string): OwnTime[] {
-  if (!/\p{Script=Han}/u.test(text)) return []
-  return matchesOf(text, SHORT_DATE).map((span) => {
-    const months = [parseInt(text.slice(span.start), 10)]
+/** At Christmas. */
+const OCCASION = /(?<=\b(?:at|on) )[A-Z][a-z]+(?: Day)?\b(?! [A-Za-z])/gu
+
+function unsureTimes(text: string): OwnTime[] {
+  const isChinese = /\p{Script=Han}/u.test(text)
+  return matchesOf(text, isChinese ? SHORT_DATE : OCCASION).map((span) => {
+    const words = text.slice(span.start, span.end)
+    const months = isChinese ? [parseInt(words, 10)] : (parseTime(words)?.months ?? [])
     return { ...span, allows: months, choices: [months] }
   })
 }
@@ -79,7 +83,7 @@ export function ownTimesIn(text: string, period: Period, conventions: TimeConven
       const choices = [...(holiday ? [holiday] : []), ...months.map((month) => [month])]
       return [{ start, end, allows: withNeighbours(months, text.charAt(end)), choices }]
     })
-  return [...dates, ...seasons, ...(read.length === 0 ? shortDates(text) : [])].filter(
+  return [...dates, ...seasons, ...(read.length === 0 ? unsureTimes(text) : [])].filter(
     (time) =>
       time.allows.length > 0 &&
       !fieldsIn(text).some(({ from, to }) => overlap(time, { start: from, end: to })),

@@ -94,12 +94,56 @@ test.each([
     '3月：植树¶经费（单位：元）¶树苗 900',
     '3月：¶monthlyItem3 植树¶heading1 经费（单位：元）¶paragraph 树苗 900',
   ],
+  [
+    '3月¶植树¶上次来的人太少¶棋赛¶4月¶春游',
+    '3月¶monthlyItem3 植树¶paragraph 上次来的人太少¶monthlyItem3 棋赛¶4月¶monthlyItem4 春游',
+  ],
+  [
+    'May¶Fair¶The tables are in the loft.¶June¶Quiz',
+    'May¶monthlyItem5 Fair¶paragraph The tables are in the loft.¶June¶monthlyItem6 Quiz',
+  ],
+  [
+    'May: Fair¶June: no events¶July: Quiz',
+    'May:¶monthlyItem5 Fair¶paragraph June: no events¶July:¶monthlyItem7 Quiz',
+  ],
+  ['== May ==¶Fair¶== June ==¶Quiz', '== May ==¶monthlyItem5 Fair¶== June ==¶monthlyItem6 Quiz'],
+  ['3月¶植树¶6月前后¶体检', '3月¶monthlyItem3 植树¶6月前后¶monthlyItem6 体检'],
+  ['June¶March for fair pay¶Picnic', 'June¶monthlyItem6 March for fair pay¶monthlyItem6 Picnic'],
+  ['3月¶缝补工作服 女工委¶植树', '3月¶monthlyItem3 缝补工作服 女工委¶monthlyItem3 植树'],
+  [
+    '1) Aims¶Recruit 9 members.¶2) Calendar¶May: Fair',
+    'heading1 1)Aims¶goal Recruit 9 members.¶heading1 2)Calendar¶May:¶monthlyItem5 Fair',
+  ],
+  [
+    '1 经费¶1.1 邮费300元¶1.2 奖品500元¶2 要求¶按时报销。',
+    'heading1 1经费¶paragraph 1.1 邮费300元¶paragraph 1.2 奖品500元¶heading1 2要求¶paragraph 按时报销。',
+  ],
   ['May¶Fair¶Thank the helpers', 'May¶monthlyItem5 Fair¶monthlyItem5 Thank the helpers'],
   ['3月：植树；看望病号。', '3月：¶monthlyItem3 植树；¶monthlyItem3 看望病号。'],
   ['3月¶1、植树¶负责人：王芳¶2、棋赛', '3月¶monthlyItem3 1、植树\n负责人：王芳¶monthlyItem3 2、棋赛'],
 ])('[T11] %s is read alike when typed and when imported', (source, expected) => {
   expect(typed(`${source}¶`).listing().slice(0, -1).join('¶')).toBe(expected)
   expect(shown(new HeadlessEditor(source.replaceAll('¶', '\n')))).toBe(expected)
+})
+
+test.each([
+  ['what we hope for', 'things to do', 'outlay'],
+  ['🌱 Hopes', '📅 Doings', '💷 Outlay'],
+  ['A) Hopes:-', 'B) Doings:-', 'C) Outlay:-'],
+  ['甲、心愿', '乙、节目', '丙、花销'],
+  ['◇心愿', '◇节目', '◇花销'],
+])('[T11] %s, %s and %s are headings by their place and style', (first, second, third) => {
+  const source = /[a-z]/u.test(first)
+    ? `Choir plan 2027¶${first}¶- more basses¶- a warmer hall¶${second}¶Concert in the park, 5 June¶Carols at the station in December.¶${third}¶Hall hire £600¶Sheet music £150`
+    : `2027年工会工作计划¶${first}¶- 食堂更可口¶- 班车更准时¶${second}¶登山比赛安排在4月¶棋类比赛安排在9月¶${third}¶奖品600元¶车费150元`
+  for (const text of [typed(`${source}¶`), new HeadlessEditor(source.replaceAll('¶', '\n'))])
+    expect(text.listing().filter((line) => line.startsWith('heading1'))).toEqual(
+      [first, second, third].map((one) => `heading1 ${one}`),
+    )
+})
+
+test('number signs after a supplied dash start a heading', () => {
+  expect(shown(typed('- Better coffee¶## Money¶'))).toMatch(/^paragraph - Better coffee¶heading\d Money¶/u)
 })
 
 test('Enter supplies the next number or dash, until a heading, a month or a total', () => {

@@ -180,3 +180,15 @@ describe('notes in shorthand', () => {
     expect(decisionsOf(under('work', 'March\n- Elections 16 November'))).toMatchObject([{ kind: 'own-time' }])
   })
 })
+
+test.each([
+  ['Club plan 2027\nWe hope to fill the hall.\nCalendar\nMay: Fair', 'We hope to fill the hall.'],
+  ['Club plan 2027\nI. Projects\nA. Gate repair\nQuote: to follow\nII. Calendar\nMay: Fair', 'Gate repair'],
+  ['2027年工会工作计划\n一、工作目标\n考核进入前列，入会率达到98%。', '考核进入前列'],
+])('[R12] a short plan offers an aim or a task wherever it stands: %j', (source, words) => {
+  expect(offersIn(textOf(source)).join()).toContain(words.replace(/\.$/u, ''))
+})
+
+test('[R12] an offer suggests a month that is written in lower case', () => {
+  expect(passagesIn(under('work', 'paint the hut in june'))).toMatchObject([{ months: [6] }])
+})

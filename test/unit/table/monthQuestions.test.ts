@@ -156,3 +156,13 @@ test.each(['2027Q2', '2027-Q2', 'Q2 2027'])(
     expect([items(taken), asked(taken)]).toEqual([['4,5,6 New noticeboard', '4,5,6 Tool library'], []])
   },
 )
+
+test.each([
+  ['第四季度\n年底前结清账目', 12],
+  ['第二季度\n6·14献血日宣传', 6],
+  ['Q1\nThe raffle opens Feb 9', 2],
+  ['March\nSing carols at Christmas', 12],
+  ['The picnic moves from May to June.', 6],
+])('a time in %j that narrows or corrects its months is offered', (body, month) => {
+  expect(decisionsOf(planOf(body))).toMatchObject([{ kind: 'own-time', choices: [[month]] }])
+})

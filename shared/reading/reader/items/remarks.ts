@@ -25,7 +25,7 @@ export const REMARK_SIGNS: readonly PatternRule[] = [
     'Attendance averaged 34',
     withFlags(
       '',
-      pattern`${SUBJECT}(?:was|were|had|already|[a-z]{3,}ed (?:\d|the|an?|us))\b|^[^,;(]*\blast (?:year|time|[A-Z][a-z]+\b(?<!day))`,
+      pattern`${SUBJECT}(?:was|were|had|already|[a-z]{3,}ed (?:\d+|the|an?|us))\b|^[^,;(]*\blast (?:year|time|[A-Z][a-z]+\b(?<!day))`,
       /^[（(]?(?:[去前往]年|上一?[次届])|^[^，,（(]{0,10}已/u,
     ),
   ),
