@@ -72,6 +72,16 @@ test('[R5] a line that names another time is moved, divided or kept in one click
   await table.button(/处待确认/u).waitFor({ state: 'detached' })
 })
 
+test('[R12] a row that reads like a remark is dropped or kept in one click', async () => {
+  const plan = await mountTable(`${SCHEDULE}三月：\n1、棋赛\n2、家属也可以来\n3、会员可以借书`)
+  const { table } = plan
+  await table.row('家属').answer('只留在正文')
+  await table.row('借书').answer('列入任务表')
+  await expect.poll(() => table.group('3月').titles()).toEqual(['棋赛', '会员可以借书'])
+  await table.button(/处待确认/u).waitFor({ state: 'detached' })
+  await text(plan).toContain('家属也可以来')
+})
+
 test('[R5] one answer settles all empty date cells of a table', async () => {
   const { table } = await mountTable(
     'Plan 2027\nMonth | Task | Lead\nMarch | Quiz | Ann\n | Walk | Raj\n | Dance | Raj',

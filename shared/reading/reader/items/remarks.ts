@@ -56,10 +56,11 @@ const HEAD = 160
 /** The name of the first sign that these words have, apart from their times, fields and quotations. */
 export const remarkSign = memoize((written): string | undefined => {
   const text = maskQuoted(toSimplified(withoutLabelled(written.slice(0, HEAD))))
+  // "Last May" stays a sign of the past.
   const words = timesIn(text)
     .reduceRight(
       (rest, { start, end }) =>
-        rest.slice(0, start) + (/last $/u.test(rest.slice(0, start)) ? 'year' : '') + rest.slice(end),
+        rest.slice(0, start) + (rest.endsWith('last ', start) ? 'year' : '') + rest.slice(end),
       text,
     )
     .replace(/^[\s:：，,–—-]+|^\w+(?: \w+)?, (?=(?:we|the|there) )/u, '')

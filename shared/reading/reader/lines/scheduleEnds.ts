@@ -28,7 +28,7 @@ const TASK_VERBS = words`
 const STARTS_WITH_VERB = pattern`^${TASK_VERBS}`
 const TRAILING_DATE = /\s+20\d\d\s?年[\d\s]{1,4}月(?:[\d\s]{1,4}日)?$/u
 
-/** 井口送水　女工委 is a task and its owner, unlike the joint signature 校工会　女工委. */
+/** 井口送水 女工委 is a task and its owner, unlike the joint signature 校工会 女工委. */
 function hasTaskBefore(text: string): boolean {
   const [, first] = /^(\p{Script=Han}{4,})\s+\p{Script=Han}{2,3}$/u.exec(toSimplified(text)) ?? []
   return first !== undefined && !ENDS_WITH_ORGANISATION.test(first) && !/\s工[会會]$/u.test(text)

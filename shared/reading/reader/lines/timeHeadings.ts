@@ -2,7 +2,7 @@
 import { memoize } from '#shared/plan/memoize.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
-import { type Line } from '../text/lines.ts'
+import type { Line } from '../text/lines.ts'
 import { parseTime } from '../values/time.ts'
 
 const MAX_LENGTH = 32
