@@ -25,6 +25,10 @@ describe('[R14] a figure that nothing accounts for', () => {
     ['Seminar, UGX 45,000', 45_000, true],
     ['Quiz, 150 for prizes', 150, true],
     ['Quiz, 90 bucks', 90, true],
+    ['Quiz, 4,000 kwacha', 4000, true],
+    ['Quiz, 150 should do', 150, true],
+    ['棋赛，奖品350由行政出', 350, true],
+    ['棋赛，两场各500', 500, false],
     ['春游，每人80', 80, false],
     ['棋赛，经费500元，奖品300', 300, false],
   ])('is offered until its row has a budget: %s', (line, value, isWhole) => {

@@ -44,12 +44,13 @@ const NO_AMOUNT = /^20[1-4]\d(?:\.\d\d?)?$|^\d{7,}(?<!000)$/u
 /** The figure is a part of a time, a date, a code or a name: 19:45, #120, “1500”. */
 const JOINED_BEFORE = /(?:\d[:/.-]|[#第“"《]|(?<![a-z])[a-wyz])$/iu
 const JOINED_AFTER = /^(?:[:.-]\d| ?[%‰°℃”"》]|-?(?!x\d)[a-z])/iu
-/** An English figure counts the word after it, unless that starts another phrase. */
-const COUNTED_NOUN = /^ (?!(?:[a-z]{1,2}|for|from|and|all|plus|towards?|total)\b)[a-z]/u
+/** An English figure counts the word after it, unless that starts another phrase or is a verb. */
+const COUNTED_NOUN =
+  /^ (?!(?:[a-z]{1,2}|for|from|and|all|plus|towards?|total|will|[a-z]+ould|[a-z]+ed(?! [a-z]+s\b))\b)[a-z]/u
 /** KSh, UGX, R500, ₦: a currency that the grammar does not know. */
 const CURRENCY_LIKE = /(?:\b[A-Z]{2}[A-Za-z]{1,2}\.? ?|\b[A-Z](?=$)|\p{Sc} ?)$/u
 /** A rate, a factor, or the start of a number that was cut: 每人80, 20 x 40, 1,60,000. */
-const BEFORE_PART = pattern`\d[, ]$|${RATE_BEFORE}[^，,。;]{0,4}$|(?:[×*@]|(?<![a-z])x|\d [a-z ]*at) ?$`
+const BEFORE_PART = pattern`\d[, ]$|(?:${RATE_BEFORE}|各)[^，,。;]{0,4}$|(?:[×*@]|(?<![a-z])x|\d [a-z ]*at) ?$`
 /** A figure is judged by this much text on each side. */
 const CONTEXT = 24
 /** A block with more is no line of a plan. The limit keeps the search linear. */
@@ -60,8 +61,13 @@ function isCount(numeral: string, after: string): boolean {
   if (COUNTED_NOUN.test(after) || JOINED_AFTER.test(after)) return true
   // After a space, 200 人 is a count, but 3000 张伟 has an owner.
   if (!/^(?:\p{Script=Han}| \p{Script=Han}(?!\p{Script=Han}))/u.test(after)) return false
-  return !/00$|\d[千万]$/u.test(numeral) || Boolean(figuresIn(numeral + after.trim())[0]?.unit)
+  return !/\d\d0$|\d[千万]$/u.test(numeral) || Boolean(figuresIn(numeral + after.trim())[0]?.unit)
 }
+
+/** KSh 5,000, or a clause that is only "5,000 shillings". */
+const mayNameCurrency = (before: string, numeral: string, after: string): boolean =>
+  /,|00$/u.test(numeral) &&
+  (CURRENCY_LIKE.test(before) || (/[,;:(–—-] ?$/u.test(before) && /^ [a-z]+(?:$|[,;.)])/u.test(after)))
 
 /** The spans that the reader has another use for. An owner's field may run on into a price. */
 function readSpans(block: LiveBlock): Span[] {
@@ -85,7 +91,7 @@ export const looseFigures = memoizeWeak((block: LiveBlock): LooseFigure[] => {
         text.slice(Math.max(0, start - CONTEXT), start),
         text.slice(end, end + CONTEXT),
       ]
-      const hasCurrency = Boolean(prefix ?? suffix) || (CURRENCY_LIKE.test(before) && /,|00$/u.test(numeral))
+      const hasCurrency = Boolean(prefix ?? suffix) || mayNameCurrency(before, numeral, after)
       if (!hasCurrency && (NO_AMOUNT.test(numeral) || JOINED_BEFORE.test(before) || isCount(numeral, after)))
         return []
       const amount = HAS_FIGURE.test(words) ? parseMoney(words) : null
