@@ -1,6 +1,7 @@
 /** What the table asks about money beyond the sums that the typed plan leaves out. None of it changes that plan. */
+import type { Block, Front } from '#shared/plan/block.ts'
 import { fieldsIn } from '#shared/plan/fields.ts'
-import { type Amount, ceilingOf, type Sum } from '#shared/plan/plan.ts'
+import { type Amount, ceilingOf, type Plan, type Sum } from '#shared/plan/plan.ts'
 import { sum as added } from '#shared/plan/sum.ts'
 import { decidedRole } from '#shared/plan/verdicts.ts'
 import { isQuoted } from '../reader/gaps/gap.ts'
@@ -10,7 +11,6 @@ import { shapeOf } from '../reader/sums/found.ts'
 import { type LineSum, lineSums } from '../reader/sums/lineSums.ts'
 import { type LooseFigure, looseFigures } from '../reader/sums/looseFigures.ts'
 import { type LiveBlock, withoutStruck } from '../reader/text/struck.ts'
-import type { ReadPlan } from './leftovers.ts'
 import type { TaskRow, TaskTable } from './table.ts'
 
 /** A figure that may be a cost, or the budget of `task`. Unless it `isWhole`, the author types the sum. */
@@ -26,6 +26,8 @@ export type WrongTotal = {
   whole?: Sum
 }
 export type MoneyOffer = PriceOffer | TotalOffer | WrongTotal
+
+type ReadPlan = { plan: Plan; blocks: readonly Block[]; front?: Front | undefined }
 
 /** A block with its rows, and with those of its sums that the typed plan lists. */
 type Line = { block: LiveBlock; rows: readonly TaskRow[]; sums: readonly Sum[]; isBudget: boolean }
@@ -126,7 +128,14 @@ function totalOffers(
       shapeOf(sum.title) !== 'plain',
   )
   if (subtotal) return [{ kind: 'overall', sum: subtotal, role: 'subtotal', isOffer: true }]
-  const open = [...leftOut.filter(({ reason }) => reason === 'unclear'), ...prices.map(({ sum }) => sum)]
+  // The prizes of 奖励3000元、2000元、1000元 are one task's, and not a total with its parts.
+  const asked = new Set(leftOut.flatMap(({ block, hasEntry }) => (hasEntry ? block : [])))
+  const open = [
+    ...leftOut.filter(
+      ({ block, reason, hasEntry }) => reason === 'unclear' && (hasEntry || !asked.has(block)),
+    ),
+    ...prices.map(({ sum }) => sum),
+  ]
   const readings = [tasks, costs, [...tasks, ...costs], [...tasks, ...costs, ...open.map(valueOf)]]
   // A line that says when or who is about one task.
   const ofTasks = new Set(
