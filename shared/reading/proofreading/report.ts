@@ -41,7 +41,10 @@ export function checkReport(
       .map(({ block }) => block),
   )
   const isOwn = ({ block }: { block: BlockId }): boolean => !clutter.has(block)
-  const contradictions = contradictionsOf({ ...makeReader()(front, blocks), front }, members)
+  const contradictions = contradictionsOf(
+    { ...makeReader()(front, blocks), front, isForProgram: true },
+    members,
+  )
   const found = addNotes([...check(plan, front, blocks), ...contradictions]).filter(
     (one) => isOwn(one) || one.kind === 'no-title' || one.kind === 'no-period',
   )

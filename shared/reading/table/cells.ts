@@ -18,13 +18,18 @@ const ALL: Record<Lang, string> = { 'zh-Hans': '全部', 'zh-Hant': '全部', en
 
 const unlessBlank = (words = ''): string => (isBlank(words) ? '' : words)
 
+/** A time limit, or a bound that excludes its figure. */
+const NOT_UP_TO = /^(?:within|under|below|fewer|less|<(?!=))/iu
+
 /** Whether an English figure and its noun would misstate a target: "within 5 working days" is not "up to 5 days". */
-function needsWords({ comparator, unit, quote }: Goal, written: string): boolean {
+function needsWords({ comparator, value, unit, quote }: Goal, written: string): boolean {
   if (parseQuantity(written)?.comparator !== comparator || !/^[a-z]/iu.test(unit ?? '')) return false
-  // A target that the sentence has is printed there in full.
-  return (
-    comparator === '<=' || (/\d [a-z-]+ [a-z]/iu.test(written) && !withoutLabelled(quote).includes(written))
-  )
+  const isUpperLimit = comparator === '<='
+  if (isUpperLimit && NOT_UP_TO.test(written)) return true
+  if (!/\d [a-z-]+ [a-z]/iu.test(written) || written.replaceAll(',', '').includes(`${value} ${unit}`))
+    return false
+  // "12 school weeks" is not 12 weeks. A target that the sentence has is printed there in full.
+  return isUpperLimit || (/(?:hour|day|week)s$/u.test(written) && !withoutLabelled(quote).includes(written))
 }
 
 function targetOf(goal: Goal, lang: Lang): string {

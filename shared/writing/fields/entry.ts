@@ -163,9 +163,12 @@ export function taskInLine(entry: Entry): Span | undefined {
   return start < 0 ? undefined : { start, end: start + title.length }
 }
 
-/** 体检 | 6月 | 王芳: a row of plain text that has its time in a cell, and stands under no month heading. */
-export const isDatedLine = ({ block, context }: Entry): boolean =>
-  block.kind === 'monthlyItem' && !block.months?.length && includesTimeCell(block.text, context.columns)
+/** 体检 | 6月 | 王芳: a row of plain text that has its time in a cell, and stands under no month heading. A program moves it under one. */
+export const isDatedLine = ({ block, context, isForProgram }: Entry): boolean =>
+  !isForProgram &&
+  block.kind === 'monthlyItem' &&
+  !block.months?.length &&
+  includesTimeCell(block.text, context.columns)
 
 /** What is to be done: the entry's words up to its tail. */
 export function sentenceOf(entry: Entry): Span {

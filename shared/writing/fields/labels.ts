@@ -10,10 +10,13 @@ import {
   withoutBracketedFields,
 } from '#shared/plan/fields.ts'
 import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
+import { COMMITMENT } from '#shared/reading/reader/goals/englishGoals.ts'
+import { namesWork, startsWithAction } from '#shared/reading/reader/items/workWords.ts'
+import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
 import { sentencesIn, type Span } from '#shared/reading/reader/text/clauses.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { isClock } from '#shared/reading/reader/fields/readFields.ts'
-import { kindOf, overlap, wordsAt } from '#shared/reading/reader/fields/spans.ts'
+import { kindOf, matchesOf, overlap, sentenceAround, wordsAt } from '#shared/reading/reader/fields/spans.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { entriesOf, type Entry, entryOf, isRejected, isWholeBlock, taskInLine } from './entry.ts'
 import { removal, replacements, type Wanted } from './ownWords.ts'
@@ -49,6 +52,23 @@ function isBalanced(words: string): boolean {
     if (depth < 0) return false
   }
   return depth === 0
+}
+
+const NEXT_CLAUSE = /[，；](?:[并並再]|同[时時])?|[并並]|[,;]? (?:and |then )+|; /gu
+
+/** 举办棋赛，并组织春游: where the first task of a prose row ends, if a later clause starts other work. */
+function endOfFirstTask(entry: Entry, own: Placed): number | undefined {
+  if (entry.isForProgram || isWholeBlock(entry)) return undefined
+  const { text } = entry.block
+  const words = withoutBracketedFields(text).slice(own.start, sentenceAround(text, own).end)
+  const link = matchesOf(words, NEXT_CLAUSE).find(({ start, end }) => {
+    const [first, rest] = [words.slice(0, start), toSimplified(words.slice(end))]
+    return (
+      (namesWork(first) || COMMITMENT.test(first)) &&
+      (startsWithAction(rest) || rest.search(COMMITMENT) === 0)
+    )
+  })
+  return link && own.start + link.start
 }
 
 /** Where a new tail can go: after the entry's sentence if no other work follows in it, or after its clause. */
@@ -109,7 +129,9 @@ function additions(entry: Entry, own: Placed, { name, words, lang }: Wanted): Te
   const hasDue = own.tails.at(-1)?.fields.some((field) => field.name === 'due')
   const date = hasDue && !isClock(words) ? 'day' : 'date'
   const plain: LabelKey = name === 'due' && entry.kind !== 'goal' ? date : name
-  const places = placesFor(entry, own)
+  // An owner or a sum is the whole row's, and stays after all its words.
+  const beside = name === 'due' && own.tails.length === 0 ? endOfFirstTask(entry, own) : undefined
+  const places = [...(beside === undefined ? [] : [placeAt(entry.text, beside)]), ...placesFor(entry, own)]
   return [plain, OWN_LABELS[plain] ?? []]
     .flat()
     .flatMap((key) =>

@@ -5,7 +5,7 @@ import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { pattern, withFlags } from '#shared/reading/reader/text/patterns.ts'
 import { maskQuoted, type Span } from '#shared/reading/reader/text/clauses.ts'
-import { areGuessedOwners, isGuessedFrequency } from '#shared/reading/reader/fields/guesses.ts'
+import { areGuessedOwners, isGuessedFrequency, isTimeInName } from '#shared/reading/reader/fields/guesses.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import {
   type FieldSpans,
@@ -180,7 +180,7 @@ export function isGuessed(entry: Entry, name: FieldName): boolean {
   if (name === 'owners') return areGuessedOwners(entry.text, own.reading.owners)
   if (name === 'frequency') return span !== undefined && isGuessedFrequency(entry.text, span)
   if (name === 'target') return own.reading.doubt?.reason === 'partial'
-  return name === 'due' && isInDoubt(entry, name)
+  return name === 'due' && ((span !== undefined && isTimeInName(entry.text, span)) || isInDoubt(entry, name))
 }
 
 /** The edits that give a value of the sentence new words, without breaking the sentence. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { contradictionsOf } from '#shared/reading/proofreading/contradictions/contradictions.ts'
+import { checkReport } from '#shared/reading/proofreading/report.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { applyChange } from '#shared/writing/change.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
@@ -105,5 +106,49 @@ test.each(['within 3 working days', 'within 48 hours', 'under 10 complaints', '1
   (target) => {
     const [row] = rowsIn(planOf(`## Goals\n- Deal with casework (Target: ${target})`))
     expect(row?.cells.target).toBe(target)
+  },
+)
+
+test.each([
+  ['at most 10 complaints', 'up to 10 complaints'],
+  ['20 new members', '20 members'],
+])('the target %j keeps its short form, which is true', (target, shown) =>
+  expect(rowsIn(planOf(`## Goals\n- Deal with casework (Target: ${target})`))[0]?.cells.target).toBe(shown),
+)
+
+test.each([
+  ['举办红五月歌会。', '举办红五月歌会（时间：6月）。'],
+  ['拟于五月办歌会。', '拟于6月办歌会。'],
+  ['每季度召开歌会并举办讲座。', '每季度召开歌会（时间：6月）并举办讲座。'],
+])('a new time replaces no part of a name, and stands beside the first task: %s', (line, expected) => {
+  const text = set(planOf(MEASURES + line), '歌会', { due: '6月' })
+  expect([linesIn(text).at(-1), contradictionsOf(text)]).toEqual([expected, []])
+  expect(text.plan.monthly.map(({ months }) => months)).toEqual([[6]])
+})
+
+test('a program still moves a row of plain text under its new month', () => {
+  const text = readText(
+    readSource(
+      '2027年工作计划\n一、工作安排\n工作内容 | 时间 | 负责人\n体检 | 5月 | 王芳\n春游 | 6月 | 李红',
+      testId,
+    ),
+  )
+  const result = writeRequests(
+    text,
+    [{ type: 'set', entry: entryWith(text, '体检'), changes: { due: '7月' } }],
+    testId,
+  )
+  expect('change' in result && applyChange(text, result.change).blocks.at(-1)).toMatchObject({
+    text: '体检 | 7月 | 王芳',
+    months: [7],
+  })
+})
+
+test.each(['Quiz (Sam) (Owner: Jo)', 'Meet weekly (Repeats: —)'])(
+  'only a program is told of the corrected words in %j',
+  (line) => {
+    const text = planOf(JULY + line)
+    expect(contradictionsOf(text)).toEqual([])
+    expect(checkReport(text, 'en').map(({ kind }) => kind)).toContain('contradiction')
   },
 )

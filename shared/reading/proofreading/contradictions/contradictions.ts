@@ -9,7 +9,7 @@ import type { Finding } from '#shared/plan/check.ts'
 import { type FieldName, fieldsIn, isBlank, tailsIn, withoutBracketedFields } from '#shared/plan/fields.ts'
 import { hashOf } from '#shared/plan/hash.ts'
 import { judgedBlocks, namesOf, verdictKey } from '#shared/plan/verdicts.ts'
-import { isGuessedFrequency } from '../../reader/fields/guesses.ts'
+import { isGuessedFrequency, isTimeInName } from '../../reader/fields/guesses.ts'
 import { kindOf, overlap, type Reading } from '../../reader/fields/spans.ts'
 import { FIELDS_OF, hasValues, valuesIn } from '../../reader/fields/values.ts'
 import { DOUBTED } from '../../reader/fields/withValues.ts'
@@ -174,10 +174,12 @@ function isOccasion(statement: Statement, { entry, placed }: Subject): boolean {
   return isInMonth && dates.every(({ qualifier }) => qualifier === undefined)
 }
 
-/** The words that a correction has answered: a frequency that was a guess, or that the author said is none. */
-function isCorrectedFrequency(statement: Statement, { placed, shown }: Subject, text: string): boolean {
-  if (statement.field !== 'frequency' || !contains(placed, statement)) return false
-  return shown.frequency === '' || isGuessedFrequency(text, statement)
+/** The words that a correction has answered: a guess, or a frequency that the author said is none. */
+function isAnswered(statement: Statement, { placed, shown }: Subject, text: string): boolean {
+  if (statement.field === 'owners') return statement.isGuess === true
+  if (!contains(placed, statement)) return false
+  if (statement.field === 'due') return isTimeInName(text, statement)
+  return statement.field === 'frequency' && (shown.frequency === '' || isGuessedFrequency(text, statement))
 }
 
 /** Whether a time is among words that the author entered as the sentence has them: "before the autumn half-term". */
@@ -239,9 +241,12 @@ function statementsAbout(subjects: readonly Subject[], statements: readonly Stat
   return about
 }
 
-/** The open contradictions of a plan, in text order: one for each entry and field. `members` are people's names. */
+/**
+ * The open contradictions of a plan, in text order: one for each entry and field. `members` are people's names.
+ * A program also gets those that a correction has answered, as it did from earlier releases.
+ */
 export function contradictionsOf(
-  whole: PlanReading & { front: Front },
+  whole: PlanReading & { front: Front; isForProgram?: boolean | undefined },
   members: readonly string[] = [],
 ): Contradiction[] {
   const { front, plan, text, sources } = whole
@@ -308,7 +313,7 @@ export function contradictionsOf(
       const byField = Map.groupBy([...about, ...outside], ({ field }) => field)
       const all = [...byField.values()].flatMap((list) => list.slice(0, MAX_STATEMENTS))
       const isExplained = (one: Statement): boolean =>
-        isCorrectedFrequency(one, subject, block.text) ||
+        (!whole.isForProgram && isAnswered(one, subject, block.text)) ||
         isInEnteredTime(one, subject, block.text) ||
         isOthersSeason(one, subject, all) ||
         isAccountedFor(one, subject, near, setting)

@@ -25,7 +25,7 @@ export type Statement = Span & { words: string; quote?: string } & (
     | { field: 'target'; quantity: Quantity; isGoal: boolean }
     | { field: 'due'; readings: Time[]; isSeason?: boolean }
     | { field: 'frequency'; recurrence: MonthlyItem['recurrence']; count?: number | null }
-    | { field: 'owners' }
+    | { field: 'owners'; isGuess?: boolean }
     | ({ field: 'budget' } & Sum)
   )
 
@@ -197,25 +197,26 @@ export const nameAt = (words: string, start: number): Statement => ({
   end: start + words.length,
 })
 
-/** The names that the rules read as owners, known or not: 由王芳负责. A guess counts only as a known name. */
+/** The names that the rules read as owners, known or not: 由王芳负责. */
 export const statedOwners = (text: string): Statement[] =>
   clausesOf(text, 'sentence').flatMap(({ start, end }) => {
     const sentence = text.slice(start, end)
     const { owners } = peopleIn(sentence)
-    if (areGuessedOwners(sentence, owners)) return []
-    return owners.map((name) => nameAt(name, start + Math.max(0, sentence.indexOf(name))))
+    const isGuess = areGuessedOwners(sentence, owners)
+    return owners.map((name) => ({ ...nameAt(name, start + Math.max(0, sentence.indexOf(name))), isGuess }))
   })
 
-/** "By Easter" says when. So does any one word after a counted noun: "12 helpers by Diwali". Sarah Hall is a name. */
-function isDeadline(text: string, { start, end }: Span): boolean {
-  const [before, words] = [text.slice(Math.max(0, start - MAX_VALUE_LENGTH), start), text.slice(start, end)]
-  return !words.includes(' ') && (NOT_A_PERSON.test(words) || /\d (?:[a-z]+ )?[a-z]+s by $/u.test(before))
-}
+/** "By Easter" says when. Sarah Hall is a name. */
+const isDeadline = (words: string): boolean => !words.includes(' ') && NOT_A_PERSON.test(words)
+
+/** "12 helpers by Diwali" may say when, and "3 talks by Sunita" who. */
+const followsCount = (text: string, { start, end }: Span): boolean =>
+  /\d (?:[a-z]+ )?[a-z]+s by \S+$/u.test(text.slice(Math.max(0, start - MAX_VALUE_LENGTH), end))
 
 /** The agents that are no known name and no time, both of which are in `read`. */
 export const statedAgents = (text: string, read: readonly Span[]): Statement[] =>
   agentsIn(text).flatMap((span) =>
-    isDeadline(text, span) || read.some((one) => overlap(one, span))
+    isDeadline(text.slice(span.start, span.end)) || read.some((one) => overlap(one, span))
       ? []
-      : { field: 'owners', ...located(text, span) },
+      : { field: 'owners', isGuess: followsCount(text, span), ...located(text, span) },
   )
