@@ -66,3 +66,27 @@ test('in 建议模式, accepted names become suggestions', async () => {
   await plan.suggesting.submit(3)
   await expect.poll(() => countOf(plan)).toEqual(['3项提到了负责人'])
 })
+
+test('[R17] one click takes one of several names, or adds a name to the owner that was read', async () => {
+  const plan = await mountTable(
+    '2027年工会工作计划\n三月份：\n1、采风（黄山，吴静）\n2、棋赛，王芳负责，李红帮忙\n3、换床垫（后勤）',
+  )
+  const { table } = plan
+  await expect.poll(() => countOf(plan)).toEqual(['1项提到了负责人'])
+  expect(await violationsInBoth(table.root)).toEqual([])
+  await table.row('采风').button('填入负责人：吴静').click()
+  await table.row('棋赛').button('填入负责人：王芳、李红').click()
+  await expect.poll(() => table.root.locator('.task-offer').allTextContents()).toEqual(['后勤'])
+  // The first Enter only leads to a name that is not likely.
+  await plan.press('ArrowDown')
+  await plan.press('Enter')
+  await expect.poll(() => table.root.locator('.task-offer:focus').count()).toBe(1)
+  await plan.press('Enter')
+  await expect
+    .poll(async () => (await plan.editor.lines()).filter((line) => line.includes('负责人')))
+    .toEqual([
+      '采风（黄山，吴静）（负责人：吴静）',
+      '棋赛，王芳负责，李红帮忙（负责人：王芳、李红）',
+      '换床垫（后勤）（负责人：后勤）',
+    ])
+})

@@ -17,8 +17,10 @@ import { type PlainRow, rowsByBlock, type ShownRow, tableOf } from './rows.ts'
 
 /** A row renders again when a field changes. Arrays are compared by their items, and all else by identity. */
 export type RowNotes = {
-  /** The known names in the words of a row without an owner. */
-  offeredOwner?: string
+  /** The values that the owner cell offers, best first. */
+  offeredOwners?: readonly string[]
+  /** The one of them that is accepted unless the author chooses another. */
+  likelyOwner?: string | undefined
   threads?: readonly EventId[]
   hasConflict?: boolean
   /** In 建议模式, the cells of a changed row as the plan has them. Those of a new row are empty. */

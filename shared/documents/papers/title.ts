@@ -1,3 +1,4 @@
+import { wordStarts } from '#shared/reading/reader/text/wordStarts.ts'
 import { textWidth } from '../export/characters.ts'
 
 /** Characters of 二号 type that fit a line of the portrait page, with a margin for other fonts. */
@@ -22,17 +23,12 @@ const TERM = /工[会會]|委[员員][会會]|工作|[计計][划劃畫]/gu
 /** A line costs more than any unevenness, and a break inside a phrase more than a line. */
 const COST = { line: 400, part: 0, phrase: 60, word: 900, character: 5_000 }
 
-function wordStarts(text: string): number[] {
-  if (typeof Intl.Segmenter !== 'function') return []
-  return Array.from(new Intl.Segmenter('zh', { granularity: 'word' }).segment(text), ({ index }) => index)
-}
-
 /** The cost of starting a line at each offset. Brackets stay with their words, and numbers stay whole. */
 function breakCosts(parts: readonly string[]): Map<number, number> {
   const text = parts.join('')
   const costs = new Map<number, number>()
   for (const { index } of text.matchAll(/./gu)) costs.set(index, COST.character)
-  for (const index of wordStarts(text)) costs.set(index, COST.word)
+  for (const index of wordStarts(text) ?? []) costs.set(index, COST.word)
   for (const { index, 0: term } of text.matchAll(TERM)) {
     for (let inside = 1; inside < term.length; inside++) costs.set(index + inside, COST.character)
     costs.set(index, COST.word).set(index + term.length, COST.word)

@@ -1,56 +1,34 @@
-/** The names that stand in the words of a row without an owner (RULES R17). They are offered, and never read. */
-import { fieldsIn } from '#shared/plan/fields.ts'
-import type { BlockId } from '#shared/plan/ids.ts'
+/** The names in and around a row's words that are not its owners (RULES R17). They are offered, and never read. */
+import { tailsIn } from '#shared/plan/fields.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { givenName, namesOf, type Verdicts } from '#shared/plan/verdicts.ts'
-import { quoteSpan, sentenceAround } from '../reader/fields/spans.ts'
-import { possibleOwners } from '../reader/agents.ts'
-import { isListLine } from '../reader/items/routine.ts'
+import { candidatesIn, type Name } from '../reader/agents.ts'
+import { separatorFor } from '../reader/fields/spans.ts'
 import { nameFinder } from '../reader/phrases/knownNames.ts'
-import { isWholeName, namesIn as splitNames } from '../reader/values/people.ts'
-import { parseTime } from '../reader/values/time.ts'
+import { peopleIn } from '../reader/phrases/people.ts'
+import { type Surroundings, surroundingsOf, wordsInLine } from './ownerWords.ts'
 import type { TableBlock, TaskRow } from './table.ts'
 
 export type KnownNames = { members: readonly string[]; verdicts?: Verdicts | undefined }
 
-/** A cleared owner, and one that is kept as words (待定), are the author's answer. */
-const lacksOwner = ({ entry }: TaskRow): boolean =>
-  entry.owners.length === 0 && entry.words?.owners === undefined && !entry.fixed.includes('owners')
+/** The `likely` names are offered together. Each of the `others` is offered only by itself. */
+export type OwnerOffer = { likely: string[]; others: string[] }
 
-/** A text with spaces for its labelled fields. An owner among them is another entry's, as this row has none. */
-const maskFields = (text: string): string =>
-  fieldsIn(text).reduce((rest, { start, to }) => rest.slice(0, start).padEnd(to) + rest.slice(to), text)
+const MAX_OTHERS = 4
+const MAX_SEQUEL = 60
 
-const LAST_BRACKETS = /[【[［]([\p{Script=Han}、，, ]{2,16})[】\]］][^\p{L}\p{N}]{0,200}$/u
-
-/** 整理书屋【赵敏】: square brackets that end a row's words and have only what looks like names. */
-function bracketedNames(words: string): string[] {
-  const names = splitNames(LAST_BRACKETS.exec(words)?.[1] ?? '')
-  return names.every((name) => isWholeName(name) && parseTime(name) === null) ? names : []
-}
-
-const MAX_ENTRY = 100
-
-/** A row's sentence, up to the words of the rows beside it. An item block, or a short list entry with one row, is that row's whole. */
-function wordsOf(rows: readonly TaskRow[], at: number, { kind, text }: TableBlock): string {
-  const [before, row, after] = [rows[at - 1], rows[at], rows[at + 1]]
-  if (row === undefined) return ''
-  const own = quoteSpan(row.entry)
-  const isAlone =
-    before?.block !== row.block && after?.block !== row.block && isListLine(text) && text.length <= MAX_ENTRY
-  if (isAlone || (kind === 'monthlyItem' && row.entry.source === 'block')) return maskFields(text)
-  const { start, end } = sentenceAround(text, own)
-  const from = before?.block === row.block ? Math.min(quoteSpan(before.entry).end, own.start) : 0
-  const isShared = after?.block === row.block && own.end <= after.entry.start && after.entry.start < end
-  // A name between two rows' words is the later row's, as a subject comes first.
-  return maskFields(text).slice(
-    Math.min(own.start, Math.max(start, from)),
-    isShared ? own.end : Math.max(end, own.end),
+/** An owner that was entered, cleared or kept as words (待定) is the author's answer. */
+function isAnswered({ entry }: TaskRow, { text, cell }: TableBlock): boolean {
+  const [owner] = entry.owners
+  if (entry.fixed.includes('owners')) return true
+  if (owner === undefined) return entry.words?.owners !== undefined
+  return (
+    cell !== undefined ||
+    !text.includes(owner) ||
+    tailsIn(text).some(({ isBracketed, start, end }) => isBracketed && text.slice(start, end).includes(owner))
   )
 }
-
-const lineOf = ({ cell }: TableBlock): string => (cell ? `${cell.table} ${cell.row}` : '')
 
 /** Dev stands for Dev Patel, unless the plan knows another Dev. */
 function fullNames(known: readonly string[]): Map<string, string> {
@@ -60,15 +38,74 @@ function fullNames(known: readonly string[]): Map<string, string> {
   )
 }
 
-const agentsOf = memoize(possibleOwners)
+const isAmong = (names: readonly string[], name: string): boolean =>
+  names.some((one) => one.includes(name) || name.includes(one))
+const asLikely = (name: string): Name => ({ name, isLikely: true })
+const statedIn = memoize((line: string): Name[] => peopleIn(line).owners.map(asLikely))
 
-/** The known names of a row's words, and the others that stand where an owner does. */
-function withAgents(words: string, known: readonly string[]): string[] {
-  const others = agentsOf(words).filter(
-    (name) => !known.some((one) => one.includes(name) || name.includes(one)),
+/** The names of another line are no likely owners. Several are offered together too, as in "Who: Mei and Graham". */
+function asOthers(found: readonly Name[]): Name[] {
+  const names = [...new Set(found.map(({ name }) => name))]
+  const together =
+    names.length > 1 && found.every(({ isLikely }) => isLikely)
+      ? [names.join(separatorFor(names.join('')))]
+      : []
+  return [...together, ...names].map((name) => ({ name, isLikely: false }))
+}
+
+type FindKnown = (words: string) => string[]
+
+/** The known names and the other candidates, in text order. */
+function namesIn(words: string, findKnown: FindKnown): Name[] {
+  const known = findKnown(words)
+  const others = candidatesIn(words).filter(({ name }) => !isAmong(known, name))
+  const placeOf = ({ name }: Name): number => words.indexOf(givenName(name))
+  return [...known.map(asLikely), ...others].toSorted((a, b) => placeOf(a) - placeOf(b))
+}
+
+/** The name is all of a label or a part of it that is set off, unlike the 旺季 of 让旺季不难熬. */
+function isSetOff(label: string, name: string): boolean {
+  const [before = '', after = ''] = label.split(name)
+  return !/\p{L}$/u.test(before) && !/^(?:\p{L}| \p{Ll})/u.test(after)
+}
+
+/** A name in another line is likely only if that line says that it leads: 负责人：王芳. The nearest such line wins. */
+function namesAround({ above, below }: Surroundings, findKnown: FindKnown): Name[] {
+  const lines = [...below, ...above.toReversed()]
+  return (
+    lines.map(statedIn).find((names) => names.length > 0) ??
+    [
+      ...below.map((line) =>
+        namesIn(line, findKnown).filter(({ name, isLikely }) => isLikely || line.endsWith(`：${name}`)),
+      ),
+      ...above
+        .toReversed()
+        .map((line) =>
+          namesIn(`${line.replace(/[:：]$/u, '')} -`, findKnown).filter(
+            ({ name, isLikely }) => isLikely || isSetOff(line, name),
+          ),
+        ),
+    ].flatMap(asOthers)
   )
-  const placeOf = (name: string): number => words.indexOf(givenName(name))
-  return [...known, ...others].toSorted((a, b) => placeOf(a) - placeOf(b))
+}
+
+/** What is left of "Ann and Bo to organise", "Chair: Ann" or 王芳办理 when its names are taken out. */
+const ONLY_NAMES =
+  /^(?:\S+ by |\S+[:：] ?)?(?:@(?:[,、] ?| and |\p{Script=Han}{1,2})?)+(?: to)?(?: [a-z]+)?(?:$|[,.;，。；])/u
+
+/** The names in a row that only says who does the row before it. */
+function namesInSequel(words: string): Name[] {
+  if (words.length > MAX_SEQUEL) return []
+  const names = candidatesIn(words)
+  const rest = names.reduce((left, { name }) => left.replace(name, '@'), words)
+  if (ONLY_NAMES.test(rest) && rest !== '@') return asOthers(names)
+  return /^\S{2,12}[:：]/u.test(words) ? asOthers(statedIn(words)) : []
+}
+
+function offerOf(names: readonly Name[]): OwnerOffer {
+  const likely = new Set(names.flatMap(({ name, isLikely }) => (isLikely ? name : [])))
+  const others = new Set(names.flatMap(({ name }) => (likely.has(name) ? [] : name)))
+  return { likely: [...likely], others: [...others].slice(0, MAX_OTHERS) }
 }
 
 /** The names to offer, by row key. `rows` are in text order, and `blocks` are those of `taskTableOf`. */
@@ -77,35 +114,45 @@ export function ownerOffers(
   blocks: readonly TableBlock[],
   rows: readonly TaskRow[],
   { members, verdicts }: KnownNames,
-): Map<string, string[]> {
+): Map<string, OwnerOffer> {
   const former = namesOf(verdicts)
   const find = nameFinder(plan, members, former)
   const full = fullNames([...members, ...former, ...rows.flatMap(({ entry }) => entry.owners)])
-  const namesIn = (text: string): string[] =>
+  const findKnown = memoize((text: string): string[] =>
     find(text)
       .map(({ start, end }) => text.slice(start, end))
-      .map((name) => full.get(name) ?? name)
-  const withRows = new Set(rows.map(({ block }) => block))
-  const byId = new Map<BlockId, TableBlock>(blocks.map((block) => [block.id, block]))
-  const details = Map.groupBy(
-    blocks.filter(({ id, cell }) => cell !== undefined && !withRows.has(id)),
-    lineOf,
+      .map((name) => full.get(name) ?? name),
   )
-  const inDetails = new Map<string, string[]>()
-  const namesInLine = (line: string): string[] => {
-    const names = inDetails.get(line) ?? (details.get(line) ?? []).flatMap(({ text }) => namesIn(text))
-    inDetails.set(line, names)
-    return names
+  const byId = new Map(blocks.map((block) => [block.id, block]))
+  const surroundings = surroundingsOf(plan, blocks, rows)
+  const namesOfRow = (row: TaskRow, at: number): Name[] => {
+    const [block, around] = [byId.get(row.block), surroundings.get(row.block)]
+    if (block === undefined || around === undefined || isAnswered(row, block)) return []
+    const { owners } = row.entry
+    const next = rows[at + 1]
+    const { own, rest } = wordsInLine([rows[at - 1], row, next], block)
+    // "Quiz" is all that its row is called.
+    const names = namesIn(own, findKnown).filter(
+      ({ name }) => name !== row.cells.title && !isAmong(owners, name),
+    )
+    const likely = names.filter(({ isLikely }) => isLikely)
+    if (owners.length > 0) return likely
+    if (likely.length > 0) return names
+    if (block.cell) return [...around.below.flatMap(findKnown).map(asLikely), ...names]
+    const shared = [...statedIn(rest), ...namesIn(rest, findKnown)].filter(
+      ({ name, isLikely }) => isLikely && name !== row.cells.title,
+    )
+    return [
+      ...asOthers(shared),
+      ...(next && next.block !== row.block ? namesInSequel(byId.get(next.block)?.text.trim() ?? '') : []),
+      ...namesAround(around, findKnown),
+      ...names,
+    ]
   }
-  const offers = new Map<string, string[]>()
-  for (const [at, row] of rows.entries()) {
-    const block = byId.get(row.block)
-    if (block === undefined || !lacksOwner(row)) continue
-    const words = wordsOf(rows, at, block)
-    const bracketed = bracketedNames(words)
-    const own = bracketed.length > 0 ? bracketed : withAgents(words, namesIn(words))
-    const names = own.length > 0 ? own : namesInLine(lineOf(block))
-    if (names.length > 0) offers.set(row.key, [...new Set(names)])
-  }
-  return offers
+  return new Map(
+    rows.flatMap((row, at): [string, OwnerOffer][] => {
+      const names = namesOfRow(row, at)
+      return names.length > 0 ? [[row.key, offerOf(names)]] : []
+    }),
+  )
 }

@@ -23,7 +23,9 @@ const passagesIn = (text: Text) => decisionsOf(text).flatMap((one) => ('passage'
 const offersIn = (text: Text): string[] => passagesIn(text).map(({ words }) => words)
 const titlesIn = (text: Text): string[] => rowsIn(text).map(({ cells }) => cells.title)
 const ownersIn = (read: Text): string =>
-  [...ownerOffers(read.plan, read.text.blocks, rowsIn(read), { members: [] }).values()].join()
+  [...ownerOffers(read.plan, read.text.blocks, rowsIn(read), { members: [] }).values()]
+    .flatMap(({ likely }) => likely)
+    .join()
 
 describe('[R12] a sentence that gave no row', () => {
   test.each([

@@ -4,24 +4,21 @@ import type { RowNotes } from '../rowNotes.ts'
 import { offerWords } from './messages.ts'
 import './ownerOffers.css'
 
-export const OFFER_ACTION = 'acceptOwner'
-
-/** The dashed name in an empty owner cell. `useOwnerOffers` takes its clicks. */
-export function OfferedOwner({ notes: { offeredOwner } }: { notes: RowNotes }) {
+/** The dashed names in an owner cell. `useOwnerOffers` takes their clicks. */
+export function OfferedOwner({ notes: { offeredOwners = [] } }: { notes: RowNotes }) {
   const words = useMessages(offerWords)
   const lang = usePlanLang()
-  if (offeredOwner === undefined) return null
-  const label = words.accept(offeredOwner)
-  return (
+  return offeredOwners.map((owner) => (
     <button
+      key={owner}
       type="button"
       className="task-offer"
       tabIndex={-1}
-      data-action={OFFER_ACTION}
-      aria-label={label}
-      title={label}
+      data-owner={owner}
+      aria-label={words.accept(owner)}
+      title={words.accept(owner)}
     >
-      <span lang={lang}>{offeredOwner}</span>
+      <span lang={lang}>{owner}</span>
     </button>
-  )
+  ))
 }

@@ -1,5 +1,5 @@
 import { type ReactNode, type SyntheticEvent, useMemo, useState } from 'react'
-import { ownerOffers } from '#shared/reading/table/ownerOffers.ts'
+import { type OwnerOffer, ownerOffers } from '#shared/reading/table/ownerOffers.ts'
 import { separatorFor } from '#shared/reading/reader/fields/spans.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { runOperations } from '../../../editor/commands/write.ts'
@@ -11,24 +11,39 @@ import { Button } from '../../../ui/Button.tsx'
 import { cursorAt } from '../cursor.ts'
 import type { GridContext, GridHandlers } from '../gridContext.ts'
 import { lineAt } from '../lines.ts'
-import type { NotesByRow } from '../rowNotes.ts'
+import type { NotesByRow, RowNotes } from '../rowNotes.ts'
 import { tableOf } from '../rows.ts'
 import { offerWords } from './messages.ts'
-import { OFFER_ACTION } from './OfferedOwner.tsx'
 import { type Offer, OffersDialog } from './OffersDialog.tsx'
 
 /** `element` is the count in the table's head, with its dialog. */
 type OwnerOffers = { notes: NotesByRow; handlers: GridHandlers; element: ReactNode }
 
+/** The likely names are offered together with the row's owners, and then each name alone. */
+function notesOf({ likely, others }: OwnerOffer, owners: readonly string[]): RowNotes {
+  const together = [...owners, ...likely].join(separatorFor(likely.join('')))
+  return {
+    offeredOwners: [...new Set([together, ...likely, ...others])].filter((owner) => owner !== ''),
+    likelyOwner: owners.length === 0 && likely.length > 0 ? together : undefined,
+  }
+}
+
 function offersIn(typed: TypedPlanState, members: readonly string[]): NotesByRow {
   const { plan, text, front } = typed
-  const offers = ownerOffers(plan, text.blocks, tableOf(typed).rows, { members, verdicts: front.verdicts })
+  const { rows } = tableOf(typed)
+  const offers = ownerOffers(plan, text.blocks, rows, { members, verdicts: front.verdicts })
   return new Map(
-    Array.from(offers, ([key, names]) => [key, { offeredOwner: names.join(separatorFor(names.join(''))) }]),
+    rows.flatMap(({ key, entry }): [string, RowNotes][] => {
+      const offer = offers.get(key)
+      return offer ? [[key, notesOf(offer, entry.owners)]] : []
+    }),
   )
 }
 
-/** Offers the names that the plan knows to the rows that mention them, singly and all at once (RULES R17). */
+const pressedOwner = ({ target }: SyntheticEvent): string | undefined =>
+  target instanceof Element ? target.closest<HTMLElement>('.task-offer')?.dataset['owner'] : undefined
+
+/** Offers names to the rows that mention them: each in its cell, and the likely ones all at once (RULES R17). */
 export function useOwnerOffers({
   editor,
   typed,
@@ -52,8 +67,8 @@ export function useOwnerOffers({
     const current = offersIn(now, members)
     // A colleague may have given the row an owner, or other words, since its offer was shown.
     const operations = latest(offers.map(({ row }) => row)).flatMap((row, at): Operation[] => {
-      const owners = row && current.get(row.key)?.offeredOwner
-      if (!row || row.kind === 'cost' || owners === undefined || owners !== offers[at]?.owner) return []
+      const owners = row && current.get(row.key)?.offeredOwners?.find((one) => one === offers[at]?.owner)
+      if (!row || row.kind === 'cost' || owners === undefined) return []
       const entry = { block: row.block, kind: row.kind, index: row.index }
       return [{ type: 'set', entry, changes: { owners }, keepsSentence: true }]
     })
@@ -66,7 +81,9 @@ export function useOwnerOffers({
   const acceptAt = (event: SyntheticEvent): void => {
     const at = cursorAt(event.target)
     const row = at?.column === 'owners' ? lineAt(groups, at)?.row : undefined
-    const owner = row && notes.get(row.key)?.offeredOwner
+    const { offeredOwners, likelyOwner } = (row && notes.get(row.key)) ?? {}
+    // Where there is a choice, Enter on the cell leads to its buttons.
+    const owner = pressedOwner(event) ?? (offeredOwners?.length === 1 ? likelyOwner : undefined)
     if (!at || !row || owner === undefined) return
     event.preventDefault()
     accept([{ row, owner }])
@@ -75,8 +92,7 @@ export function useOwnerOffers({
   }
   const handlers: GridHandlers = {
     onClick: (event) => {
-      const { target } = event
-      if (target instanceof Element && target.closest(`[data-action=${OFFER_ACTION}]`)) acceptAt(event)
+      if (pressedOwner(event) !== undefined) acceptAt(event)
     },
     onKeyDown: (event) => {
       const hasModifier = event.shiftKey || event.ctrlKey || event.metaKey || event.altKey
@@ -88,7 +104,7 @@ export function useOwnerOffers({
     const rows = [...new Set(groups.flatMap((group) => group.rows))]
     setPreviewed(
       rows.flatMap((row) => {
-        const owner = notes.get(row.key)?.offeredOwner
+        const owner = notes.get(row.key)?.likelyOwner
         return owner === undefined ? [] : { row, owner }
       }),
     )
@@ -100,11 +116,12 @@ export function useOwnerOffers({
     const group = first && groups.find(({ rows }) => rows.some(({ id }) => id === first.id))
     if (first && group) selection.moveTo({ group: group.key, row: first.id, column: 'owners' })
   }
+  const count = [...notes.values()].filter(({ likelyOwner }) => likelyOwner !== undefined).length
   const element = (
     <>
-      {notes.size > 0 && (
+      {count > 0 && (
         <span className="row gap-2 task-offer-count">
-          <span className="text-warn">{words.count(notes.size)}</span>
+          <span className="text-warn">{words.count(count)}</span>
           <Button small onClick={preview}>
             {words.review}
           </Button>
