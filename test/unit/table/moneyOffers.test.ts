@@ -29,6 +29,7 @@ describe('[R14] a figure that nothing accounts for', () => {
     ['Quiz, 150 should do', 150, true],
     ['棋赛，奖品350由行政出', 350, true],
     ['棋赛，两场各500', 500, false],
+    ['Fair, Rs 2.5 lakh', 2.5, false],
     ['春游，每人80', 80, false],
     ['棋赛，经费500元，奖品300', 300, false],
   ])('is offered until its row has a budget: %s', (line, value, isWhole) => {

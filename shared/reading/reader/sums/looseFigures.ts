@@ -80,7 +80,7 @@ function readSpans(block: LiveBlock): Span[] {
 
 export const looseFigures = memoizeWeak((block: LiveBlock): LooseFigure[] => {
   const text = plainForm(block.text)
-  if (!HAS_FIGURE.test(text)) return []
+  if (!HAS_FIGURE.test(text) && !/\d [a-z]/u.test(text)) return []
   const read = readSpans(block)
   const sums = lineSums(block).map(({ sum: { start }, end }) => ({ start, end }))
   return allMatches(text, FIGURE)
@@ -94,7 +94,9 @@ export const looseFigures = memoizeWeak((block: LiveBlock): LooseFigure[] => {
       const hasCurrency = Boolean(prefix ?? suffix) || mayNameCurrency(before, numeral, after)
       if (!hasCurrency && (NO_AMOUNT.test(numeral) || JOINED_BEFORE.test(before) || isCount(numeral, after)))
         return []
-      const amount = HAS_FIGURE.test(words) ? parseMoney(words) : null
+      // Rs. 2.5 lakh: a word after a sum may be a scale that the grammar does not know.
+      const mayBeScaled = prefix !== undefined && COUNTED_NOUN.test(after)
+      const amount = mayBeScaled || HAS_FIGURE.test(words) ? parseMoney(words) : null
       if (amount === null || (amount.value < MIN_VALUE && !hasCurrency)) return []
       const title = before.split(/[，,。;(]/u).at(-1) ?? ''
       const found = sumAt(block, { start, end }, title.trim(), amount)
@@ -107,6 +109,7 @@ export const looseFigures = memoizeWeak((block: LiveBlock): LooseFigure[] => {
         isLikePrice:
           hasCurrency || words !== numeral || /\D|[05]$/u.test(numeral) || !/[a-z] $/iu.test(before),
         isPart:
+          mayBeScaled ||
           rate !== undefined ||
           BEFORE_PART.test(before) ||
           /^ ?(?:[×*@=]|\/(?!-)|x ?\d|at |an? |,?\d)/u.test(after),
