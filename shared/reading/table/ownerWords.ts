@@ -54,7 +54,7 @@ const MAX_LINES = 4
 const LABEL = /[:：]$|^(?:[^\s:：，。.]{1,16} ?){1,3}(?:[（(].*[)）])?$/u
 /** Calendar, Our aims, 各分会: a heading of a known kind is no name, and a greeting is none of an owner. */
 const isFormal = (text: string): boolean =>
-  /^各/u.test(text) || (!/[（(:：'’–—-]./u.test(text) && sectionKind(text) !== 'measures')
+  text.startsWith('各') || (!/[（(:：'’–—-]./u.test(text) && sectionKind(text) !== 'measures')
 const tableRowOf = ({ cell }: TableBlock): string => (cell ? `${cell.table} ${cell.row}` : '')
 
 /** The surroundings of each block that has a row. */
