@@ -194,3 +194,8 @@ test.each([
 test('[R12] an offer suggests a month that is written in lower case', () => {
   expect(passagesIn(under('work', 'paint the hut in june'))).toMatchObject([{ months: [6] }])
 })
+
+test('the fields below a dated line are those of its task', () => {
+  const text = under('work', '9月举行拜师会\n负责人：王芳\n经费：600元')
+  expect(rowsIn(text)).toMatchObject([{ months: [9], entry: { owners: ['王芳'] }, cost: { value: 600 } }])
+})

@@ -1,9 +1,11 @@
 /** Tells tasks from the other lines in and around a schedule. */
+import { fieldsIn, isFieldLine } from '#shared/plan/fields.ts'
 import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
 import { narrow } from '#shared/plan/numerals.ts'
 import { isStage, isTimeHeading } from '../front/sections.ts'
 import { isIssuer } from '../front/signature.ts'
 import { goalsIn } from '../goals/goals.ts'
+import { readItemBlock } from '../items/itemBlock.ts'
 import { type NewBlock, undatedItem } from '../items/monthRun.ts'
 import { itemsInProse } from '../items/prose.ts'
 import { splitTasks } from '../items/schedule.ts'
@@ -24,6 +26,19 @@ import { whenOf } from '../phrases/when.ts'
 /** (二)每季度末召开一次例会, 一、新建工会20家: a task or goal numbered like a heading. A stage is a heading. */
 export const statesWork = (text: string, inGoals: boolean): boolean =>
   !isStage(text) && (goalsIn(text, inGoals).length > 0 || itemsInProse(text).length > 0)
+
+/** 9月举行结对仪式 / 负责人：王芳: only an item block takes the fields below it, so a line of one dated task becomes one. */
+export function isTaskAboveFields(text: string, next: Line | undefined): boolean {
+  if (next === undefined || !isFieldLine(next.text) || fieldsIn(text).length > 0 || /[。；;]./u.test(text))
+    return false
+  const [item, other] = itemsInProse(text)
+  return (
+    item !== undefined &&
+    other === undefined &&
+    item.months.length > 0 &&
+    readItemBlock(text, { months: [], part: null }).months.join() === item.months.join()
+  )
+}
 
 /** 11月下旬召开总结会，12月上报材料: a later clause of the first sentence has another date. */
 function hasSecondDate(text: string): boolean {

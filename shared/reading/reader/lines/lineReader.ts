@@ -28,6 +28,7 @@ import {
   isContestRule,
   isHalfYear,
   isRemark,
+  isTaskAboveFields,
   leadingMonthHeading,
   listedItems,
   hasNoTasks,
@@ -402,6 +403,12 @@ export class LineReader {
       // 2、3月组织春游: as an item its number is stored apart, so it is not read as two months.
       const isTask = this.survey.monthNumbers.get(index) === 'list' && !isGoalLine(text, true)
       const dated = this.section === 'schedule' || isTask ? datedItems(line, number) : []
+      if (
+        dated.length === 0 &&
+        this.section !== 'goals' &&
+        isTaskAboveFields(text.slice(number?.text.length), next)
+      )
+        dated.push(undatedItem(line.lead, number?.text ?? '', text.slice(number?.text.length)))
       this.blocks.push(...dated)
       return dated.length > 0
     }
