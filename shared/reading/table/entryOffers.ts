@@ -74,6 +74,8 @@ function sentenceAt(text: string, span: Span): Sentence[] {
   const start = span.start + markerLength(text.slice(span.start, span.end))
   const words = toSimplified(text.slice(start, span.end))
   const isPromise = PROMISE.test(words)
+  // An aside may be in the past: 60 members (it was 48).
+  const main = words.replace(/ \([^()]*\)/u, '')
   if (
     words.length > MAX_SENTENCE ||
     !/\p{L}{3}|\p{Script=Han}{2}/u.test(words) ||
@@ -83,10 +85,10 @@ function sentenceAt(text: string, span: Span): Sentence[] {
     return []
   if (
     !isPromise &&
-    (isPastReport(words, 1) ||
+    (isPastReport(main, 1) ||
       DOCUMENT_DATE.test(words) ||
-      futureStart(words) === null ||
-      tenseOf(words, null, false) !== null)
+      futureStart(main) === null ||
+      tenseOf(main, null, false) !== null)
   )
     return []
   const [date] = timesIn(withCapitalMonths(words))
@@ -150,7 +152,8 @@ function isOffered(
   return (
     sign === 'promise' ||
     isListed ||
-    (isShort && AIM.test(words)) ||
+    (isShort &&
+      (AIM.test(words) || (kind === 'measures' && hasOtherLabel(words) && DESCRIPTION.test(words)))) ||
     ((kind === 'measures' || isShort) &&
       isNote(words) &&
       (PHRASE.test(words) || (isShort && /^\p{L}+$/u.test(block.text))) &&

@@ -10,6 +10,7 @@ import { balanceLabelOf } from '../reader/sums/balanceLabels.ts'
 import { shapeOf } from '../reader/sums/found.ts'
 import { type LineSum, lineSums } from '../reader/sums/lineSums.ts'
 import { type LooseFigure, looseFigures } from '../reader/sums/looseFigures.ts'
+import { hasPeriod } from '../reader/sums/stated.ts'
 import { type LiveBlock, withoutStruck } from '../reader/text/struck.ts'
 import type { TaskRow, TaskTable } from './table.ts'
 
@@ -56,6 +57,8 @@ function openFigures({ block, rows, sums, isBudget }: Line): LooseFigure[] {
       ({ entry }) =>
         'metric' in entry &&
         [sum.amount.value, valueOf(sum)].includes(entry.value ?? NaN) &&
+        // 块 counts both things and yuan.
+        !/[块塊]/u.test(entry.unit ?? '') &&
         (entry.unit || !isBudget),
     )
     // 每人200，共8000元 and 场地800（经费：900元） say what the figure comes to.
@@ -102,7 +105,7 @@ const countedIn = ({ block, rows, sums }: Line, costs: ReadonlySet<Sum>): LineSu
 function coversOthers({ sum, shape, isCalledTotal }: LineSum, values: readonly number[]): boolean {
   const own = values.indexOf(valueOf(sum))
   const others = values.filter((_, at) => at !== own)
-  return isCalledTotal || shape === 'overall' || sum.amount.comparator === '<='
+  return isCalledTotal || shape === 'overall' || hasPeriod(sum.title) || sum.amount.comparator === '<='
     ? others.length > 0 && added(others) <= valueOf(sum)
     : others.length > 1 && added(others) === valueOf(sum)
 }

@@ -66,7 +66,7 @@ function namesIn(words: string, findKnown: FindKnown): Name[] {
 /** The name is all of a label or a part of it that is set off, unlike the 旺季 of 让旺季不难熬. */
 function isSetOff(label: string, name: string): boolean {
   const [before = '', after = ''] = label.split(name)
-  return !/\p{L}$/u.test(before) && !/^(?:\p{L}| \p{Ll})/u.test(after)
+  return !/\p{L}$/u.test(before) && !/^(?:\p{L}| (?!and )\p{Ll})/u.test(after)
 }
 
 /** A name in another line is likely only if that line says that it leads: 负责人：王芳. The nearest such line wins. */
@@ -97,6 +97,8 @@ const ONLY_NAMES =
 function namesInSequel(words: string): Name[] {
   if (words.length > MAX_SEQUEL) return []
   const names = candidatesIn(words)
+  // A row that starts with a space was split from the line before.
+  if (words.startsWith(' ')) return asOthers(names.filter(({ isLikely }) => isLikely))
   const rest = names.reduce((left, { name }) => left.replace(name, '@'), words)
   if (ONLY_NAMES.test(rest) && rest !== '@') return asOthers(names)
   return /^\S{2,12}[:：]/u.test(words) ? asOthers(statedIn(words)) : []
@@ -140,11 +142,12 @@ export function ownerOffers(
     if (likely.length > 0) return names
     if (block.cell) return [...around.below.flatMap(findKnown).map(asLikely), ...names]
     const shared = [...statedIn(rest), ...namesIn(rest, findKnown)].filter(
-      ({ name, isLikely }) => isLikely && name !== row.cells.title,
+      ({ name, isLikely }) =>
+        (isLikely || (rest.length <= MAX_SEQUEL && !/^[a-z]/u.test(name))) && name !== row.cells.title,
     )
     return [
       ...asOthers(shared),
-      ...(next && next.block !== row.block ? namesInSequel(byId.get(next.block)?.text.trim() ?? '') : []),
+      ...(next && next.block !== row.block ? namesInSequel(byId.get(next.block)?.text.trimEnd() ?? '') : []),
       ...namesAround(around, findKnown),
       ...names,
     ]

@@ -35,14 +35,16 @@ const readsAsRemark = memoize(
 export function remarkTest({ blocks, front }: ReadPlan, rows: readonly TaskRow[]): (row: TaskRow) => boolean {
   const cells = new Set(blocks.flatMap(({ id, cell }) => (cell ? id : [])))
   const hasSections = rows.filter(({ section }) => section !== null).length > rows.length / 2
-  return ({ entry, section }) => {
+  return ({ entry, section, months }) => {
     if (isMarked(entry) || cells.has(entry.block)) return false
+    // 【项目安排】 takes the times of all the tasks below it.
+    const isGroup = section?.level === 1 && section.block === entry.block && months.length > 2
     const isBare = entry.owners.length === 0 && !entry.amount
     // Above the first section, a date or a figure is more often background.
     const isOpening = hasSections && section === null && entry.source === 'prose' && isBare
     const isDoubtful =
       'task' in entry
-        ? isOpening || (readsAsRemark(entry.quote) && (isBare || hasNoTitle(entry.quote)))
+        ? isOpening || isGroup || (readsAsRemark(entry.quote) && (isBare || hasNoTitle(entry.quote)))
         : (isOpening && entry.comparator === '=') ||
           (section?.kind === 'budget' && entry.source === 'prose' && isBare)
     return (

@@ -199,3 +199,19 @@ test('the fields below a dated line are those of its task', () => {
   const text = under('work', '9月举行拜师会\n负责人：王芳\n经费：600元')
   expect(rowsIn(text)).toMatchObject([{ months: [9], entry: { owners: ['王芳'] }, cost: { value: 600 } }])
 })
+
+test('a total in words and then in figures is one sum', () => {
+  const text = under('budget', '奖品：600元\n全年总预算为捌仟元整（¥8,000.00）。')
+  expect([costsIn(text).map(({ title }) => title), text.plan.budget?.stated?.amount.value]).toEqual([
+    ['奖品'],
+    8000,
+  ])
+})
+
+test('a line that only says who and how much continues the task above it', () => {
+  const text = textOf('2027年工会工作计划\n3月\n- 植树\n王芳、李红负责，经费600元\n- 棋赛')
+  expect(rowsIn(text)).toMatchObject([
+    { entry: { owners: ['王芳', '李红'] }, cost: { value: 600 } },
+    { cost: null },
+  ])
+})

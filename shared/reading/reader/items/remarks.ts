@@ -63,6 +63,6 @@ export const remarkSign = memoize((written): string | undefined => {
         rest.slice(0, start) + (rest.endsWith('last ', start) ? 'year' : '') + rest.slice(end),
       text,
     )
-    .replace(/^[\s:：，,–—-]+|^\w+(?: \w+)?, (?=(?:we|the|there) )/u, '')
+    .replace(/^[\s:：，,–—-]+|^\w+(?: \w+)?, (?=(?:we|the|there|nothing) )/u, '')
   return REMARK_SIGNS.find(({ matches }) => matches(words))?.name
 })

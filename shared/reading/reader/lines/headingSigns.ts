@@ -43,6 +43,10 @@ const TOPIC = /^(?:wh(?:at|ere|o|y|en)|how|our|the)\b|\bwe\b|[哪啥]|[什怎][�
 const GROUP =
   /^\w+ \w+[^s]s$|^\w+(?:s|ing)$|^(?:for|on|in|at|from|if|this|other|still|\w+ing) |(?:工作|事项|方面|类|任务)$/iu
 
+/** Tidy the shed, unlike Before the season. */
+const ORDER =
+  /^(?!wh|how|[io]n |for |from |(?:before|after|around|about|through\w*|\w+ing) )\w+ (?:the|an?) \w+ \w/iu
+
 const SIGNS: readonly Sign<Place>[] = [
   [6, 'is the name of a section', ({ line }) => isNamed(line)],
   [3, 'has the word of a section', ({ line }) => sectionKind(line.words) !== 'measures'],
@@ -54,6 +58,13 @@ const SIGNS: readonly Sign<Place>[] = [
     -12,
     'is a clause or an exclamation',
     ({ line }) => /[!！]/u.test(line.ending) || /^(?!wh|how)\w.* (?:is|are) /iu.test(line.words),
+  ],
+  [-6, 'is an order', ({ line }) => ORDER.test(line.words)],
+  [-6, 'lists details in brackets', ({ line }) => /[,，、]/u.test(line.note)],
+  [
+    -6,
+    'dates the title',
+    ({ line, heading, run }) => !heading && run.length === 0 && /\d/u.test(line.words) && !isNamed(line),
   ],
   [3, 'is short', ({ line }) => sizeOf(line) <= 3],
   [-3, 'is long', ({ line }) => sizeOf(line) > 5],

@@ -11,7 +11,7 @@ export type Look = {
   words: string
   /** The colon, question mark or ornament. */
   ending: string
-  hasNote: boolean
+  note: string
   /** It is a few words without a figure, a date or punctuation. */
   isBare: boolean
   shape: LineShape
@@ -50,7 +50,7 @@ export const lookOf = memoize((text): Look => {
     marker,
     words,
     ending: ending.trim(),
-    hasNote: words !== whole,
+    note: whole.slice(words.length),
     isBare:
       FEW_WORDS.test(words.replace(YEAR, '').trim()) &&
       !/\d/u.test(whole.replace(YEAR, '')) &&

@@ -8,6 +8,8 @@ import { pattern, withFlags, words } from '../text/patterns.ts'
 import { MAX_FIELD_LINES } from '../fields/readFields.ts'
 import { hasOtherLabel, isDetailLine } from '../phrases/details.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
+import { isWholeName } from '../values/people.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import { thirdLength } from '../phrases/thirds.ts'
 import { dottedValue, gluedNumber, LINES_TO_NEXT } from './gluedNumbers.ts'
 
@@ -128,11 +130,19 @@ function isDetailOfNumbered(lines: readonly Line[], index: number, numberOf: Num
   return (numberOf(task?.text ?? '')?.level ?? 0) > 2 && !/[:：]$/u.test(task?.text ?? '')
 }
 
+/** 王芳、李红负责，车费600元; 约3000元: the line says who or how much, and names no work. */
+function givesOnlyValues(text: string): boolean {
+  const [first = '', ...rest] = toSimplified(text).replace(/。$/u, '').split('，')
+  const [, names] = /^由?(.{2,20})(?:负责|牵头)$/u.exec(first) ?? []
+  const isOwner = names?.split('、').every((name) => name.length <= 4 && isWholeName(name)) === true
+  return (isOwner || /^约?[\d.,]+万?元$/u.test(first)) && rest.every((clause) => /\d万?元$/u.test(clause))
+}
+
 /** Whether an unnumbered line belongs to the task above it. */
 export function continuesTask(lines: readonly Line[], index: number, numberOf: NumberParser): boolean {
   const text = lines[index]?.text ?? ''
   if (text === UNFINISHED) return false
-  if (isDetailLine(text) || completesLastTask(lines, index, numberOf)) return true
+  if (isDetailLine(text) || givesOnlyValues(text) || completesLastTask(lines, index, numberOf)) return true
   if (isDetailOfNumbered(lines, index, numberOf)) return true
   // 2、组织献血的人 / 员一日游 / 3、…: between two consecutive entries of a list.
   const nearestNumber = (step: 1 | -1): TypedNumber | null => {

@@ -210,7 +210,8 @@ export class LineReader {
       return true
     }
     // May / March on City Hall: under a month heading, English words that run on are a task.
-    if (this.month.hasOwnLine && RUNS_ON.test(text.slice(number?.text.length))) return false
+    if (this.month.hasOwnLine && RUNS_ON.test(text.slice((number?.text ?? listMarker(text)).length)))
+      return false
     const isListed = this.survey.monthList.has(index)
     const inSchedule = this.section === 'schedule' || (number === null && this.month.isFollowedBy(text))
     const skip = number?.text.length ?? 0

@@ -32,7 +32,7 @@ const mayBeName = (name: string): boolean =>
   !namesWork(name) &&
   !NO_OWNER.test(name) &&
   // 经审委 only starts like a preposition.
-  (!NOT_A_SUBJECT.test(name) || /^..[委部科]$/u.test(name))
+  (!NOT_A_SUBJECT.test(name) || /^..[委部科]$|^经.{1,2}[会组员]$/u.test(name))
 const isName = (name: string): boolean => isWholeName(name) && mayBeName(name)
 const endsName = (after: string): boolean => after === '' || AFTER_NAME.test(after) || startsWithAction(after)
 
@@ -158,6 +158,16 @@ function candidatesOfClause(text: string, span: Span): Candidate[] {
   return isOffered && !names.some(({ isLikely }) => isLikely) ? [{ ...span, isLikely: false }] : names
 }
 
+/** 文体委员倪超, 主办人游志豪, 还是阿敏: the end of a clause, after an office or a label, or with a familiar prefix. */
+const LAST_NAME =
+  /(?:(?<=委员|主席|干事|[办责系头]人)\p{Script=Han}{2,3}|阿\p{Script=Han})(?!\p{Script=Han})/gu
+
 /** `text` is in Simplified characters, and has its times masked. */
-export const chineseCandidates = (text: string): Candidate[] =>
-  matchesOf(text, /\p{Script=Han}+/gu).flatMap((span) => candidatesOfClause(text, span))
+export function chineseCandidates(text: string): Candidate[] {
+  const found = matchesOf(text, /\p{Script=Han}+/gu).flatMap((span) => candidatesOfClause(text, span))
+  const last = matchesOf(text, LAST_NAME).filter(({ start, end }) => {
+    const name = text.slice(start, end)
+    return mayBeName(name) && !endsName(name) && !found.some((one) => one.start === start)
+  })
+  return [...found, ...last.map((span) => ({ ...span, isLikely: false }))]
+}

@@ -42,7 +42,7 @@ const ACTS = pattern`^(?:, [^,]{1,30},)? ${[
   pattern`[a-z]{3,}s ${OBJECT}|to (?!${OBJECT})[a-z]+[^s\W]\b`,
 ]}`
 /** What may be a verb or a label's end: "Tom books halls", "Tom: book halls", but also "Plot inspections". */
-const MAY_ACT = /^(?: [a-z]+(?:s|ed|ing)\b| ?(?:$|[:(–—]|-(?!\S)))/u
+const MAY_ACT = /^(?: [a-z]+(?:s|ed|ing| s?he)\b| (?:at|from) [\w ]{1,20} will | ?(?:$|[:(–—]|-(?!\S)))/u
 const OPENS_CLAUSE = /(?:^|[^\p{L}\d ])(?: and)? *$/u
 const ENDS_CLAUSE = /^(?: [a-z]+ing)? *(?:$|[^\p{L} ])/u
 const OPENS_SENTENCE = /[.!?;] +$/u
@@ -64,7 +64,8 @@ function likelihoodOf({ name, ...around }: Context): boolean | null {
   const opens = OPENS_CLAUSE.test(before)
   const isFirst = !/\p{L}/u.test(before.replace(GRAMMAR, ''))
   // In "Our secretary, Jill Dean" and "Chairs: Ann", the name follows.
-  if (isRole && /^[,:] \p{Lu}\p{Ll}/u.test(after) && (!isFirst || after.startsWith(','))) return null
+  if (isRole && /^[,:] \p{Lu}\p{Ll}(?!\. ?\d)/u.test(after) && (!isFirst || after.startsWith(',')))
+    return null
   if (IN_PLACE.test(before) || (!isRole && (namesWork(name) || isVerb(name)))) return null
   if (!isRole && AFTER_DETERMINER.test(before))
     return name.endsWith('s') && (acts || OPENS_CLAUSE.test(before.replace(AFTER_DETERMINER, '')))
@@ -83,9 +84,13 @@ function likelihoodOf({ name, ...around }: Context): boolean | null {
     return null
   if (!isFirst && ENDS_CLAUSE.test(after)) return true
   // The first word has a capital whatever it is.
-  if (!isRole && COMMON_NOUN.test(name)) return acts ? false : null
+  if (!isRole && COMMON_NOUN.test(name)) return acts || isListed ? false : null
   if (acts || /^['’]ll/u.test(after) || (isListed && /^ [a-z]/u.test(after))) return true
-  return isRole || /^['’]/u.test(after) || MAY_ACT.test(after) || !(isFirst || OPENS_SENTENCE.test(before))
+  return isRole ||
+    isListed ||
+    /^['’]/u.test(after) ||
+    MAY_ACT.test(after) ||
+    !(isFirst || OPENS_SENTENCE.test(before))
     ? false
     : null
 }

@@ -215,9 +215,17 @@ function withRate(text: string, value: Value): Value {
   return per === undefined ? value : { ...value, role: 'rate', amount: { ...value.amount, per } }
 }
 
+/** 玖仟元整（¥9,000.00）: a sum in words, and then the same in figures. */
+const restates = (text: string, value: Value, previous: Value | undefined): boolean =>
+  previous?.amount.value === value.amount.value &&
+  !/\d/u.test(text.slice(previous.start, previous.end)) &&
+  /^整? ?[（(](?:小[写寫][：:]?)?$/u.test(text.slice(previous.end, value.start))
+
 export const lineSums = memoizeWeak((block: LiveBlock): LineSum[] => {
   const { text } = block
-  const values = withWorking(text, valuesIn(text)).map((value) => withRate(text, value))
+  const values = withWorking(text, valuesIn(text))
+    .filter((value, at, all) => !restates(text, value, all[at - 1]))
+    .map((value) => withRate(text, value))
   return values.length === 0 ? [] : sumsOf(block, values)
 })
 
