@@ -98,7 +98,7 @@ function namesInSequel(words: string): Name[] {
   if (words.length > MAX_SEQUEL) return []
   const names = candidatesIn(words)
   // A row that starts with a space was split from the line before.
-  if (words.startsWith(' ')) return asOthers(names.filter(({ isLikely }) => isLikely))
+  if (words.startsWith(' ')) return asOthers(names)
   const rest = names.reduce((left, { name }) => left.replace(name, '@'), words)
   if (ONLY_NAMES.test(rest) && rest !== '@') return asOthers(names)
   return /^\S{2,12}[:：]/u.test(words) ? asOthers(statedIn(words)) : []
