@@ -56,8 +56,10 @@ export function ownTimesIn(text: string, period: Period, conventions: TimeConven
     return sentence !== undefined && saysWhen(text, sentence, span)
   }
   const read = timesIn(text, conventions).slice(0, MAX_TIMES)
+  const isDay = ({ end }: Span): boolean =>
+    /^\d[日号號](?!的)/u.test(text.slice(end - 2)) && maskOldDates(text) === text
   const dates = read
-    .filter((one) => isTime(one) || (text.length <= MAX_NOTE && isSetOff(text, one)))
+    .filter((one) => isTime(one) || (text.length <= MAX_NOTE && (isSetOff(text, one) || isDay(one))))
     .map(({ start, end, time }): OwnTime => {
       const months = time.months?.length ? time.months : lunarMonths(text.slice(start, end), period)
       if (MOVED_FROM.test(text.slice(0, start + 'from '.length)))

@@ -215,3 +215,17 @@ test('a line that only says who and how much continues the task above it', () =>
     { cost: null },
   ])
 })
+
+test('[R17] any capitalised subject is offered as the owner', () => {
+  const read = under('work', 'The Gate Keeper will oil the hinges in May.')
+  expect([...ownerOffers(read.plan, read.text.blocks, rowsIn(read), { members: [] }).values()]).toEqual([
+    { likely: [], others: ['Gate Keeper'] },
+  ])
+})
+
+test('[R12] a short last goal above the first month is offered, and is no heading', () => {
+  const text = textOf(
+    'Club plan 2027\nGoals\nRecruit 30 members by the autumn\nStay solvent\nMay 2027\n- Fair\n- Quiz\nJune 2027\n- Walk',
+  )
+  expect(offersIn(text)).toEqual(['Stay solvent'])
+})

@@ -160,6 +160,7 @@ test.each(['2027Q2', '2027-Q2', 'Q2 2027'])(
 test.each([
   ['第四季度\n年底前结清账目', 12],
   ['第二季度\n6·14献血日宣传', 6],
+  ['下半年\n年会暂定11月6日举行', 11],
   ['Q1\nThe raffle opens Feb 9', 2],
   ['March\nSing carols at Christmas', 12],
   ['The picnic moves from May to June.', 6],

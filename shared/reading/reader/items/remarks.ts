@@ -16,7 +16,7 @@ export const REMARK_SIGNS: readonly PatternRule[] = [
     '本月不安排',
     withFlags(
       'i',
-      /^(?:no(?:ne|thing|body)?) (?!later)|^[^,;(]*(?:(?:do|does|will) not|(?:do|wo)n['’]t|be no) /u,
+      /^(?:no(?:ne|thing|body)?),? (?!later)|^[^,;(]*(?:(?:do|does|will) not|(?:do|wo)n['’]t|be no) /u,
       /(?:不|暂无|没有)(?:再|安?排|[搞办开])|暂[无停](?:$|[。，])|^[没无]有?(?:$|活动|安排)/u,
     ),
   ),

@@ -81,6 +81,17 @@ const SIGNS: readonly Sign<Place>[] = [
   [6, 'is above costs', ({ below, afterNext }) => isCost(below) && isCost(afterNext)],
   [2, 'is above a date', ({ below }) => isDated(below)],
   [3, 'is above the first month', ({ isAboveFirstMonth }) => isAboveFirstMonth],
+  [
+    -6,
+    'ends unmarked notes above that month',
+    ({ line, run, isAboveFirstMonth }) =>
+      isAboveFirstMonth &&
+      !/month/iu.test(line.words) &&
+      !isNamed(line) &&
+      styleOf(line) === '' &&
+      run.length > 0 &&
+      run.every(({ marker, shape }) => marker === '' && shape !== 'sentence'),
+  ],
   [3, 'is above a sentence', ({ below }) => below.shape === 'sentence'],
   [3, 'is above a much longer line', ({ line, below }) => sizeOf(below) >= 2 * sizeOf(line)],
   [-4, 'is above the name of a section', ({ below }) => isNamed(below)],

@@ -67,6 +67,8 @@ function likelihoodOf({ name, ...around }: Context): boolean | null {
   if (isRole && /^[,:] \p{Lu}\p{Ll}(?!\. ?\d)/u.test(after) && (!isFirst || after.startsWith(',')))
     return null
   if (IN_PLACE.test(before) || (!isRole && (namesWork(name) || isVerb(name)))) return null
+  // "The Tower Keeper will" is a subject, whatever its noun.
+  if (acts && before === 'The ' && !isRole && !name.endsWith('s')) return false
   if (!isRole && AFTER_DETERMINER.test(before))
     return name.endsWith('s') && (acts || OPENS_CLAUSE.test(before.replace(AFTER_DETERMINER, '')))
       ? acts
