@@ -44,11 +44,7 @@ function headingLine(editor: Editor, item: Node): Node[] {
   const heading: unknown = item.attrs['monthHeading']
   const text = typeof heading === 'string' ? heading.trim() : ''
   const { schema } = editor
-  const line = schema.nodes[NODES.paragraph]?.create(
-    { id: newBlockId() },
-    text === '' ? null : schema.text(text),
-  )
-  return text === '' || line === undefined ? [] : [line]
+  return text === '' ? [] : [schema.node(NODES.paragraph, { id: newBlockId() }, schema.text(text))]
 }
 
 /** Continues a dash or no number anywhere, and an explicit number at the end of a run. Null is automatic. */
@@ -78,8 +74,7 @@ function exitList(
   isBackspace: boolean,
 ): void {
   const { id, lead, tail, monthHeading } = node.attrs
-  const line = editor.schema.nodes[NODES.paragraph]?.create({ id, lead, tail })
-  if (line === undefined) return
+  const line = editor.schema.node(NODES.paragraph, { id, lead, tail })
   if (continuesRun(node, next)) {
     const { tr } = editor.state
     replaceBlock(
@@ -105,11 +100,11 @@ const headingRule = (editor: Editor): InputRule =>
       if ($from.depth !== 1 || !isListEntry(node)) return null
       const start = $from.before(1)
       const { id, lead, tail } = node.attrs
-      const heading = editor.schema.nodes[NODES.heading]?.create(
+      const heading = editor.schema.node(
+        NODES.heading,
         { id, lead, tail, ...markdownHeading(match[0]) },
         node.content.cut(range.to - start - 1),
       )
-      if (heading === undefined) return null
       const next = state.doc.maybeChild($from.index(0) + 1)
       const keepsMonth = isItem(node) && !continuesRun(node, next)
       const nodes = [...(keepsMonth ? headingLine(editor, node) : []), heading]

@@ -50,16 +50,6 @@ function lineReading(editor: Editor): Plugin {
     return editor.commands.undo()
   }
 
-  /** A number sign replaces the supplied dash or number, so that ## can start a heading. */
-  const replaceMarker = (text: string): boolean => {
-    const { $head } = editor.state.selection
-    const line = lines.get(cursorLine(editor))
-    if (text !== '#' || !line?.supplied || $head.parent.textContent !== line.supplied) return false
-    line.supplied = ''
-    editor.view.dispatch(editor.state.tr.insertText(text, $head.start(), $head.end()))
-    return true
-  }
-
   // A line also ends when she leaves it. And Enter may come before the reader, or during a composition.
   let timer: ReturnType<typeof setTimeout> | undefined
   const readSoon = (): void => {
@@ -78,7 +68,6 @@ function lineReading(editor: Editor): Plugin {
   return new Plugin({
     props: {
       handleKeyDown: keydownHandler({ Enter: enter, Backspace: backspace }),
-      handleTextInput: (_view, _from, _to, text) => replaceMarker(text),
       handleDOMEvents: { blur: readSoon, compositionend: readSoon },
     },
     view: () => {

@@ -229,3 +229,10 @@ test('[R12] a short last goal above the first month is offered, and is no headin
   )
   expect(offersIn(text)).toEqual(['Stay solvent'])
 })
+
+test('a short task between longer ones of the last month is no heading', () => {
+  const text = textOf(
+    '2027年工会工作计划\n3月\n1、植树\n2、棋赛\n12月\n包饺子，食堂，材料费800元\n写春联\n迎新晚会（王芳、李红）经费1200元\n给退休教师送年货',
+  )
+  expect(rowsIn(text).map(({ months }) => months.join())).toEqual(['3', '3', '12', '12', '12', '12'])
+})

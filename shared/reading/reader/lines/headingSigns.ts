@@ -1,6 +1,7 @@
 /** Weighs the evidence that a few words without a number are a heading, and no entry of the list above them. */
 import { isFieldLine } from '#shared/plan/fields.ts'
 import { sectionKind } from '../front/sections.ts'
+import { remarkSign } from '../items/remarks.ts'
 import { namesWork } from '../items/workWords.ts'
 import { timesIn } from '../phrases/times.ts'
 import { namesOnlyMoney } from '../sums/stated.ts'
@@ -59,6 +60,11 @@ const SIGNS: readonly Sign<Place>[] = [
     'is a clause or an exclamation',
     ({ line }) => /[!！]/u.test(line.ending) || /^(?!wh|how)\w.* (?:is|are) /iu.test(line.words),
   ],
+  [
+    -8,
+    'has the grammar of a remark',
+    ({ line }) => !TOPIC.test(line.words) && remarkSign(line.words) !== undefined,
+  ],
   [-6, 'is an order', ({ line }) => ORDER.test(line.words)],
   [-6, 'lists details in brackets', ({ line }) => /[,，、]/u.test(line.note)],
   [
@@ -109,6 +115,11 @@ const SIGNS: readonly Sign<Place>[] = [
   [-4, 'is right below the title', ({ heading, run }) => run.length === 0 && heading === undefined],
   [-7, 'is right below a heading', ({ heading, run }) => run.length === 0 && heading !== undefined],
   [-4, 'is like the entries above', ({ run }) => run.some(isPlain)],
+  [
+    -5,
+    'is among the unmarked tasks of a month',
+    ({ above, below, run }) => above.marker + below.marker === '' && run.findLast(isMonth)?.shape === 'month',
+  ],
   [-8, 'is between two months', ({ isBetweenMonths }) => isBetweenMonths],
   [2, 'is one of several such lines', ({ counts }) => counts.lone > 2],
   [-4, 'is in a text of a few lines', ({ counts }) => counts.lines < 9],
