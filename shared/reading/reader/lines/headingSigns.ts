@@ -118,7 +118,10 @@ const SIGNS: readonly Sign<Place>[] = [
   [
     -5,
     'is among the unmarked tasks of a month',
-    ({ above, below, run }) => above.marker + below.marker === '' && run.findLast(isMonth)?.shape === 'month',
+    ({ above, below, run }) =>
+      above.marker + below.marker === '' &&
+      (below.shape !== 'sentence' || run.some(({ shape }) => shape === 'sentence')) &&
+      run.findLast(isMonth)?.shape === 'month',
   ],
   [-8, 'is between two months', ({ isBetweenMonths }) => isBetweenMonths],
   [2, 'is one of several such lines', ({ counts }) => counts.lone > 2],
