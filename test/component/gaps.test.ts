@@ -54,13 +54,13 @@ test('[R12] one step answers a line, the ticked lines or a column, and is one un
   await table.leftoversHead.click('工作')
   const fromTable = ['5 书展', '5 各分会先行推荐再集中展出', '6 义卖', '6 所得款项用于帮扶困难职工']
   await items(plan).toEqual(['4 举办棋赛', '4 组织春游', ...fromTable])
-  await expect.poll(() => table.leftoverWords()).toEqual(['活动经费3000元'])
+  await expect.poll(() => table.leftoverWords()).toEqual(['活动经费3000元', '多听职工意见，办好食堂'])
   await plan.press('ControlOrMeta+z')
   await items(plan).toEqual(fromTable)
 
   await table.leftover('活动经费').click('目标')
   await expect.poll(async () => (await stored(plan)).goals).toMatchObject([{ value: 3000, unit: '元' }])
-  await expect.poll(() => table.leftoverWords()).toEqual(['举办棋赛', '组织春游'])
+  await expect.poll(() => table.leftoverWords()).toEqual(['举办棋赛', '组织春游', '多听职工意见，办好食堂'])
 })
 
 test('[R14] on a phone, each sum becomes the budget, is corrected or is left out, and can still be counted', async () => {

@@ -236,3 +236,11 @@ test('a short task between longer ones of the last month is no heading', () => {
   )
   expect(rowsIn(text).map(({ months }) => months.join())).toEqual(['3', '3', '12', '12', '12', '12'])
 })
+
+test('[R17] the first word of a plural name is no owner', () => {
+  const read = textOf('Club plan 2027\nMay\n1. Eye tests (Budget: £60)\n2. Plot checks in the rain')
+  expect([
+    rowsIn(read).length,
+    ownerOffers(read.plan, read.text.blocks, rowsIn(read), { members: [] }).size,
+  ]).toEqual([2, 0])
+})

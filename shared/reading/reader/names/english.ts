@@ -41,8 +41,9 @@ const ACTS = pattern`^(?:, [^,]{1,30},)? ${[
   /(?:is|are) (?:[a-z]+ing|to(?! be))\b|(?:is |are )?(?:in charge|responsible)/u,
   pattern`[a-z]{3,}s ${OBJECT}|to (?!${OBJECT})[a-z]+[^s\W]\b`,
 ]}`
-/** What may be a verb or a label's end: "Tom books halls", "Tom: book halls", but also "Plot inspections". */
-const MAY_ACT = /^(?: [a-z]+(?:s|ed|ing| s?he)\b| (?:at|from) [\w ]{1,20} will | ?(?:$|[:(–—]|-(?!\S)))/u
+/** What may be a verb or a label's end: "Tom books halls", "Tom: book halls", unlike "Plot inspections". */
+const MAY_ACT =
+  /^(?: [a-z]+(?:s (?!(?:in|on|at|for|by) )[a-z]|(?:ed|ing| s?he)\b)| (?:at|from) [\w ]{1,20} will | ?(?:$|[:(–—]|-(?!\S)))/u
 const OPENS_CLAUSE = /(?:^|[^\p{L}\d ])(?: and)? *$/u
 const ENDS_CLAUSE = /^(?: [a-z]+ing)? *(?:$|[^\p{L} ])/u
 const OPENS_SENTENCE = /[.!?;] +$/u
