@@ -138,6 +138,51 @@ test('bare figures are counted or typed in their offers, and a wrong result is c
   await table.root.locator('.leftovers').waitFor({ state: 'detached' })
 })
 
+test('a sum in an unknown currency is counted only by typing it, also after it was left out', async () => {
+  const plan = await mountTable(
+    'Plan 2027\nSchedule\nMay: Quiz, ₦800\nBudget\nPrizes: £50\nHall: KSh 5,000',
+    {
+      language: 'en',
+    },
+  )
+  const { table } = plan
+  const notes = table.root.getByText('may be in another currency')
+  await expect.poll(() => notes.count()).toBe(2)
+  expect(await table.button(/^(?:Count |Cost$)/u).count()).toBe(0)
+  for (const left of [1, 0]) {
+    await table.button('Leave out').first().click()
+    await expect.poll(() => notes.count()).toBe(left)
+  }
+  await table.root.locator('.settled-sums summary').click()
+  expect(await table.button('Count it').count()).toBe(0)
+  await table.button('Enter the total…').click()
+  await table.popover.root.getByRole('textbox').fill('30')
+  await plan.press('Enter')
+  await expect.poll(() => table.total.textContent()).toContain('£80')
+  expect(await plan.editor.lines()).toContain('Hall: KSh 5,000 (Budget: £30)')
+  await table.root.locator('.leftovers').waitFor({ state: 'detached' })
+})
+
+test('a task’s sum that was only partly read is typed in its row', async () => {
+  const plan = await mountTable('Plan 2027\nSchedule\nMay: Audit, £3 200', { language: 'en' })
+  const { table } = plan
+  expect(await table.row('Audit').answers()).toEqual(['Enter the total…', 'Do not count'])
+  await table.row('Audit').answer('Enter the total…')
+  await plan.correction.input('amount').fill('£3,200')
+  await plan.press('Enter')
+  await expect.poll(() => table.total.textContent()).toContain('£3,200')
+  expect((await plan.editor.lines()).join()).toContain('Audit, £3 200 (Budget: £3,200)')
+  await table.button(/to decide/u).waitFor({ state: 'detached' })
+})
+
+test('counting a sum leaves its wrong arithmetic open until that is answered', async () => {
+  const { table } = await mountTable('2027年工作计划\n一、其他事项\n车票：20张×40元=900元')
+  await table.button(/^经费$/u).click()
+  await table.button('合计没错').click()
+  await table.root.locator('.leftovers').waitFor({ state: 'detached' })
+  expect(await table.total.textContent()).toContain('900元')
+})
+
 test('the total budget is typed and cleared in the head, and overspending leads the last look', async () => {
   const plan = await mountTable('2027年工作计划\n一、月度安排\n三月份：\n1、春游（经费：53610元）')
   const { table, adoption } = plan

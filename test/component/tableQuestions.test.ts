@@ -75,11 +75,34 @@ test('[R5] a line that names another time is moved, divided or kept in one click
 test('[R12] a row that reads like a remark is dropped or kept in one click', async () => {
   const plan = await mountTable(`${SCHEDULE}三月：\n1、棋赛\n2、家属也可以来\n3、会员可以借书`)
   const { table } = plan
-  await table.row('家属').answer('只留在正文')
+  await table.row('家属').answer('保留原文，不再计入')
   await table.row('借书').answer('列入任务表')
   await expect.poll(() => table.group('3月').titles()).toEqual(['棋赛', '会员可以借书'])
   await table.button(/处待确认/u).waitFor({ state: 'detached' })
   await text(plan).toContain('家属也可以来')
+})
+
+test('[R12] a sentence that gave a goal and an item keeps either row, or both', async () => {
+  const { table } = await mountTable(
+    '2027年工作计划\n一、重点工作\n3月底前建成两间休息室。4月底前购置图书300册。5月底前新建3个书屋。',
+  )
+  for (const [at, answer] of ['只算工作', '只算目标', '两行都留'].entries()) {
+    await table.button(answer).first().click()
+    await expect.poll(() => table.button(answer).count()).toBe(2 - at)
+  }
+  expect(await table.group('3月').titles()).toEqual(['建成两间休息室'])
+  expect(await table.group('4月').titles()).toEqual([])
+  expect(await table.group('5月').titles()).toEqual(['新建3个书屋'])
+  expect(await table.group('目标').titles()).toEqual(['4月底前购置图书300册', '5月底前新建3个书屋'])
+  await table.button(/处待确认/u).waitFor({ state: 'detached' })
+})
+
+test('[R12] choosing between a goal and an item cannot lose their sum', async () => {
+  const { table } = await mountTable(
+    'Plan 2027\nPriorities\nBy June, we will plant 40 trees, costing £200.',
+    { language: 'en' },
+  )
+  expect(await table.row('costing').answers()).toEqual(['Only work', 'Keep both rows'])
 })
 
 test('[R5] one answer settles all empty date cells of a table', async () => {

@@ -1,5 +1,5 @@
 import type { FieldName } from '#shared/plan/fields.ts'
-import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
+import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
 import { spellTime } from '#shared/reading/reader/values/time.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
@@ -46,7 +46,7 @@ export function FieldReading({ draft, name, written, changes, onChange }: FieldR
   const doubt = draft.reading?.doubt
   return (
     <>
-      {doubt && DOUBTED[doubt.reason] === name && <div>{why(doubt.reason, doubt.readings)}</div>}
+      {doubt && doubtedField(draft.reading) === name && <div>{why(doubt.reason, doubt.readings)}</div>}
       <div className="row gap-1">
         {((name in changes && name !== 'owners') || text !== `= ${written}`) && text}
         {isInOneMonth && (

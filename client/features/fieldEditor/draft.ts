@@ -5,7 +5,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { type Entry, readingOf, withText } from '#shared/writing/fields/entry.ts'
 import { emptyField, type FieldValues, parseField } from '#shared/reading/reader/fields/values.ts'
 import { isClock } from '#shared/reading/reader/fields/readFields.ts'
-import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
+import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
 import { type Rewrite, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import { isMovedBy } from '#shared/writing/fields/writeField.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
@@ -132,7 +132,7 @@ function readInPlan({ typed: { front, plan } }: OpenedEntry, entry: Entry): Read
 
 /** Whether entering a field's present words says something: they are in doubt, or the item is under another month. */
 const isUnsettled = ({ reading, entry }: OpenedEntry, name: FieldName, words: string): boolean =>
-  (words !== '' && isMovedBy(entry, name, words)) || DOUBTED[reading?.doubt?.reason ?? ''] === name
+  (words !== '' && isMovedBy(entry, name, words)) || doubtedField(reading) === name
 
 /** The part of a draft that needs no rewriting, for changes in bulk. */
 export function writtenWords(

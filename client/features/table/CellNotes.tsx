@@ -1,7 +1,7 @@
 /** What a row shows in its cells besides their words. The data is in `RowNotes`, and the answers in `useRowActions`. */
 import type { ComponentProps, ComponentType } from 'react'
 import { FIELD_NAMES } from '#shared/plan/fields.ts'
-import { isDoubtful } from '#shared/reading/reader/sums/entryCost.ts'
+import { isDoubtful } from '#shared/reading/reader/fields/doubts.ts'
 import { isCorrected } from '../../editor/readings/targetWords.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
@@ -54,7 +54,7 @@ function Questions({ notes: { questions = [] }, canJudge }: CellNotesProps) {
   return questions.map((question) => {
     const { kind, entry } = question
     const doubt =
-      kind === 'undated' || kind === 'remark' || (kind === 'budget' && !isDoubtful(entry))
+      ['undated', 'remark', 'duplicate'].includes(kind) || (kind === 'budget' && !isDoubtful(entry))
         ? null
         : entry.doubt
     const why = doubt ? reading.why(doubt.reason, doubt.readings) : asks[kind]

@@ -1,7 +1,7 @@
 /** A cell of a goal, an item or a measure, for `CellEditor`. */
 import type { Editor } from '@tiptap/core'
 import type { ReactNode } from 'react'
-import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
+import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
 import { onOneLine } from '#shared/reading/table/cells.ts'
 import { MonthButtons } from '../../editor/toolbar/MonthButtons.tsx'
 import { messagesNow } from '../../i18n/messages.ts'
@@ -58,8 +58,7 @@ export function entryCell(cell: EntryCell): CellContent {
   const writerOf: CellContent['writerOf'] = (typed, isConfirmed) => {
     const words = typed.words ?? initial
     // Saving a cell as it is answers a doubt about its words.
-    const isAnswer =
-      isConfirmed && DOUBTED[opened.reading?.doubt?.reason ?? ''] === fieldOfCell(opened, column, words)
+    const isAnswer = isConfirmed && doubtedField(opened.reading) === fieldOfCell(opened, column, words)
     const changes = changesOf(isAnswer ? { ...typed, words } : typed)
     const draft = draftOf(opened, changes, typed.keepsSentence)
     const isSameTitle = column === 'title' && changes.what === opened.sentence

@@ -4,13 +4,13 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { asReadKey } from '#shared/plan/verdicts.ts'
 import { hasOwnField, type Reading } from './fields/spans.ts'
-import { DOUBTED } from './fields/withValues.ts'
+import { DOUBTED } from './fields/doubts.ts'
 
 /** These doubts come from the rest of the plan. Any other about a labelled figure comes from its own digits. */
 const FROM_CONTEXT: Partial<Record<string, FieldName>> = { 'month-number': 'due', 'lost-dash': 'target' }
 
 /** Null if no field can settle the doubt. */
-function doubtedField(entry: Reading, { fields }: Front): FieldName | null {
+function settlingField(entry: Reading, { fields }: Front): FieldName | null {
   const { reason = '', readings = [] } = entry.doubt ?? {}
   const named = FROM_CONTEXT[reason] ?? DOUBTED[reason]
   if (named !== undefined) return named
@@ -24,6 +24,6 @@ const undoubted = memoizeWeak((entry: Reading): Reading => ({ ...entry, doubt: n
 
 export function withoutSettledDoubt<T extends Reading>(entry: T, text: string, front: Front): T {
   if (entry.doubt && front.verdicts?.[asReadKey(entry)] === 'right') return undoubted(entry) as T
-  const field = doubtedField(entry, front)
+  const field = settlingField(entry, front)
   return field !== null && hasOwnField(text, entry, field) ? (undoubted(entry) as T) : entry
 }

@@ -4,8 +4,9 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import type { LeftOutSum } from '#shared/plan/plan.ts'
 import type { Entry } from '../budget/total.ts'
 import { type EntryQuestion, entryQuestions } from '../reader/questions.ts'
-import { isDoubtful } from '../reader/sums/entryCost.ts'
+import { isDoubtful } from '../reader/fields/doubts.ts'
 import { withoutStruck } from '../reader/text/struck.ts'
+import { type DuplicateQuestion, duplicateQuestionsOf } from './duplicateQuestions.ts'
 import { type Leftover, leftoversOf, type ReadPlan } from './leftovers.ts'
 import { type MonthQuestion, monthQuestionsOf } from './monthQuestions.ts'
 import { remarkTest } from './remarkQuestions.ts'
@@ -23,6 +24,7 @@ export type RowQuestion = { row: string } & (
         | { kind: 'budget'; sum: LeftOutSum }
         | { kind: 'other' }
         | { kind: 'remark' }
+        | DuplicateQuestion
         | MonthQuestion
       ))
 )
@@ -62,6 +64,7 @@ function sumsByRow({ plan, blocks }: ReadPlan, rows: readonly TaskRow[]): Map<Ta
 export function rowQuestionsOf(text: ReadPlan, { rows }: TaskTable): RowQuestion[] {
   const sums = sumsByRow(text, rows)
   const months = monthQuestionsOf(text, rows)
+  const duplicates = duplicateQuestionsOf(text, rows)
   const mayBeRemark = remarkTest(text, rows)
   return rows.flatMap((one): RowQuestion[] => {
     const { entry, key: row } = one
@@ -70,12 +73,13 @@ export function rowQuestionsOf(text: ReadPlan, { rows }: TaskTable): RowQuestion
     const own = entryQuestions(entry).map((question) => ({ ...question, row }))
     const undated = own.filter(({ kind }) => kind === 'undated')
     const doubts = own.filter(({ kind }) => kind !== 'undated')
-    const month = months.get(one)
+    const [month, duplicate] = [months.get(one), duplicates.get(one)]
     // The answer about the sum or the time settles a doubt about it too.
     const asksDate = month?.kind === 'own-time' && entry.doubt?.reason === 'two-dates'
     const hasDoubt = entry.doubt !== null && !(sum && isDoubtful(entry)) && !asksDate
     return [
       ...(mayBeRemark(one) ? [{ ...place, kind: 'remark' as const }] : []),
+      ...(duplicate ? [{ ...place, ...duplicate }] : []),
       ...(!hasDoubt ? [] : doubts.length > 0 ? doubts : [{ ...place, kind: 'other' as const }]),
       ...(month ? [{ ...place, ...month }] : []),
       ...undated,

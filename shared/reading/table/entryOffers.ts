@@ -26,9 +26,9 @@ import { MONTH } from '../reader/values/time/months.ts'
 /** A `definite` sentence says when or who, and a `promise` only that something will be done. */
 type Sentence = Span & { months: readonly number[]; sign: 'definite' | 'promise' | 'none' }
 
-/** We will, we'll, we hope to, it needs. */
+/** We will, we'll, we hope to, it needs, she has offered to. */
 const PROMISE =
-  /\b(?:will|shall|should|must|needs?|going to|let['’]s|(?:we|I)\S{0,3}(?: [a-z]+){1,3} to)\b|['’]ll\b/iu
+  /\b(?:will|shall|should|must|needs?|going to|ha(?:s|ve) [a-z]+ed to|let['’]s|(?:we|I)\S{0,3}(?: [a-z]+){1,3} to)\b|['’]ll\b/iu
 /** We hope to grow; The priority is getting a rep; Aim: a rep on each floor. */
 const AIM = withFlags(
   'i',

@@ -6,6 +6,7 @@ import { overlap } from '../reader/fields/spans.ts'
 import { type Gap, isQuoted, type Passage, passageOf } from '../reader/gaps/gap.ts'
 import { gapsOf } from '../reader/gaps/gaps.ts'
 import { markerLength } from '../reader/items/proseTask.ts'
+import { mayBeForeign } from '../reader/sums/looseFigures.ts'
 import { clausesOf, type Span } from '../reader/text/clauses.ts'
 import { type LiveBlock, withoutStruck } from '../reader/text/struck.ts'
 import { figuresIn } from '../reader/values/figures.ts'
@@ -27,6 +28,8 @@ type Line = {
   figure: Span | null
   /** The words could be a row, but nothing suggests that they were misread (entryOffers.ts). */
   isOffer?: true
+  /** The figure may be in a currency that the reader does not know, so the author types the sum. */
+  isForeign?: true
 }
 
 /** `passage` is the words that can become a goal or an item; null if the sum stands alone, or is in a row already. */
@@ -75,6 +78,7 @@ function wordsAround(block: LiveBlock, sum: Sum): Passage {
 /** The sums of a text, and the words in which each is shown. */
 function sumFinder({ plan, blocks }: ReadPlan) {
   const live = new Map(withoutStruck(blocks).map((block) => [block.id, block]))
+  const texts = new Map(blocks.map(({ id, text }) => [id, text]))
   const sums = Map.groupBy(allSums(plan), ({ block }) => block)
   const entries = Map.groupBy([...plan.goals, ...plan.monthly], ({ block }) => block)
   const sumsIn = (passage: Passage): Sum[] =>
@@ -99,6 +103,7 @@ function sumFinder({ plan, blocks }: ReadPlan) {
       figure: { start: at, end: at + quote.length },
       sum,
       passage: around && hasWords && !isQuoted(entries.get(block), around) ? around : null,
+      ...(mayBeForeign(texts.get(block) ?? '', sum) && { isForeign: true }),
     }
   }
   return { sumsIn, lineOf }

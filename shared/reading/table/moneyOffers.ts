@@ -3,7 +3,7 @@ import type { Block, Front } from '#shared/plan/block.ts'
 import { fieldsIn } from '#shared/plan/fields.ts'
 import { type Amount, ceilingOf, type Plan, type Sum } from '#shared/plan/plan.ts'
 import { sum as added } from '#shared/plan/sum.ts'
-import { decidedRole } from '#shared/plan/verdicts.ts'
+import { decidedRole, verdictKey } from '#shared/plan/verdicts.ts'
 import { isQuoted } from '../reader/gaps/gap.ts'
 import { currencyOf } from '../reader/phrases/amounts.ts'
 import { balanceLabelOf } from '../reader/sums/balanceLabels.ts'
@@ -18,13 +18,13 @@ import type { TaskRow, TaskTable } from './table.ts'
 type PriceOffer = { kind: 'price'; sum: Sum; task: TaskRow | undefined; isWhole: boolean; isOffer: true }
 /** A sum that may be the total budget. Until the author says so, it keeps its `role`. */
 type TotalOffer = { kind: 'overall'; sum: Sum; role: 'cost' | 'subtotal'; isOffer: true }
-/** A total whose `parts` come to another sum. The result of a working is only the end of its `whole` sum. */
+/** A total whose `parts` come to another sum. For the result of a working, the verdict `keptKey` keeps it. */
 export type WrongTotal = {
   kind: 'wrong-total'
   sum: Sum
   parts: Amount
   role: 'stated' | 'subtotal' | 'cost'
-  whole?: Sum
+  keptKey?: string
 }
 export type MoneyOffer = PriceOffer | TotalOffer | WrongTotal
 
@@ -180,11 +180,14 @@ export function moneyOffers(text: ReadPlan, table: TaskTable, sums: readonly Sum
   const [currency, costs] = [currencyOf(blocks), new Set(table.costs)]
   const prices = lines.flatMap((line) => priceOffers(line, openFigures(line).filter(isOpen), currency))
   const counted = lines.flatMap((line) => countedIn(line, costs))
-  const wrong = counted.flatMap(({ sum: whole, wrongResult }): WrongTotal[] =>
-    wrongResult && isOpen({ sum: whole })
-      ? [{ kind: 'wrong-total', ...wrongResult, role: 'cost', whole }]
-      : [],
-  )
+  const wrong = counted.flatMap(({ sum, wrongResult }): WrongTotal[] => {
+    if (wrongResult === undefined) return []
+    // Deciding that a sum counts says nothing about its arithmetic, so that has its own verdict.
+    const keptKey = verdictKey({ ...sum, metric: 'working' })
+    return front?.verdicts?.[keptKey] === 'right'
+      ? []
+      : [{ kind: 'wrong-total', ...wrongResult, role: 'cost', keptKey }]
+  })
   const totals = table.stated ? [] : totalOffers(text, table, counted, prices)
   return [...prices, ...wrong, ...totals.filter(isOpen)]
 }

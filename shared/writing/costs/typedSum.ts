@@ -2,6 +2,7 @@
 import { fieldsIn } from '#shared/plan/fields.ts'
 import type { Plan, Sum } from '#shared/plan/plan.ts'
 import { REST_OF_VALUE } from '#shared/reading/reader/sums/lineSums.ts'
+import { mayBeForeign } from '#shared/reading/reader/sums/looseFigures.ts'
 import { cellsOf } from '#shared/reading/reader/sums/tableSums.ts'
 import { withTotal } from '#shared/reading/reader/values/money.ts'
 import { sumsIn } from '#shared/reading/reader/values/proseSums.ts'
@@ -60,9 +61,8 @@ function addCurrency(copy: WorkingCopy, sum: Sum): Passage | null {
   const words = copy.passageNow(wordsOf(sum))
   const text = copy.block(sum.block)?.text ?? ''
   const [, lead = '', figure] = /^(\D*)(\d[\d,.]*[千万萬]?)[^\da-z块塊]*$/iu.exec(sum.quote) ?? []
-  // The capitals of KSh 5,000 may name another currency.
-  const isNamed = /[A-Z]\w?\.? ?$|\p{Sc} ?$/u.test(text.slice(0, words.start))
-  if (figure === undefined || isNamed || text.startsWith(unit, words.end)) return null
+  const isForeign = mayBeForeign(text, { ...sum, start: words.start })
+  if (figure === undefined || isForeign || text.startsWith(unit, words.end)) return null
   const at = words.start + lead.length + (/\p{Sc}/u.test(unit) ? 0 : figure.length)
   const [read] = sumsIn(text.slice(words.start, at) + unit + text.slice(at, words.end))
   if (read?.amount.value !== value || text.slice(words.start, words.end) !== sum.quote) return null

@@ -5,7 +5,7 @@ import type { FixField } from '#shared/plan/fix.ts'
 import { langOf } from '#shared/plan/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
-import { isDoubtful } from '#shared/reading/reader/sums/entryCost.ts'
+import { isDoubtful } from '#shared/reading/reader/fields/doubts.ts'
 import { FIELDS_OF, hasValues, valuesIn } from '#shared/reading/reader/fields/values.ts'
 import { formatAmount, formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'
 

@@ -179,6 +179,7 @@ export function isGuessed(entry: Entry, name: FieldName): boolean {
   if (entry.isForProgram || own === undefined || span?.label !== undefined) return false
   if (name === 'owners') return areGuessedOwners(entry.text, own.reading.owners)
   if (name === 'frequency') return span !== undefined && isGuessedFrequency(entry.text, span)
+  if (name === 'budget') return own.reading.doubt?.reason === 'partial' && isInDoubt(entry, name)
   if (name === 'target') return own.reading.doubt?.reason === 'partial'
   return name === 'due' && ((span !== undefined && isTimeInName(entry.text, span)) || isInDoubt(entry, name))
 }

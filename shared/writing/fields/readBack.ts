@@ -2,7 +2,7 @@
 import { type FieldName, isBlank } from '#shared/plan/fields.ts'
 import { isSameBudget } from '#shared/reading/reader/sums/entryCost.ts'
 import { isPending } from '#shared/reading/reader/items/items.ts'
-import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
+import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
 import { readBlock } from '#shared/reading/reader/readBlock.ts'
 import { entriesOf, type Entry, entryOf, placedOf, readingOf, withText, wordsOfField } from './entry.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
@@ -102,8 +102,7 @@ export function hasWords(entry: Entry, name: FieldName, words: string): boolean 
 export function isInDoubt(entry: Entry, name: FieldName): boolean {
   const { block, context } = withText(entry, entry.text)
   const { goals, monthly } = readBlock({ ...block, fix: null }, context)
-  const { doubt } = (entry.kind === 'goal' ? goals : monthly)[entry.index] ?? {}
-  return DOUBTED[doubt?.reason ?? ''] === name
+  return doubtedField((entry.kind === 'goal' ? goals : monthly)[entry.index]) === name
 }
 
 export const isWrittenInRow = (before: Entry, after: Entry, name: FieldName, words: string): boolean =>

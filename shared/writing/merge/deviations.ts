@@ -3,7 +3,7 @@ import { withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords, similarity } from '#shared/plan/similarity.ts'
 import { decidedRole } from '#shared/plan/verdicts.ts'
-import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
+import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { isEdited, rewordersOf, unlabelledLine } from './rowEdits.ts'
@@ -90,7 +90,7 @@ const isUncounted = (wanted: Wanted, { sum, version }: PlanRow): boolean =>
   )
 
 /** The reader leaves such a budget out of the total, as when a sentence has two. */
-const doubtsBudget = ({ entry }: PlanRow): boolean => DOUBTED[entry?.doubt?.reason ?? ''] === 'budget'
+const doubtsBudget = ({ entry }: PlanRow): boolean => doubtedField(entry) === 'budget'
 
 function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version): Deviation['what'][] {
   const { model, values, isDeleted } = wanted

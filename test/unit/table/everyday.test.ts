@@ -32,6 +32,7 @@ describe('[R12] a sentence that gave no row', () => {
     ['During the winter, Nell will mend the nets', 'Nell'],
     ['Each plot should get its sign by Whitsun', ''],
     ['We hope to start a choir', ''],
+    ['The club has agreed to buy a tent in April', ''],
     ['Sam to update the website', 'Sam'],
     ['The bonfire is at half-term', ''],
     ['寒假走访退休职工', ''],

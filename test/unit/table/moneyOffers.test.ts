@@ -26,6 +26,7 @@ describe('[R14] a figure that nothing accounts for', () => {
     ['Quiz, 150 for prizes', 150, true],
     ['Quiz, 90 bucks', 90, true],
     ['Quiz, 4,000 kwacha', 4000, true],
+    ['Quiz will cost 950 forints', 950, true],
     ['Quiz, 150 should do', 150, true],
     ['棋赛，奖品350由行政出', 350, true],
     ['棋赛，两场各500', 500, false],
@@ -72,6 +73,27 @@ describe('[R14] a figure that nothing accounts for', () => {
     expect([linesIn(left), left.plan, offersIn(left)]).toEqual([linesIn(text), text.plan, []])
   })
 
+  test.each([
+    'KSh 5,000',
+    'UGX450',
+    '500 kr',
+    'zł 500',
+    '800₦',
+    '4,000 kwacha',
+    'R500',
+    '1,800 Danish kroner',
+  ])('is not taken for pounds: %s', (sum) => {
+    for (const text of [inMay(`Quiz, ${sum}\nJune: Fair, £50`), inBudget(`Prizes: £50\nHall: ${sum}`)])
+      expect(decisionsOf(text).filter((one) => 'sum' in one)).toMatchObject([{ isForeign: true }])
+  })
+
+  test.each(['Quiz, 150 for prizes\nJune: Fair, £50', 'Quiz, 90 bucks', 'Quiz, KSh 5,000'])(
+    'is given no other currency than its own: %s',
+    (body) => {
+      expect(firstOffer(inMay(body))).not.toHaveProperty('isForeign')
+    },
+  )
+
   test('becomes the total budget', () => {
     const text = inBudget('奖品：300元\n拢共900')
     const after = written(text, { type: 'figure', sum: firstOffer(text).sum, as: 'stated' })
@@ -98,7 +120,7 @@ test.each(['车票：20张×40元=900元', '饮水：20桶×40元＝900元', '�
     expect(offersIn(text)).toMatchObject([{ kind: 'wrong-total', parts: { value: 800 } }])
     const sum = costsIn(text)[0] ?? expect.unreachable()
     expect(sum.amount.value).toBe(900)
-    expect(offersIn(written(text, { type: 'sum', sum, as: 'cost' }))).toEqual([])
+    expect(offersIn(written(text, { type: 'sum', sum, as: 'cost' }))).toEqual(offersIn(text))
     expect(offersIn(inBudget(line.replace('900', '800')))).toEqual([])
   },
 )
@@ -110,3 +132,28 @@ test.each([
 ])('[R14] a price for one of anything is asked about as a rate: %#', (text, per) => {
   expect(text.plan.budget?.leftOut).toMatchObject([{ reason: 'rate', amount: { value: 45, per } }])
 })
+
+test.each(["CHF 3'200", '£3 200', '3’200 euros'])('[R14] no part of %s is counted', (sum) => {
+  for (const text of [inMay(`Audit, about ${sum}`), inBudget(`Audit: ${sum}`)]) {
+    expect([rowsIn(text).flatMap(({ cost }) => cost ?? []), costsIn(text)]).toEqual([[], []])
+    expect(decisionsOf(text)).not.toEqual([])
+  }
+})
+
+test.each([
+  ['## 月度安排\n5月：游泳，', '180元/3次/月', 1800],
+  ['## 月度安排\n5月：游泳，', '180元/3次/月', 180],
+  ['## 重点工作\n我们在5月举办球赛，', '每筒90元', 900],
+  ['## 工作目标\n1.发展会员30人，', '经费180元/3盒/月', 1800],
+  ['## Schedule\nMay: Audit, ', "CHF 3'200", 3200],
+  ['## Goals\n- Recruit 30 members, costing ', '£8/5 leaflets', 80],
+])(
+  '[R14] a row keeps its partly read sum in its words when the total is typed: %j %s',
+  (lead, sum, total) => {
+    const text = planOf(lead + sum)
+    const entry = rowsIn(text)[0] ?? expect.unreachable()
+    const after = written(text, { type: 'set', entry, changes: { budget: String(total) } })
+    expect(linesIn(after).at(-1)).toContain(sum)
+    expect([rowsIn(after)[0]?.cost?.value, decisionsOf(after)]).toEqual([total, []])
+  },
+)

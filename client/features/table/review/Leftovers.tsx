@@ -47,15 +47,15 @@ export const focusedLine = (root: HTMLElement | null): number =>
   )
 
 const reasonOf = (line: Leftover): string =>
-  line.kind === 'sum' && 'reason' in line.sum ? line.sum.reason : line.kind
+  line.isForeign ? 'foreign' : line.kind === 'sum' && 'reason' in line.sum ? line.sum.reason : line.kind
 
-type SettledProps = Pick<Props, 'onGo'> & {
-  lines: readonly SumLine[]
+type SettledProps = Pick<Props, 'onGo' | 'typed'> & {
   /** Null for those who cannot decide. */
-  onAnswer: ((line: SumLine, answer: AnswerName) => void) | null
+  onAnswer: ((line: SumLine, answer: AnswerName, anchor: HTMLElement) => void) | null
 }
 
-function SettledSums({ lines, onGo, onAnswer }: SettledProps) {
+function SettledSums({ typed, onGo, onAnswer }: SettledProps) {
+  const lines = settledIn(typed)
   const words = useMessages(reviewWords)
   const id = useId()
   const { shown, moreButton } = usePaged(lines)
@@ -66,22 +66,26 @@ function SettledSums({ lines, onGo, onAnswer }: SettledProps) {
       <ul className="list">
         {shown.map((line, index) => {
           const note = words.settledAs['reason' in line.sum ? 'leftOut' : 'subtotal']
-          const button = (answer: AnswerName, label: string): ReactNode => (
-            <Button
-              small
-              variant="quiet"
-              aria-describedby={id + index}
-              onClick={() => onAnswer?.(line, answer)}
-            >
-              {label}
-            </Button>
-          )
+          const answers = answersFor([line], typed)
+          const button = (answer: AnswerName, label: string): ReactNode =>
+            answers.includes(answer) && (
+              <Button
+                small
+                variant="quiet"
+                aria-describedby={id + index}
+                aria-haspopup={answer === 'total' ? 'dialog' : undefined}
+                onClick={({ currentTarget }) => onAnswer?.(line, answer, currentTarget)}
+              >
+                {label}
+              </Button>
+            )
           return (
             <li key={line.key} className="leftover">
               <LineWords {...{ line, note, onGo }} id={id + index} />
               {onAnswer && (
                 <div className="leftover-answers">
                   {button('cost', words.count)}
+                  {button('total', words.answers.total)}
                   {button('stated', words.answers.stated)}
                 </div>
               )}
@@ -248,9 +252,13 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
         />
       )}
       <SettledSums
-        lines={settledIn(typed)}
+        typed={typed}
         onGo={onGo}
-        onAnswer={canDecide ? (line, name) => answer([line], name) : null}
+        onAnswer={
+          canDecide
+            ? (line, name, anchor) => (name === 'total' ? setTyping({ line, anchor }) : answer([line], name))
+            : null
+        }
       />
     </div>
   )

@@ -5,7 +5,7 @@ import type { Sum } from '#shared/plan/plan.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
 import { type Decision, decisionsOf } from '#shared/reading/table/decisions.ts'
 import { type Leftover, settledSums } from '#shared/reading/table/leftovers.ts'
-import type { Step } from '#shared/writing/change.ts'
+import type { Change } from '#shared/writing/change.ts'
 import { balanceEdit } from '#shared/writing/costs/balance.ts'
 import { withValue } from '#shared/writing/costs/costWords.ts'
 import type { DecideSum, Operation } from '#shared/writing/operations.ts'
@@ -26,13 +26,16 @@ export const settledIn = memoizeWeak((typed: TypedPlanState) => settledSums(type
 
 export const isLeftover = (decision: Decision): decision is Leftover => 'key' in decision
 
+/** An answer that no operation covers changes the text or stores a verdict directly. */
+type Effect = Operation | Partial<Change>
+
 const DATE_ORDERS = ['monthFirst', 'dayFirst'] as const
 
 const decide = (sum: Sum, as: DecideSum['as']): Operation => ({ type: 'sum', sum, as })
 
 /** A figure in a row's line becomes that row's budget, and any other a cost. */
 function priceEffects(
-  { sum, task, isWhole }: Leftover & { kind: 'price' },
+  { sum, task, isWhole, isForeign }: Leftover & { kind: 'price' },
   { plan }: TypedPlanState,
   total: string,
 ): [AnswerName, Operation][] {
@@ -51,11 +54,11 @@ function priceEffects(
     ['total', count(total)],
     ['stated', { type: 'figure', sum, as: 'stated' }],
   ]
-  return effects.filter(([name]) => isWhole || name === 'dismiss' || name === 'total')
+  return effects.filter(([name]) => (isWhole && !isForeign) || name === 'dismiss' || name === 'total')
 }
 
 /** What each answer to a line does, in the order in which they are offered. `total` is the sum that was typed. */
-function effectsOf(line: Leftover, typed: TypedPlanState, total = ''): [AnswerName, Operation | Step][] {
+function effectsOf(line: Leftover, typed: TypedPlanState, total = ''): [AnswerName, Effect][] {
   const { plan, blocks } = typed
   if (line.kind === 'column') return []
   if (line.kind === 'price') return priceEffects(line, typed, total)
@@ -66,13 +69,19 @@ function effectsOf(line: Leftover, typed: TypedPlanState, total = ''): [AnswerNa
     ]
   const { block } = line
   if (line.kind === 'wrong-total') {
-    const { sum, parts, role } = line
+    const { sum, parts, role, keptKey } = line
     const [from, to] = [sum.start, sum.start + sum.quote.length]
-    const keep: [AnswerName, Operation] = ['keep', decide(line.whole ?? sum, role)]
+    const keep: [AnswerName, Effect] = [
+      'keep',
+      keptKey ? { verdicts: { [keptKey]: 'right' } } : decide(sum, role),
+    ]
     // Struck words inside the figure leave no one range to replace.
     if (blocks.find(({ id }) => id === block)?.text.slice(from, to) !== sum.quote) return [keep]
     const text = (parts.valueMax === null && withValue(sum, parts.value)) || showAmount(parts, plan.lang)
-    return [['correct', balanceEdit(typed, sum) ?? { type: 'edit', block, from, to, text }], keep]
+    return [
+      ['correct', { steps: [balanceEdit(typed, sum) ?? { type: 'edit', block, from, to, text }] }],
+      keep,
+    ]
   }
   const asEntry: [AnswerName, Operation][] = []
   if (line.passage !== null && line.kind !== 'unread') {
@@ -92,13 +101,13 @@ function effectsOf(line: Leftover, typed: TypedPlanState, total = ''): [AnswerNa
   if (line.kind !== 'sum') {
     const { start: from, end: to } = line.passage
     const readAs = { as: 'checked', months: '', key: from } as const
-    return [['dismiss', { type: 'mark', block, from, to, readAs }], ...asEntry]
+    return [['dismiss', { steps: [{ type: 'mark', block, from, to, readAs }] }], ...asEntry]
   }
   const { sum } = line
   const reason = 'reason' in sum ? sum.reason : ''
   const typing: [AnswerName, Operation] = ['total', { type: 'sum', sum, as: 'cost', total }]
   // The figure that was read is not the amount, so it cannot be counted as it stands.
-  if (reason === 'partial') return [['dismiss', decide(sum, 'leftOut')], typing, ...asEntry]
+  if (reason === 'partial' || line.isForeign) return [['dismiss', decide(sum, 'leftOut')], typing, ...asEntry]
   const stated: [AnswerName, Operation] = ['stated', decide(sum, 'stated')]
   const isOverall = reason === 'overall'
   return [
@@ -122,7 +131,7 @@ export function answersFor(lines: readonly Leftover[], typed: TypedPlanState): A
   )
 }
 
-const isStep = (effect: Operation | Step): effect is Step => effect.type === 'edit' || effect.type === 'mark'
+const isOperation = (effect: Effect): effect is Operation => 'type' in effect
 
 /** A sum that has become a goal's target is no cost, even if its words read like a budget. */
 function leaveOutTargets(editor: Editor, lines: readonly Leftover[]): void {
@@ -161,11 +170,15 @@ export function answerLeftovers(
         if (effect === undefined) throw new Refused(words.changed(title))
         return { effect, title }
       })
+      const changes = effects.flatMap(({ effect }) => (isOperation(effect) ? [] : effect))
       // From the end, so that a corrected figure moves no other.
-      const steps = effects.flatMap(({ effect }) => (isStep(effect) ? effect : [])).toReversed()
+      const steps = changes.flatMap((change) => change.steps ?? []).toReversed()
+      const verdicts = Object.fromEntries(changes.flatMap((change) => Object.entries(change.verdicts ?? {})))
       asOneUndo(editor, () => {
-        commit(effects.flatMap(({ effect, title }) => (isStep(effect) ? [] : { operation: effect, title })))
-        if (steps.length > 0) applyToEditor(editor, { steps, verdicts: {} })
+        commit(
+          effects.flatMap(({ effect, title }) => (isOperation(effect) ? { operation: effect, title } : [])),
+        )
+        if (changes.length > 0) applyToEditor(editor, { steps, verdicts })
         if (answer === 'goal') leaveOutTargets(editor, lines)
       })
       return words.answered(lines.length)

@@ -1,6 +1,6 @@
 /** The answers to a question in a row. Each is one step. */
-import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
-import { isDoubtful } from '#shared/reading/reader/sums/entryCost.ts'
+import type { Entry } from '#shared/reading/budget/total.ts'
+import { doubtedField, isDoubtful } from '#shared/reading/reader/fields/doubts.ts'
 import type { RowQuestion } from '#shared/reading/table/decisions.ts'
 import { workKey } from '#shared/reading/table/remarkQuestions.ts'
 import type { EntryRef } from '#shared/writing/operations.ts'
@@ -11,6 +11,7 @@ import { messagesNow } from '../../../i18n/messages.ts'
 import { readingWords } from '../../../i18n/readings.ts'
 import { exactWords } from '../../fieldEditor/readingText.ts'
 import { saveEntries } from '../../fieldEditor/saveEntries.ts'
+import { commandWords } from '../commands/messages.ts'
 import type { RowAnswer } from './answer.ts'
 import { reviewWords } from './messages.ts'
 import { monthAnswers } from './monthAnswers.ts'
@@ -23,10 +24,25 @@ export type AskedInRow = RowQuestion & { ref: EntryRef; term: readonly number[];
 function fieldOf({ kind, entry }: RowQuestion): FixField | null {
   if (kind === 'budget' || kind === 'amount') return 'amount'
   if (kind === 'own-time') return 'months'
-  const name = DOUBTED[entry.doubt?.reason ?? '']
+  const name = doubtedField(entry)
   if (name === 'due') return 'task' in entry ? 'months' : 'deadline'
   return FIX_FIELDS.find((field) => LABELLED_AS[field] === name) ?? (kind === 'doubt' ? 'figure' : null)
 }
+
+const drop = (label: string, { block, kind, index }: EntryRef): RowAnswer => ({
+  label,
+  isVerdict: true,
+  operation: { type: 'drop', entry: { block, kind, index } },
+})
+
+const keep = (label: string, key: string): RowAnswer => ({
+  label,
+  isVerdict: true,
+  run: (editor) => applyToEditor(editor, { steps: [], verdicts: { [key]: 'right' } }),
+})
+
+const hasValuesOf = (kept: Entry, { amount, owners }: Entry): boolean =>
+  (!amount || amount.value === kept.amount?.value) && owners.every((name) => kept.owners.includes(name))
 
 export function answersTo(question: AskedInRow): RowAnswer[] {
   const words = messagesNow(reviewWords)
@@ -40,14 +56,16 @@ export function answersTo(question: AskedInRow): RowAnswer[] {
     },
   })
   if (question.kind === 'remark')
+    return [drop(messagesNow(commandWords).keepWords, ref), keep(words.keepRow, workKey(entry))]
+  if (question.kind === 'duplicate') {
+    const { goal, keptKey } = question
+    // A row that alone has the sum or an owner is not offered for dropping.
     return [
-      { label: words.dropRemark, isVerdict: true, operation: { type: 'drop', entry: ref } },
-      {
-        label: words.keepRow,
-        isVerdict: true,
-        run: (editor) => applyToEditor(editor, { steps: [], verdicts: { [workKey(entry)]: 'right' } }),
-      },
+      ...(hasValuesOf(entry, goal.entry) ? [drop(words.onlyWork, goal)] : []),
+      ...(hasValuesOf(goal.entry, entry) ? [drop(words.onlyGoal, ref)] : []),
+      keep(words.keepBoth, keptKey),
     ]
+  }
   if (question.kind === 'inherited') return monthAnswers(question)
   if (question.kind === 'own-time') return [...monthAnswers(question), form()]
   if (question.kind === 'other' || (question.kind === 'doubt' && question.choices.length === 0))
@@ -71,6 +89,10 @@ export function answersTo(question: AskedInRow): RowAnswer[] {
       isVerdict: true,
       operation: { type: 'sum', sum, as },
     })
+    const leaveOut = decide(words.leaveOut, 'leftOut')
+    // The £3 of "£3 200" is not the amount, so it cannot be counted as it stands.
+    if (per === undefined && entry.doubt?.reason === 'partial' && isDoubtful(entry))
+      return [form(words.enterTotal), leaveOut]
     const count = decide(words.countSum(amountWords(once, exactWords())), 'cost')
     // A sum that lost its dash may be a range.
     const ranges = entry.doubt?.reason === 'glued' && isDoubtful(entry) ? entry.doubt.readings.slice(1) : []
@@ -81,7 +103,7 @@ export function answersTo(question: AskedInRow): RowAnswer[] {
     // A rate is seldom paid only once, so its total comes first.
     return [
       ...(per === undefined ? [...ranges.map(rewrite), count, form()] : [form(words.enterTotal), count]),
-      decide(words.leaveOut, 'leftOut'),
+      leaveOut,
     ]
   }
   const labels =

@@ -12,7 +12,7 @@ import { judgedBlocks, namesOf, verdictKey } from '#shared/plan/verdicts.ts'
 import { isGuessedFrequency, isTimeInName } from '../../reader/fields/guesses.ts'
 import { kindOf, overlap, type Reading } from '../../reader/fields/spans.ts'
 import { FIELDS_OF, hasValues, valuesIn } from '../../reader/fields/values.ts'
-import { DOUBTED } from '../../reader/fields/withValues.ts'
+import { doubtedField } from '../../reader/fields/doubts.ts'
 import { nameFinder } from '../../reader/phrases/knownNames.ts'
 import type { BlockSource, PlanReading } from '../../reader/read.ts'
 import type { Span } from '../../reader/text/clauses.ts'
@@ -105,7 +105,7 @@ function isFromElsewhere(
   // Without the annex, the last look lists the corrections that are not printed.
   if (isCorrected) return front.fields === 'annex' || field === 'owners' || field === 'budget'
   // A doubt asks about the other value already.
-  if (kind === 'goal' || DOUBTED[entry.doubt?.reason ?? ''] === field) return false
+  if (kind === 'goal' || doubtedField(entry) === field) return false
   if (field === 'due') return !placed.spans.due && Boolean((context.cell ?? block).months?.length)
   if (field === 'owners') return !placed.spans.owners && Boolean(context.cell?.owner)
   return field === 'budget' && Boolean(entry.amount && context.cell?.amount)

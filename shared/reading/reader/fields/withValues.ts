@@ -1,11 +1,12 @@
 /** Gives an entry the values of its labelled fields, in place of what the rules found. */
-import { type FieldName, isBlank, type LabelledField, type Tail } from '#shared/plan/fields.ts'
+import { isBlank, type LabelledField, type Tail } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { isPending } from '../items/items.ts'
 import type { Span } from '../text/clauses.ts'
 import { peopleSpans } from '../phrases/people.ts'
 import { namesIn } from '../values/people.ts'
 import type { TimeConventions } from '../values/time.ts'
+import { doubtedField } from './doubts.ts'
 import type { Placed } from './placed.ts'
 import { isClock, valuesOf } from './readFields.ts'
 import { type FieldSpans, kindOf, overlap, wordsAt } from './spans.ts'
@@ -25,13 +26,6 @@ function otherRoles(
   return [...(withLeads ? leads : []), ...helpers]
     .map((span) => ({ start: start + span.start, end: start + span.end }))
     .filter((span) => labelled.every((other) => !overlap(span, other)))
-}
-
-/** The field that settles a doubt, if it is not the entry's figure. */
-export const DOUBTED: Partial<Record<string, FieldName>> = {
-  'two-sums': 'budget',
-  'unclear-sum': 'budget',
-  'two-dates': 'due',
 }
 
 /** A goal has no key for a day or a budget that it lacks. */
@@ -76,7 +70,7 @@ export function withValues(entry: Placed, all: readonly LabelledField[], source:
   if (roles.length > 0) spans.owners = [...leads, ...roles]
   const owners = [...new Set([...(values.owners ?? reading.owners), ...namesIn(wordsAt(text, roles))])]
 
-  const isAnswered = labelled[DOUBTED[reading.doubt?.reason ?? ''] ?? (kind === 'goal' ? 'target' : 'budget')]
+  const isAnswered = labelled[doubtedField(reading) ?? (kind === 'goal' ? 'target' : 'budget')]
   const doubt = said.doubt ?? (isAnswered ? null : reading.doubt)
   if ('metric' in reading)
     return { ...entry, spans, reading: { ...goalWith(reading, values), owners, doubt } }

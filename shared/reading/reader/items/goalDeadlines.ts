@@ -32,7 +32,7 @@ function onlyDatesGoals(text: string, item: ItemReading, goals: readonly GoalRea
 }
 
 /** One percent is a level, and 一次 says how often. */
-const COUNTS_NO_THING = /[%元次场場期届屆\p{Sc}]/u
+export const COUNTS_NO_THING = /[%元次场場期届屆\p{Sc}]/u
 
 /** 年底前建好一间休息室: making one thing by a date is a task, and its "one" is no target beside it. */
 export const withoutTaskObjects = (

@@ -39,7 +39,7 @@ export function withCurrency<T extends Goal | MonthlyItem>(entry: T, unit: strin
 export const amountInCell = (cell: string, unit = '元'): Amount | null =>
   /^[0.]+$/u.test(cell) ? null : parseMoney(cell, unit)
 
-const ENDS_IN_BUDGET = withFlags('i', pattern`${NAMES_BUDGET}$`)
+export const ENDS_IN_BUDGET = withFlags('i', pattern`${NAMES_BUDGET}$`)
 /** A doubt quotes at most this many sums. */
 const MAX_QUOTED = 4
 
@@ -86,14 +86,16 @@ const UNREAD_RATE = /^(?: ?[/／] ?\d|[/／每](?!\p{L}{2,8}[:： ]{0,2}\p{Sc}?\
 export const unlistedRate = (text: string, { end, role }: Sum): string | undefined =>
   role === 'sum' ? /^ an? ([a-z]+)/u.exec(text.slice(end, end + 24))?.[1] : undefined
 
-/** Whether a value goes on beyond the words that were read: 150元/2次/月, 每筒200元, 5 400元. */
+/** Whether a value goes on beyond the words that were read: 150元/2次/月, 每筒200元, 5 400元, CHF 2'400. */
 export function isCutShort(text: string, { start, end, role }: Sum): boolean {
   const [before, quote] = [text.slice(Math.max(0, start - 5), start), text.slice(start, end)]
+  const after = text.slice(end, end + 16)
   const isPrice = role === 'sum' && !/[×xX*＊=＝]/u.test(quote)
   return (
-    UNREAD_RATE.test(text.slice(end, end + 16)) ||
+    UNREAD_RATE.test(after) ||
     (isPrice && /每\d{0,3}\p{Script=Han}$/u.test(before)) ||
-    (/(?<![\da-z./-])\d{1,3} $/iu.test(before) && /^\d{3}(?!\d)/u.test(quote))
+    (/(?<![\da-z./-])\d{1,3}[ '’]$/iu.test(before) && /^\d{3}(?!\d)/u.test(quote)) ||
+    (/(?<![\d,.])\d{1,3}$/u.test(quote) && /^[ '’]\d{3}(?!\d)/u.test(after))
   )
 }
 

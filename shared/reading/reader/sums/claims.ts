@@ -5,7 +5,8 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { ceilingOf, type Goal, type Plan } from '#shared/plan/plan.ts'
 import { MAX_FIELD_LINES } from '../fields/readFields.ts'
 import type { Reading } from '../fields/spans.ts'
-import { isDoubtful, isSameBudget } from './entryCost.ts'
+import { isDoubtful } from '../fields/doubts.ts'
+import { isSameBudget } from './entryCost.ts'
 import type { Line } from './lines.ts'
 import { isTotalLine } from './stated.ts'
 
@@ -64,6 +65,9 @@ function candidatesFor(entry: Reading, near: readonly LineSum[]): LineSum[] {
 function isRepeat(one: LineSum, own: LineSum, entry: Reading): boolean {
   const written = entry.words?.budget ?? ''
   if (one.sum.block === own.sum.block && written !== own.sum.quote && isInWords(one, written)) return true
+  // 200元/4筒/月（经费：2400元）: the label says what the partly read sum comes to.
+  if (one.shape === 'partial' && own.isLabelled && (own.overrules === one || isInQuote(one, entry)))
+    return true
   if (!isInQuote(one, entry)) return false
   // The reader doubts a sentence whose sums do not read as one value, unless a label or a cell overrules them.
   const isOverruled = own.isLabelled === true || !isInQuote(own, entry)

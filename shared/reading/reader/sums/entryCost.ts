@@ -1,19 +1,10 @@
 import { planRange } from '#shared/plan/calendar/spans.ts'
 import { times } from '#shared/plan/numerals.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
+import { isDoubtful } from '../fields/doubts.ts'
 import type { Reading } from '../fields/spans.ts'
 import { parseMoney } from '../values/money.ts'
-import { moneyIn } from '../values/proseSums.ts'
 import { timesPaid } from './repeats.ts'
-
-/** An entry has one doubt, which may be about its target or its date. */
-export function isDoubtful(entry: Reading): boolean {
-  const { doubt, amount } = entry
-  if (doubt === null) return false
-  if (doubt.reason !== 'glued' && doubt.reason !== 'partial')
-    return doubt.readings.some((one) => one === entry.words?.budget || moneyIn(one).length > 0)
-  return 'task' in entry || doubt.readings.some((one) => Number(one) === amount?.value)
-}
 
 /** One sentence can be read as a goal and an item, or as several items, which all carry its budget. */
 export function isSameBudget(one: Reading, other: Reading): boolean {

@@ -2,8 +2,10 @@
 import { fieldsIn } from '#shared/plan/fields.ts'
 import { allMatches } from '#shared/plan/matches.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Sum } from '#shared/plan/plan.ts'
 import { overlap } from '../fields/spans.ts'
 import { markerLength } from '../items/proseTask.ts'
+import { ENDS_IN_BUDGET } from '../phrases/amounts.ts'
 import type { Span } from '../text/clauses.ts'
 import { pattern, withFlags } from '../text/patterns.ts'
 import type { LiveBlock } from '../text/struck.ts'
@@ -47,8 +49,11 @@ const JOINED_AFTER = /^(?:[:.-]\d| ?[%‰°℃”"》]|-?(?!x\d)[a-z])/iu
 /** An English figure counts the word after it, unless that starts another phrase or is a verb. */
 const COUNTED_NOUN =
   /^ (?!(?:[a-z]{1,2}|for|from|and|all|plus|towards?|total|will|[a-z]+ould|[a-z]+ed(?! [a-z]+s\b))\b)[a-z]/u
-/** KSh, UGX, R500, ₦: a currency that the grammar does not know. */
-const CURRENCY_LIKE = /(?:\b[A-Z]{2}[A-Za-z]{1,2}\.? ?|\b[A-Z](?=$)|\p{Sc} ?)$/u
+/** KSh, UGX, kr, ₦: a code, an abbreviation without a vowel, or a sign. The grammar knows only the common currencies. */
+const CURRENCY_LIKE = /\b[A-Z]{2}[A-Za-z]{1,2}|\b(?:(?![aeiouxyAEIOUXY])\p{Script=Latin}){2,4}|\p{Sc}/u
+const CURRENCY_LIKE_BEFORE = pattern`${CURRENCY_LIKE}\.? ?$|\b[A-Z]$`
+const CURRENCY_LIKE_AFTER = pattern`^ ?${CURRENCY_LIKE}(?![A-Za-z])`
+const KNOWN_CURRENCY = withFlags('i', ANY_PREFIX, ANY_SUFFIX)
 /** A rate, a factor, or the start of a number that was cut: 每人80, 20 x 40, 1,60,000. */
 const BEFORE_PART = pattern`\d[, ]$|(?:${RATE_BEFORE}|各)[^，,。;]{0,4}$|(?:[×*@]|(?<![a-z])x|\d [a-z ]*at) ?$`
 /** A figure is judged by this much text on each side. */
@@ -64,10 +69,24 @@ function isCount(numeral: string, after: string): boolean {
   return !/\d\d0$|\d[千万]$/u.test(numeral) || Boolean(figuresIn(numeral + after.trim())[0]?.unit)
 }
 
-/** KSh 5,000, or a clause that is only "5,000 shillings". */
+/** KSh 5,000, "costs 950 shillings", or a clause that is only "5,000 shillings". */
 const mayNameCurrency = (before: string, numeral: string, after: string): boolean =>
-  /,|00$/u.test(numeral) &&
-  (CURRENCY_LIKE.test(before) || (/[,;:(–—-] ?$/u.test(before) && /^ [a-z]+(?:$|[,;.)])/u.test(after)))
+  (COUNTED_NOUN.test(after) && !NO_AMOUNT.test(numeral) && ENDS_IN_BUDGET.test(before)) ||
+  (/,|00$/u.test(numeral) &&
+    (CURRENCY_LIKE_BEFORE.test(before) ||
+      (/[,;:(–—-] ?$/u.test(before) && /^ [a-z]+(?:$|[,;.)])/u.test(after))))
+
+/** Whether a bare figure was given the plan's currency, though the words beside it in `text` may name another. */
+export function mayBeForeign(text: string, { start, quote, amount }: Sum): boolean {
+  if (amount.unit === '' || KNOWN_CURRENCY.test(plainForm(quote))) return false
+  const before = plainForm(text.slice(Math.max(0, start - CONTEXT), start))
+  const after = plainForm(text.slice(start + quote.length).slice(0, CONTEXT))
+  return (
+    CURRENCY_LIKE_BEFORE.test(before) ||
+    CURRENCY_LIKE_AFTER.test(after) ||
+    COUNTED_NOUN.test(after.toLowerCase())
+  )
+}
 
 /** The spans that the reader has another use for. An owner's field may run on into a price. */
 function readSpans(block: LiveBlock): Span[] {
