@@ -5,6 +5,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { givenName, namesOf, type Verdicts } from '#shared/plan/verdicts.ts'
 import { candidatesIn, type Name } from '../reader/agents.ts'
 import { separatorFor } from '../reader/fields/spans.ts'
+import { namesWork } from '../reader/items/workWords.ts'
 import { nameFinder } from '../reader/phrases/knownNames.ts'
 import { peopleIn } from '../reader/phrases/people.ts'
 import { type Surroundings, surroundingsOf, wordsInLine } from './ownerWords.ts'
@@ -99,6 +100,9 @@ function namesInSequel(words: string): Name[] {
   const names = candidatesIn(words)
   // A row that starts with a space was split from the line before.
   if (words.startsWith(' ')) return asOthers(names)
+  // 举办棋赛。责任人：王芳 is a task with its own owner.
+  const [label = ''] = /^\S+(?=[:：])/u.exec(words) ?? []
+  if (/[，。；（(]/u.test(label) || namesWork(label)) return []
   const rest = names.reduce((left, { name }) => left.replace(name, '@'), words)
   if (ONLY_NAMES.test(rest) && rest !== '@') return asOthers(names)
   return /^\S{2,12}[:：]/u.test(words) ? asOthers(statedIn(words)) : []

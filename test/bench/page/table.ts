@@ -50,6 +50,8 @@ function editsOf(layout: Layout, rows: number): Edit[] {
 /** Finds the element now, so that the click itself runs no script of Playwright's in the page. */
 async function aimAt(target: Locator): Promise<() => Promise<void>> {
   await target.evaluate((element) => element.scrollIntoView({ block: 'center' }))
+  // The rows that came into view take their real heights first.
+  await pause(LAYOUT_MS)
   await target.hover()
   await pause(KEY_MS)
   const { mouse } = target.page()

@@ -120,3 +120,12 @@ test('a browser without a word segmenter offers names too', () => {
   onTestFinished(() => void vi.unstubAllGlobals())
   expect(offerOf('5月：拔河，孙莉去借绳')).toBe('孙莉')
 })
+
+test.each([
+  '棋赛。责任人：王芳。',
+  '组织职工参加区里的运动会。责任人：王芳。',
+  '棋赛（负责人：王芳）',
+  '举办棋赛：王芳',
+])('[R17] a row is not offered the owner of the next task: %s', (next) =>
+  expect(offersIn(schedule('春游', next), { members: [] })[0]).toBe(''),
+)
