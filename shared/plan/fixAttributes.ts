@@ -21,6 +21,7 @@ const NAMES: readonly string[] = [
 ]
 
 const ALL: readonly string[] = [BEFORE, ...NAMES]
+const KNOWN: ReadonlySet<string> = new Set(ALL)
 
 /** The attributes with their defaults. */
 export const FIX_ATTRIBUTES: Readonly<Record<string, null>> = Object.fromEntries(
@@ -49,7 +50,8 @@ const parsed = (value: unknown): Fix => parseFix(typeof value === 'string' ? val
 
 /** The corrections in a block's attributes. */
 export function fixIn(attributes: Attributes): Fix {
-  if (ALL.every((name) => (attributes[name] ?? null) === null)) return {}
+  if (Object.keys(attributes).every((name) => (attributes[name] ?? null) === null || !KNOWN.has(name)))
+    return {}
   const old = before(attributes)
   return together(
     NAMES.map((name) => partOf((attributes[name] ?? null) === null ? old : parsed(attributes[name]), name)),

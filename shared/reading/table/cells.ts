@@ -23,7 +23,7 @@ const NOT_UP_TO = /^(?:within|under|below|fewer|less|<(?!=))/iu
 
 /** Whether an English figure and its noun would misstate a target: "within 5 working days" is not "up to 5 days". */
 function needsWords({ comparator, value, unit, quote }: Goal, written: string): boolean {
-  if (parseQuantity(written)?.comparator !== comparator || !/^[a-z]/iu.test(unit ?? '')) return false
+  if (!/^[a-z]/iu.test(unit ?? '') || parseQuantity(written)?.comparator !== comparator) return false
   const isUpperLimit = comparator === '<='
   if (isUpperLimit && NOT_UP_TO.test(written)) return true
   if (!/\d [a-z-]+ [a-z]/iu.test(written) || written.replaceAll(',', '').includes(`${value} ${unit}`))

@@ -101,6 +101,7 @@ function rowsByBlock({ lang, goals, monthly }: Plan): (block: TableBlock) => Ent
     Map.groupBy<BlockId, Entry>(all, ({ block }) => block),
   )
   return ({ id, kind: own, text }) => {
+    if (!itemsIn?.has(id) && !goalsIn?.has(id)) return []
     const rows = (kind: EntryKind, entries: readonly Entry[] = []): EntryRow[] =>
       entries.map((entry, index) => {
         const isWhole = kind === 'goal' && own === kind && entries.length === 1

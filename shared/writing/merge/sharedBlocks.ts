@@ -29,6 +29,12 @@ function partsOf(body: Body): [Node, ...Node[]][] {
   return parts
 }
 
+/** Compares field by field, which spares serializing the text. */
+function isSameBlock(a: Block, b: Block): boolean {
+  const agree = (name: string): boolean => isSameValue(a[name as keyof Block], b[name as keyof Block])
+  return Object.keys(a).every(agree) && Object.keys(b).every(agree)
+}
+
 /** A cell knows the number of its table, so the blocks hold only after as many tables. */
 type Part = { nodes: Body; blocks: readonly Block[]; tablesBefore: number; tables: number }
 
@@ -41,9 +47,7 @@ export class SharedBlocks {
   }
 
   private readonly shared = (block: Block): Block => {
-    const same = this.blocks
-      .get(block.id)
-      ?.find((other) => other.text === block.text && isSameValue(other, block))
+    const same = this.blocks.get(block.id)?.find((other) => isSameBlock(other, block))
     if (same === undefined) addTo(this.blocks, block.id, block)
     return same ?? block
   }
