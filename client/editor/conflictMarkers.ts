@@ -10,11 +10,7 @@ const markers = blockMarkers('conflictMarkers')
 export const ConflictMarkers = markers.extension
 
 export function setConflictMarkers(editor: Editor, { blocks, label, onOpen }: Markers): void {
-  const button = (block: BlockId): HTMLElement => {
-    const element = markerButton('conflict-marker', () => onOpen(block))
-    element.setAttribute('aria-haspopup', 'dialog')
-    return element
-  }
+  const button = (block: BlockId): HTMLElement => markerButton('conflict-marker', () => onOpen(block))
   markers.set(
     editor,
     [...new Set(blocks)].map((block) => ({ block, label, create: () => button(block) })),

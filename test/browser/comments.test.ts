@@ -43,24 +43,25 @@ test('a comment on a section takes two clicks, for a member at a desk and a dele
     const { comments, page } = device
     const press = device === phone ? 'tap' : 'click'
     const clicks = await countClicks(page)
-    await comments.sectionButton(heading)[press]()
+    await device.button(`对“${heading}”提意见`)[press]()
     await expect.poll(() => hasFocus(comments.draft)).toBe(true)
     await page.keyboard.insertText(text)
     await comments.button('发表')[press]()
     await comments.thread(text).root.waitFor()
     expect(await clicks()).toBe(2)
   }
-  await comment(desk, '二、工作目标', '委员在线')
-  await expect.poll(() => phone.comments.sectionButton('二、工作目标').innerText()).toBe('1')
   await comment(phone, '二、工作目标', '代表在线')
   await desk.comments.thread('代表在线').root.waitFor()
+  await comment(desk, '二、工作目标', '委员在线')
+  await expect.poll(() => phone.comments.sectionButton('二、工作目标').innerText()).toBe('2')
 
   for (const device of [desk, phone]) await device.restartOffline()
   await comment(desk, '二、工作目标', '委员离线')
   await comment(phone, '一、指导思想', '代表离线')
   for (const device of [desk, phone]) await device.goOnline()
+  for (const { comments } of [desk, phone]) await comments.open()
   for (const { comments } of [desk, phone])
     await expect
       .poll(() => comments.listing())
-      .toEqual(['一、指导思想', '代表离线', '二、工作目标', '委员在线', '代表在线', '委员离线'])
+      .toEqual(['一、指导思想', '代表离线', '二、工作目标', '代表在线', '委员在线', '委员离线'])
 })

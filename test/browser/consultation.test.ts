@@ -115,6 +115,7 @@ test('a drafting comment stays in the committee until its author opens it, and t
 
   const reader = await visit(await chair.bring('reader', '赵会员'), link, PHONE)
   await reader.shell.startStep('提意见')
+  await reader.comments.open()
   await reader.comments.post('会员的意见')
   const guest = await visit(null, link, PHONE)
   await guest.entry.join('周来宾')

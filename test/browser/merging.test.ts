@@ -40,16 +40,16 @@ test('[L7] both writers see a conflict until one chooses a version', async () =>
   await phone.conflicts.close()
 
   // A conflict does not block typing, and a later edit is not replaced unasked.
-  const { conflicts } = desk
+  const { beside, conflicts } = desk
   await desk.replace('培训', '5', '8')
   await conflicts.openAt(desk.editor.goals('培训'))
-  await conflicts.shows('李老师的修改')
-  await conflicts.button('采用').click()
-  await conflicts.alert().waitFor()
+  await beside.conflict.shows('李老师的修改')
+  await beside.conflict.button('采用').click()
+  await beside.conflict.alert().waitFor()
   await expectLine(phone, '举办技能培训8场。')
-  await conflicts.button('仍然采用').click()
+  await beside.conflict.button('仍然采用').click()
   await expectLine(phone, '举办技能培训6场。')
-  await conflicts.closed()
+  await beside.conflict.shows('400人')
 
   await desk.check.open()
   const keep = desk.check.button('保留')

@@ -63,7 +63,7 @@ async function signIn({ chair, plan, origin }: Office): Promise<Chromium> {
     async showsConflict() {
       await expect.poll(() => tab.editor.lines()).toContain('新建工会组织30家。')
       await tab.conflicts.openAt(tab.editor.goals('组织'))
-      await expect.poll(() => tab.conflicts.card('20家').inserted.allInnerTexts()).toEqual(['30家', '25家'])
+      await expect.poll(() => tab.beside.conflict.inserted.allInnerTexts()).toEqual(['30家', '25家'])
     },
   }
 }

@@ -22,6 +22,7 @@ test('[P6] a delegate comments on a selection and on a section, and a member rep
   const [own, others] = [delegate.comments, member.comments]
   const before = await member.editor.lines()
   await own.add('技能培训', '建议放在五一前')
+  await own.open()
   await own.startOnSection('一、工作目标')
   await own.draft.fill('请列出经费')
   await own.draft.press('ControlOrMeta+Enter')
@@ -58,6 +59,7 @@ test('[J7] a comment follows its words through a move and a split, and keeps its
   const plan = await mount(SCHOOL_YEAR)
   const { comments, editor } = plan
   const marked = () => comments.marks.allInnerTexts()
+  await comments.open()
   await comments.add('会员例会', '改成每季度')
   await editor.clickEnd('会员例会')
   await pressSlowly(plan, 'End', 'Alt+ArrowUp')
@@ -129,6 +131,7 @@ test('a comment that the server refuses comes back with the reason, and can be r
   await comments.thread().pending.waitFor()
   await changeRole('delegate', 'reader')
   await plan.tab.setOffline(false)
+  await comments.open()
   await comments.refused.shows('您的身份不能做这件事')
   await comments.refused.shows('太晚的意见')
   await changeRole('delegate', 'delegate')
@@ -142,6 +145,7 @@ test('a comment that the server refuses comes back with the reason, and can be r
 test('the focus moves into the reply box and back, and to the next thread after resolving', async () => {
   const plan = await mount(PLAN)
   const { comments } = plan
+  await comments.open()
   await comments.add('工会组织', '偏高')
   await comments.add('技能培训', '改到九月')
   await expect.poll(() => comments.threads.count()).toBe(2)
@@ -198,6 +202,7 @@ test('a suggestion accepted by two members, one offline, applies once, and its a
 test('a card shows what is in a suggestion’s way, and it can be accepted all the same or declined', async () => {
   const chair = await mount(PLAN)
   const { comments, editor } = chair
+  await comments.open()
   await comments.suggest('20家', '25家')
   await comments.suggest('技能培训', '技能比武')
   await chair.replace('组织', '20', '30')
@@ -222,6 +227,8 @@ test('a card shows what is in a suggestion’s way, and it can be accepted all t
 test('[T6] an edited comment mentions a colleague by pinyin, and is unread for them until they see it', async () => {
   const author = await mount(PLAN, { role: 'delegate' })
   const colleague = await author.openAs('member')
+  // In the margin she would see it at once.
+  await colleague.check.open()
   await author.comments.add('技能培训', '太少')
   const thread = author.comments.thread()
   await thread.click('编辑')
@@ -276,6 +283,7 @@ test('a long list renders a window of cards, which moves to the thread that is o
   const [early = '', late = ''] = [ids[10], ids[50]]
   const { comments } = await mountPath(`/plan/${plan}#comment=${late}`)
   await expect.poll(() => isReachable(comments.cardOf(late))).toBe(true)
+  await comments.open()
   await comments.markOf(early).click()
   await expect.poll(() => isReachable(comments.cardOf(early))).toBe(true)
   await expect.poll(() => comments.threads.count()).toBeLessThan(35)

@@ -29,6 +29,7 @@ test('[J11] an internal thread offers only writers to mention, needs no answer, 
 
   await startConsultation(plan.id)
   await plan.shell.phase.filter({ hasText: '征求意见' }).waitFor()
+  await comments.open()
   await comments.button('未解决 1').waitFor()
   await adoption.openForm()
   await adoption.form.shows('还有 1 条内部意见或建议没有处理')

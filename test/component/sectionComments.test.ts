@@ -66,7 +66,7 @@ test('a new comment starts on the selection, or else the section with the cursor
     ])
   await expect.poll(() => comments.sectionButtons.allInnerTexts()).toEqual(['2', '2', '', '1'])
   await comments.thread('目标偏低').click('解决')
-  await plan.button('对“一、工作目标”提意见，1 条未解决').waitFor()
+  await plan.button('查看对“一、工作目标”的意见，1 条未解决').waitFor()
   await comments.root.evaluate((panel) => panel.scrollTo(0, 0))
   await expectAccessible(plan, { inBothSchemes: true })
 })
@@ -85,10 +85,11 @@ test('a delegate’s comment starts in the section that she clicked, and a headi
   await expect.poll(() => hasFocus(member.comments.draft)).toBe(true)
   await member.type('请细化')
   await member.comments.click('发表')
+  await member.comments.open()
   await expect.poll(() => member.comments.listing()).toEqual(['二、保障措施', '请细化'])
 })
 
-test('on a phone, a count opens the form above its threads, and an empty form is not kept', async () => {
+test('on a phone, a count opens its first thread, which leads to the form, and an empty form is not kept', async () => {
   const chair = await mount(SCHOOL_YEAR)
   await startConsultation(chair.id)
   for (const text of ['甲', '乙', '丙', '丁', '戊']) await commentOn(chair.id, '以教职工为本', text)
@@ -98,13 +99,12 @@ test('on a phone, a count opens the form above its threads, and an empty form is
   await expectBeside(phone, '工作目标')
   await expectAccessible(phone)
   await comments.sectionButton('二、工作目标').tap()
+  await comments.activeThread.shows('很难做到')
+  await comments.button('对这一节提意见').tap()
   await expect.poll(() => hasFocus(comments.draft)).toBe(true)
-  await expect
-    .poll(async () => (await comments.listing()).slice(-3))
-    .toEqual(['二、工作目标', '✎', '很难做到'])
-  for (const part of [comments.button('发表'), comments.thread('很难做到').root])
-    await expect.poll(() => isReachable(part)).toBe(true)
-  await phone.shell.closePanel()
+  await expect.poll(() => chosen(comments.draftPart)).toBe('二、工作目标')
+  await expect.poll(() => isReachable(comments.button('发表'))).toBe(true)
+  await phone.beside.close()
   await comments.open()
   await comments.button('提意见', { exact: true }).waitFor()
   await expect.poll(() => comments.draft.count()).toBe(0)
@@ -116,6 +116,7 @@ test('[J7] the form keeps its words and the focus while a colleague renames, mov
   await commentOn(colleague.id, '每季度', '次数太少')
   const author = await colleague.openAs('delegate')
   const { comments } = author
+  await comments.open()
   await comments.sectionButton('一、工作目标').click()
   await expect.poll(() => hasFocus(comments.draft)).toBe(true)
   await author.type('目标')
@@ -137,7 +138,7 @@ test('[J7] the form keeps its words and the focus while a colleague renames, mov
       }),
     )
 
-  await comments.sectionButton('（一）组织领导').click()
+  await author.click('对“（一）组织领导”提意见')
   await author.type('谁来')
   await colleague.editor.clickEnd('组织领导')
   await colleague.press('Alt+Enter')
@@ -200,6 +201,7 @@ test('a section comment that is being written survives a restore', async () => {
   const plan = await mount(PLAN)
   const { comments } = plan
   const backup = plan.backend.app.snapshot()
+  await comments.open()
   await comments.sectionButton('二、保障措施').click()
   await expect.poll(() => hasFocus(comments.draft)).toBe(true)
   await plan.type('请细化')
@@ -208,11 +210,11 @@ test('a section comment that is being written survives a restore', async () => {
   await plan.tab.setOffline(false)
   await plan.text('服务器恢复过数据').waitFor()
   // The restored text opens as a new page, without the panel.
-  await comments.root.waitFor({ state: 'hidden' })
+  await plan.panel.root.waitFor({ state: 'hidden' })
   await plan.ready()
   await comments.open()
   await expect.poll(() => chosen(comments.draftPart)).toBe('二、保障措施')
   await comments.click('发表')
   await expect.poll(() => comments.listing()).toEqual(['二、保障措施', '请细化'])
-  await plan.button('对“二、保障措施”提意见，1 条未解决').waitFor()
+  await plan.button('查看对“二、保障措施”的意见，1 条未解决').waitFor()
 })

@@ -142,6 +142,7 @@ test('after adoption an unsent comment stays to be copied, and a refused one is 
   const plan = await mount(PLAN, { role: 'member' })
   const { comments } = plan
   await plan.tab.setOffline(true)
+  await comments.open()
   await comments.suggest('20家', '')
   await comments.add('技能培训', '太晚的意见')
   await comments.start('工会组织')

@@ -32,7 +32,7 @@ export class Thread extends Screen {
   }
 }
 
-/** 意见, and what it marks in the text. */
+/** The comments, in their list or else beside the text, and what they mark in the text. */
 export class CommentsPanel extends Screen {
   readonly threads = this.root.locator('.thread')
   readonly activeThread = new Thread(this.root.locator('.thread[data-active=true]'))
@@ -47,12 +47,13 @@ export class CommentsPanel extends Screen {
   readonly refusedNotice = new Screen(this.page.locator('.plan-notices'))
   readonly marks = this.page.locator('.comment-mark')
   readonly activeMarks = this.page.locator('.comment-active')
-  readonly sectionButtons = this.page.locator('.section-button')
+  readonly sectionButtons = this.page.locator('.section-button:first-child')
 
   constructor(page: Page) {
-    super(page.locator('.plan-panel'))
+    super(page.locator('.plan-panel:not([hidden]), .comments-beside'))
   }
 
+  /** Opens the list. */
   open(): Promise<void> {
     return new Shell(this.page).openPanel(/意见|意見|Comments/u)
   }
@@ -74,7 +75,7 @@ export class CommentsPanel extends Screen {
       .evaluateAll((all) => all.map((one) => (one.matches('.comments-new') ? '✎' : one.textContent)))
   }
 
-  /** The button beside the heading with this number and text, or beside the title for 全文. */
+  /** The count, or else the button, beside the heading with this number and text, or beside the title for 全文. */
   sectionButton(heading: string): Locator {
     return this.sectionButtons.and(this.page.getByLabel(`“${heading}”`))
   }

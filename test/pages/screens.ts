@@ -1,5 +1,6 @@
 import { AccountMenu } from './account.ts'
 import { Adoption } from './adoption.ts'
+import { Beside } from './beside.ts'
 import { CommentsPanel } from './comments.ts'
 import { CommitteePage } from './committee.ts'
 import { ConflictDialog, SetAsideDialog } from './conflicts.ts'
@@ -39,6 +40,7 @@ export class Screens extends Screen {
   readonly conflicts = new ConflictDialog(this.page)
   readonly setAsideEdits = new SetAsideDialog(this.page)
   readonly comments = new CommentsPanel(this.page)
+  readonly beside = new Beside(this.page)
   readonly history = new HistoryPanel(this.page)
   readonly consultation = new Consultation(this.page)
   readonly adoption = new Adoption(this.page)

@@ -33,5 +33,5 @@ export async function write25(window: WebKitWindow): Promise<void> {
 export async function expectConflictShown(window: WebKitWindow): Promise<void> {
   await window.showsText('组织30家')
   await window.click('.conflict-marker')
-  await window.shows('[role=dialog] ins', '30家\n25家')
+  await window.shows('[data-chosen=true] ins', '30家\n25家')
 }

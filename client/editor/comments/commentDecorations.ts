@@ -5,10 +5,16 @@ import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { changedMonths, movedBy } from '#shared/text/merge/applying/patchText.ts'
 import { drawnEdits } from '#shared/text/suggestion.ts'
-import { messagesNow } from '../../i18n/messages.ts'
+import { messages, messagesNow } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { NEW } from './commenting.ts'
-import { type EditorPassages, positionOfSpot } from './passages.ts'
+import { type EditorPassages, positionOfSpot, spanOfPlace } from './passages.ts'
+
+/** What a screen reader says of commented words. */
+const markWords = messages({
+  'zh-Hans': { hint: '有意见，按 Alt+J 查看' },
+  en: { hint: 'Has a comment. Press Alt+J to read it' },
+})
 
 /** CSS renders the words, so they are never copied or read back as text. */
 const insertion = (thread: string, words: string) => (): HTMLElement => {
@@ -76,41 +82,43 @@ function mergeOverlapping(highlights: readonly Highlight[]): Highlight[] {
   return merged
 }
 
-/** Highlights for open threads, the active thread and the draft comment. Locked text shows only the last two. */
+/** A place's words, paragraph by paragraph. */
+function highlightsOf(text: EditorPassages, id: string, place: ResolvedAnchor | undefined): Highlight[] {
+  const span = spanOfPlace(text, place)
+  if (span === null) return []
+  const highlights: Highlight[] = []
+  for (let passage = span.from.passage; passage <= span.to.passage; passage += 1) {
+    const from = passage === span.from.passage ? span.from.offset : 0
+    const to = passage === span.to.passage ? span.to.offset : (text.passages[passage]?.text.length ?? 0)
+    const start = positionOfSpot(text, { passage, offset: 0 })
+    if (from < to) highlights.push({ id, from: start + from, to: start + to })
+  }
+  return highlights
+}
+
+/** Highlights for open threads, unless the text is locked, and for the active card, the pointed one and the form. */
 export function commentDecorations(
   doc: Node,
   text: EditorPassages,
   places: ReadonlyMap<string, ResolvedAnchor>,
   threads: readonly Thread[],
   active: string | null,
+  pointed: string | null,
   isLocked: boolean,
 ): DecorationSet {
   const decorations = isLocked ? [] : redlines(text, places, threads, active)
-  const highlights: Highlight[] = []
-  const shown = [
-    ...threads.filter(({ resolved, id }) => !(resolved || isLocked) || id === active).map(({ id }) => id),
-    NEW,
-  ]
-  for (const id of shown) {
-    const place = places.get(id)
-    if (place?.kind !== 'range') continue
-    for (let passage = place.from.passage; passage <= place.to.passage; passage += 1) {
-      const length = text.passages[passage]?.text.length ?? 0
-      const from = passage === place.from.passage ? place.from.offset : 0
-      const to = passage === place.to.passage ? place.to.offset : length
-      if (from >= to) continue
-      const start = positionOfSpot(text, { passage, offset: 0 })
-      if (id !== NEW) highlights.push({ id, from: start + from, to: start + to })
-      if (id === NEW || id === active)
-        decorations.push(
-          Decoration.inline(start + from, start + to, {
-            class: id === NEW ? 'comment-new' : 'comment-active',
-          }),
-        )
-    }
-  }
+  const singled = { 'comment-active': active, 'comment-pointed': pointed, 'comment-new': NEW }
+  for (const [name, id] of Object.entries(singled))
+    for (const { from, to } of id === null ? [] : highlightsOf(text, id, places.get(id)))
+      decorations.push(Decoration.inline(from, to, { class: name }))
+  const highlights = threads
+    .filter(
+      ({ resolved, id }) => (!(resolved || isLocked) || id === active) && places.get(id)?.kind === 'range',
+    )
+    .flatMap(({ id }) => highlightsOf(text, id, places.get(id)))
+  const mark = { class: 'comment-mark', role: 'mark', 'aria-description': messagesNow(markWords).hint }
   for (const { id, from, to } of mergeOverlapping(highlights))
-    decorations.push(Decoration.inline(from, to, { class: 'comment-mark', 'data-thread': id }))
+    decorations.push(Decoration.inline(from, to, { ...mark, 'data-thread': id }))
   return DecorationSet.create(doc, decorations)
 }
 

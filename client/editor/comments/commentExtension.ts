@@ -2,21 +2,21 @@
  * Draws comments over the text, as decorations and never as marks in it: the highlights move with the
  * typing, and are looked up again from their anchors when the typing pauses.
  */
-import { type Editor, Extension } from '@tiptap/core'
+import { Extension } from '@tiptap/core'
 import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
 import { DecorationSet, type EditorView } from '@tiptap/pm/view'
-import type { EventId } from '#shared/plan/ids.ts'
 import { mayComment } from '#shared/record/permissions.ts'
-import { anchorOn } from '#shared/text/anchors.ts'
+import { anchorOn, placeOfBlocks } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { movedBy } from '#shared/text/merge/applying/patchText.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { isTitle } from '../commands/title.ts'
-import { commentDecorations, threadAt } from './commentDecorations.ts'
+import { commentDecorations } from './commentDecorations.ts'
 import { type Commenting, NEW, type TextSelection } from './commenting.ts'
-import { passagesOfEditor, positionOfSpot, samePassages, spanBetween } from './passages.ts'
+import { passagesOfEditor, samePassages, spanBetween } from './passages.ts'
 import { changeMapping } from '../yjs/changeMapping.ts'
-import { type Anchored, PlaceCache } from './placeCache.ts'
+import { type Anchored, keptIfSame, PlaceCache } from './placeCache.ts'
+import { openOnClick } from './pointing.ts'
 
 /** Typing that has paused so long is over for now, milliseconds: re-reading a long plan takes about a frame. */
 const PAUSE_MS = 250
@@ -31,42 +31,6 @@ function anchorsOf({ journal }: Commenting): Anchored[] {
   const draft = journal.drafts.get().get(NEW)?.anchor ?? null
   if (draft !== null) anchors.push([NEW, draft])
   return anchors
-}
-
-/** The top of a thread's words in the viewport, or null if it has none. */
-function threadTop(editor: Editor, { places }: Commenting, thread: string): number | null {
-  const place = places.get().get(thread)
-  if (editor.isDestroyed || place === undefined || place.kind === 'orphan') return null
-  const { doc } = editor.state
-  const spot = place.kind === 'range' ? place.from : { passage: place.passage, offset: 0 }
-  return editor.view.coordsAtPos(Math.min(positionOfSpot(passagesOfEditor(doc), spot), doc.content.size)).top
-}
-
-/** Scrolls to a thread's words if they are off screen or at its bottom edge. */
-export function scrollToThread(editor: Editor, commenting: Commenting, thread: string): void {
-  const top = threadTop(editor, commenting, thread)
-  const scroller = top === null ? null : editor.view.dom.closest('.plan-main')
-  // The table may have taken the text's place.
-  if (top === null || scroller === null || editor.view.dom.offsetParent === null) return
-  const view = scroller.getBoundingClientRect()
-  if (top < view.top || top > view.bottom - view.height / 5)
-    scroller.scrollBy(0, top - view.top - view.height / 3)
-}
-
-/** Overlapping comments share a highlight; a click means the shortest one under the pointer. */
-function clickedThread(view: EditorView, { journal, places }: Commenting, event: MouseEvent): EventId | null {
-  const { target, clientX: left, clientY: top } = event
-  let best = { id: threadAt(target), length: Infinity }
-  if (!(target instanceof Element) || !target.matches('.comment-mark')) return best.id
-  const position = view.posAtCoords({ left, top })?.pos ?? -1
-  const text = passagesOfEditor(view.state.doc)
-  for (const { id, resolved } of journal.threads.get()) {
-    const place = places.get().get(id)
-    if (resolved || place?.kind !== 'range') continue
-    const [from, to] = [positionOfSpot(text, place.from), positionOfSpot(text, place.to)]
-    if (from <= position && position <= to && to - from < best.length) best = { id, length: to - from }
-  }
-  return best.id
 }
 
 /** An anchor on the selected words; null when none are selected. */
@@ -144,8 +108,10 @@ class CommentView {
     this.view = view
     this.commenting = commenting
     const soon = (): void => this.later(0)
-    const { journal, active } = commenting
-    this.stops = [journal.state, journal.drafts, active].map((source) => source.subscribe(soon))
+    const { journal, active, pointed } = commenting
+    this.stops = [journal.state, journal.conflicts, journal.drafts, active, pointed].map((source) =>
+      source.subscribe(soon),
+    )
     // At once, so that the form opens in its section.
     this.stops.push(
       commenting.asked.subscribe(() => this.draw()),
@@ -179,11 +145,17 @@ class CommentView {
     }
     const { state } = this.view
     const text = passagesOfEditor(state.doc)
-    commenting.places.set(this.cache.resolve(commenting.doc, text, anchorsOf(commenting)))
+    const places = this.cache.resolve(commenting.doc, text, anchorsOf(commenting))
+    for (const { id, block } of commenting.journal.conflicts.get()) {
+      const place = block === null ? null : placeOfBlocks(text.passages, [block])
+      if (place) places.set(id, keptIfSame(commenting.places.get().get(id), place))
+    }
+    commenting.places.set(places)
     const inputs = [
       commenting.places.get(),
       commenting.journal.threads.get(),
       commenting.active.get(),
+      commenting.pointed.get(),
       !mayComment('chair', commenting.journal.state.get().stage),
     ] as const
     if ([...inputs, state.doc].every((input, index) => input === this.inputs[index])) return
@@ -212,13 +184,7 @@ export const commentExtension = (commenting: Commenting): Extension =>
         view: (view) => new CommentView(view, commenting),
         props: {
           decorations: (state) => key.getState(state),
-          handleDOMEvents: {
-            click: (view, event) => {
-              const thread = clickedThread(view, commenting, event)
-              if (thread !== null) commenting.open(thread)
-              return false
-            },
-          },
+          handleDOMEvents: openOnClick(commenting),
         },
       }),
     ],

@@ -1,5 +1,5 @@
 /**
- * What the editor and the comments panel share about one open plan: the journal, where each thread is
+ * What the editor and the comments' cards share about one open plan: the journal, where each thread is
  * in the text now, which thread is looked at, and the place of a comment being written.
  */
 import type * as Y from 'yjs'
@@ -33,25 +33,34 @@ export type TextSelection = {
   heading: () => string | undefined
 }
 
+/**
+ * What is still to be done for the active card: scroll to it, focus it, or both. `unanswered` first makes the first
+ * unanswered thread the active one.
+ */
+type Reveal = 'scroll' | 'focus' | 'both' | 'unanswered' | null
+
 export type Commenting = {
   journal: Journal
   doc: Y.Doc
-  /** By thread id, and NEW for the comment being written; empty until the editor has looked. */
+  /** By the id of a thread or conflict, and NEW for the comment being written; empty until the editor has looked. */
   places: WritableObservable<Places>
   active: WritableObservable<EventId | null>
+  /** The card under the pointer. */
+  pointed: WritableObservable<string | null>
+  reveal: WritableObservable<Reveal>
+  /** Whether a screen without a margin shows the active card. */
+  isSheetOpen: WritableObservable<boolean>
   /** Starts a comment, or moves the one being written to this place, words and all. */
   begin: (anchor: Anchor) => void
-  /** Closes the form if nothing was written in it. A heading's button opens it also for one who came to read. */
-  closeBlank: () => void
+  /** Leaves the active card, and closes the form if nothing was written in it. */
+  close: () => void
   /** Set by the editor. */
   selection: WritableObservable<TextSelection | null>
-  /** Counts the requests to answer the open comments one by one; 0 when the user is not doing so. */
-  answering: WritableObservable<number>
-  /** Opens the panel for that. */
+  /** Goes to the first comment that needs an answer. */
   answer: () => void
-  /** Looks at a thread. */
-  open: (thread: EventId) => void
-  /** Counts up whenever the panel is asked for, by a click in the text or a new comment. */
+  /** Makes a thread or a conflict the active card. */
+  open: (id: EventId, how?: Reveal) => void
+  /** Counts up whenever a card or the form is asked for. */
   asked: Observable<number>
   obstacles: NonNullable<AcceptTarget['obstacles']>
   readMarks: Observable<ReadMarks>
@@ -68,7 +77,14 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
   const { journal } = session
   const active = createObservable<EventId | null>(null)
   const asked = createObservable(0)
-  const answering = createObservable(0)
+  const reveal = createObservable<Reveal>(null)
+  const isSheetOpen = createObservable(false)
+  const ask = (id: EventId | null, how: Reveal): void => {
+    active.set(id)
+    reveal.set(how)
+    isSheetOpen.set(true)
+    asked.set(asked.get() + 1)
+  }
   const readMarks = createObservable(loadReadMarks(user, session.plan))
   const activityOf = (thread: Thread): number =>
     lastActivity(thread, user, journal.state.get().consultation.answers.get(thread.id))
@@ -81,6 +97,9 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
     doc: session.doc,
     places: createObservable<Places>(new Map(), samePlaces),
     active,
+    pointed: createObservable<string | null>(null),
+    reveal,
+    isSheetOpen,
     asked,
     obstacles: createObservable<ReadonlyMap<EventId, Obstacle | null>>(new Map()),
     readMarks,
@@ -93,23 +112,22 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
       const draft = journal.drafts.get().get(NEW)
       const suggestion = draft?.suggestion === draft?.anchor?.quote ? undefined : draft?.suggestion
       journal.keepDraft({ key: NEW, text: draft?.text ?? '', anchor, suggestion, audience: draft?.audience })
-      answering.set(0)
-      active.set(null)
-      asked.set(asked.get() + 1)
+      ask(null, 'both')
     },
-    closeBlank,
+    close: () => {
+      closeBlank()
+      active.set(null)
+      reveal.set(null)
+      isSheetOpen.set(false)
+    },
     selection: createObservable<TextSelection | null>(null),
-    answering,
     answer: () => {
       closeBlank()
-      active.set(null)
-      answering.set(answering.get() + 1)
-      asked.set(asked.get() + 1)
+      ask(null, 'unanswered')
     },
-    open: (thread) => {
+    open: (id, how = 'both') => {
       closeBlank()
-      active.set(thread)
-      asked.set(asked.get() + 1)
+      ask(id, how)
     },
   }
 }

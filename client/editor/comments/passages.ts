@@ -1,5 +1,6 @@
 import type { Node } from '@tiptap/pm/model'
 import type * as Y from 'yjs'
+import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import {
   type DocPassages,
   namesItsText,
@@ -47,6 +48,20 @@ export function samePassages(doc: Y.Doc, { passages }: EditorPassages): DocPassa
 
 export const positionOfSpot = ({ starts }: EditorPassages, { passage, offset }: Spot): number =>
   (starts[passage] ?? 0) + offset
+
+/** The words that stand for a place: its own, a section's heading, or a month's items. */
+export function spanOfPlace(
+  { passages }: EditorPassages,
+  place: ResolvedAnchor | undefined,
+): SpotSpan | null {
+  if (place === undefined || place.kind === 'orphan') return null
+  if (place.kind === 'range') return place
+  const last = place.kind === 'month' ? place.last : place.passage
+  return {
+    from: { passage: place.passage, offset: 0 },
+    to: { passage: last, offset: passages[last]?.text.length ?? 0 },
+  }
+}
 
 /** The words between two positions; null when there are none. */
 export function spanBetween({ passages, starts }: EditorPassages, from: number, to: number): SpotSpan | null {

@@ -26,7 +26,11 @@ function isCurrent({ place, passages }: Entry, { quote }: Anchor, now: readonly 
     )
 }
 
-/** Resolves an anchor again only when its paragraphs have changed. An unmoved place keeps its identity. */
+/** An unmoved place keeps its identity, so that its card is not drawn again. */
+export const keptIfSame = (before: ResolvedAnchor | undefined, found: ResolvedAnchor): ResolvedAnchor =>
+  before && JSON.stringify(before) === JSON.stringify(found) ? before : found
+
+/** Resolves an anchor again only when its paragraphs have changed. */
 export class PlaceCache {
   private readonly entries = new WeakMap<Anchor, Entry>()
 
@@ -45,7 +49,7 @@ export class PlaceCache {
         placeOfBlocks(passages, moved) ??
         placeOfMonth(anchor) ??
         resolveAnchor(index.search, anchor, index.source && heldSpan(doc, index.source, anchor))
-      const place = cached && JSON.stringify(cached.place) === JSON.stringify(found) ? cached.place : found
+      const place = keptIfSame(cached?.place, found)
       if (index.source !== null) this.entries.set(anchor, { place, passages })
       return place
     }

@@ -40,21 +40,21 @@ export function highlightRange(
   CSS.highlights.set(HIGHLIGHT_NAME, new Highlight(range))
 }
 
-/** Scrolls to a block, focuses it and flashes it. Returns false if it was deleted. */
-export function goToBlock(editor: Editor, block: BlockId): boolean {
+/** Whether a cursor in the text opens a keyboard over it. */
+export const hasScreenKeyboard = (): boolean => matchMedia('(pointer: coarse)').matches
+
+/** Scrolls to a block and flashes it. With `isEditing`, it gets the cursor. Returns false if it was deleted. */
+export function goToBlock(editor: Editor, block: BlockId, isEditing = !hasScreenKeyboard()): boolean {
   const position = positionOf(editor, block)
   const element = position === null ? null : editor.view.nodeDOM(position)
   if (position === null || !(element instanceof HTMLElement)) return false
+  if (editor.isEditable) editor.commands.setTextSelection(position + 1)
+  // On a phone, TipTap's `focus()` scrolls back to the earlier cursor.
+  if (editor.isEditable && isEditing) editor.view.focus()
   // Off-screen heights of a long text are estimates, so smooth scrolling would miss.
   const isInstant =
     isLong(editor.state.doc.childCount) || matchMedia('(prefers-reduced-motion: reduce)').matches
   element.scrollIntoView({ block: 'center', behavior: isInstant ? 'auto' : 'smooth' })
-  if (editor.isEditable)
-    editor
-      .chain()
-      .setTextSelection(position + 1)
-      .focus(undefined, { scrollIntoView: false })
-      .run()
   element.animate([{ backgroundColor: 'var(--warn-soft)' }, { backgroundColor: 'transparent' }], 1600)
   return true
 }

@@ -1,15 +1,7 @@
-import {
-  type KeyboardEvent,
-  type ReactNode,
-  type SyntheticEvent,
-  useEffect,
-  useId,
-  useRef,
-  useSyncExternalStore,
-} from 'react'
+import { type ReactNode, type SyntheticEvent, useEffect, useId, useRef, useSyncExternalStore } from 'react'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
 import type { ThreadAudience } from '#shared/record/roles.ts'
-import { isImeKey } from '../../lib/ime.ts'
+import { submitOnCtrlEnter } from '../../ui/submitOnCtrlEnter.ts'
 import { commentWords } from './messages.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -75,13 +67,9 @@ export function CommentForm(props: CommentFormProps) {
     journal.keepDraft(empty)
     onCancel?.()
   }
-  const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'Enter' && (event.ctrlKey || event.metaKey) && !isImeKey(event.nativeEvent))
-      submit(event)
-  }
   if (wasOpened && journal.isProjected.get()) return null
   return (
-    <form className="stack gap-2 comment-form" onSubmit={submit} onKeyDown={onKeyDown}>
+    <form className="stack gap-2 comment-form" onSubmit={submit} onKeyDown={submitOnCtrlEnter}>
       {children}
       <label htmlFor={id}>{label}</label>
       <MentionField

@@ -60,9 +60,18 @@ function SuggestionField({ anchor, value, onChange }: SuggestionFieldProps) {
   )
 }
 
-type NewCommentProps = { commenting: Commenting; text: TypedText; rights: Rights }
+type NewCommentProps = {
+  commenting: Commenting
+  text: TypedText
+  rights: Rights
+  /** Takes the focus when this changes. */
+  focus: number | null
+}
 
-type PlaceFieldProps = Omit<NewCommentProps, 'rights'> & { anchor: Anchor; place: ResolvedAnchor | undefined }
+type PlaceFieldProps = Omit<NewCommentProps, 'rights' | 'focus'> & {
+  anchor: Anchor
+  place: ResolvedAnchor | undefined
+}
 
 /** Says what the comment is about, and offers the whole text, each section and each month instead. */
 function PlaceField({ commenting, text, anchor, place }: PlaceFieldProps) {
@@ -104,15 +113,13 @@ function PlaceField({ commenting, text, anchor, place }: PlaceFieldProps) {
 }
 
 /** The form for a new comment, while one is being written. */
-export function NewComment({ commenting, text, rights }: NewCommentProps) {
+export function NewComment({ commenting, text, rights, focus }: NewCommentProps) {
   const words = useMessages(commentWords)
   const { journal } = commenting
 
   const drafts = useSyncExternalStore(journal.drafts.subscribe, journal.drafts.get)
-  const focusRequest = useSyncExternalStore(commenting.asked.subscribe, commenting.asked.get)
   const draft = drafts.get(NEW)
   const place = useSyncExternalStore(commenting.places.subscribe, () => commenting.places.get().get(NEW))
-  const active = useSyncExternalStore(commenting.active.subscribe, commenting.active.get)
   const isProjected = useSyncExternalStore(journal.isProjected.subscribe, journal.isProjected.get)
   const audience = draft?.audience ?? defaultAudience(rights.role, rights.stage)
   // From now on a change of stage leaves it as shown.
@@ -145,7 +152,7 @@ export function NewComment({ commenting, text, rights }: NewCommentProps) {
           obstacle={rights.comment ? null : 'closed'}
           canSend={suggestion !== undefined || draft.text.trim() !== ''}
           onSend={(content) =>
-            commenting.active.set(
+            commenting.open(
               journal.propose({
                 kind: 'comment',
                 // A colleague may have renamed, changed or moved the section meanwhile.
@@ -154,10 +161,11 @@ export function NewComment({ commenting, text, rights }: NewCommentProps) {
                 ...audienceFields(audience),
                 ...(suggestion !== undefined && { suggestion, ...basedOn(commenting.doc, anchor) }),
               }),
+              'focus',
             )
           }
           onCancel={() => commenting.active.set(null)}
-          focus={active === null ? focusRequest : null}
+          focus={focus}
         >
           {canSuggestOn(anchor) && (
             <SuggestionField

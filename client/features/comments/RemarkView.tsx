@@ -21,6 +21,8 @@ type RemarkViewProps = {
   names: Names
   now: number
   card: RefObject<HTMLElement | null>
+  /** Shows only its first lines, and no buttons. */
+  isShort: boolean
   isOwn: boolean
   audience: ThreadAudience
   /** Why its author cannot edit it. */
@@ -32,7 +34,7 @@ type RemarkViewProps = {
 
 /** One comment or reply, which its author can edit, and its author or the chair erase. */
 export function RemarkView(props: RemarkViewProps) {
-  const { remark, journal, names, now, card, isOwn, obstacle, mayErase, onEditing } = props
+  const { remark, journal, names, now, card, isShort, isOwn, obstacle, mayErase, onEditing } = props
   const { id, author, at, text, edited, word, mentions = [] } = remark
   const words = useMessages(commentWords)
   const common = useMessages(commonWords)
@@ -81,7 +83,7 @@ export function RemarkView(props: RemarkViewProps) {
             {edited !== undefined && ` · ${words.edited}`}
           </time>
         )}
-        {text !== null && (
+        {text !== null && !isShort && (
           <span className="push">
             {isOwn && obstacle === null && editing === null && (
               <Button variant="link" small onClick={edit}>
@@ -105,7 +107,7 @@ export function RemarkView(props: RemarkViewProps) {
       {word && (
         <small className="soft">{word.origin ? words.origins[word.origin] : words.importedBy(name)}</small>
       )}
-      {editing !== null ? (
+      {editing !== null && !isShort ? (
         <CommentForm
           journal={journal}
           draftKey={key}
@@ -122,7 +124,7 @@ export function RemarkView(props: RemarkViewProps) {
           }}
         />
       ) : (
-        <p className="prewrap remark-text">
+        <p className={isShort ? 'prewrap clamp remark-text' : 'prewrap remark-text'}>
           {parts.map(({ text: part, name }, index) => (
             <Fragment key={index}>
               {name !== undefined && <span className="mention">@{name}</span>}

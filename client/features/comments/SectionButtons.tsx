@@ -40,11 +40,11 @@ function headingsOf(
 type SectionButtonsProps = {
   editor: Editor
   commenting: Commenting
-  /** Otherwise only the counts are shown, and lead to the threads. */
+  /** Otherwise only the counts are shown. */
   mayBegin: boolean
 }
 
-/** A comment button beside each heading. They lie over the sheet, so that typing, copying and exports never meet them. */
+/** Each heading's count and comment button. They lie over the sheet, so that typing, copying and exports never meet them. */
 export function SectionButtons({ editor, commenting, mayBegin }: SectionButtonsProps) {
   const words = useMessages(commentWords)
   const { journal } = commenting
@@ -69,24 +69,30 @@ export function SectionButtons({ editor, commenting, mayBegin }: SectionButtonsP
         const [first] = open
         const name = group.kind === 'whole' ? words.whole : group.heading
         return (
-          <button
-            key={key}
-            type="button"
-            className="section-button"
-            data-heading={key}
-            aria-label={(mayBegin ? words.commentOn : words.commentsOn)(name, open.length)}
-            title={mayBegin ? words.begin : words.list}
-            onClick={() => {
-              if (mayBegin) beginOnSection(commenting, group)
-              else if (first !== undefined) commenting.open(first)
-            }}
-          >
-            {first === undefined ? (
-              <MessageSquarePlus size={18} aria-hidden />
-            ) : (
-              <span className="section-count">{open.length}</span>
+          <div key={key} data-heading={key}>
+            {first !== undefined && (
+              <button
+                type="button"
+                className="section-button"
+                aria-label={words.commentsOn(name, open.length)}
+                title={words.list}
+                onClick={() => commenting.open(first)}
+              >
+                <span className="section-count">{open.length}</span>
+              </button>
             )}
-          </button>
+            {mayBegin && (
+              <button
+                type="button"
+                className="section-button"
+                aria-label={words.commentOn(name)}
+                title={words.begin}
+                onClick={() => beginOnSection(commenting, group)}
+              >
+                <MessageSquarePlus size={18} aria-hidden />
+              </button>
+            )}
+          </div>
         )
       })}
     </div>

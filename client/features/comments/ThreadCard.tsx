@@ -1,4 +1,4 @@
-import { memo, type RefObject, useEffect, useRef, useState, useSyncExternalStore } from 'react'
+import { memo, useRef, useState, useSyncExternalStore } from 'react'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import type { Decision } from '#shared/record/consultation.ts'
 import { isOpinion } from '#shared/record/consultation/progress.ts'
@@ -16,28 +16,20 @@ import type { Names } from './mentions.ts'
 import { OpenThreadButton } from './OpenThreadButton.tsx'
 import { RemarkView } from './RemarkView.tsx'
 import { Suggestion } from './Suggestion.tsx'
+import { SuggestedChange } from './SuggestedChange.tsx'
+import { useMarkRead } from './useMarkRead.ts'
 import type { Rights } from './useRights.ts'
 import { Button } from '../../ui/Button.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { InternalMark } from '../../ui/ThreadAudience.tsx'
 
-/** Marks a thread as read once its card is on screen. Observers do not fire in a background tab. */
-function useMarkRead(card: RefObject<HTMLElement | null>, commenting: Commenting, thread: Thread): void {
-  useEffect(() => {
-    if (card.current === null || !commenting.isUnread(thread)) return undefined
-    const observer = new IntersectionObserver((entries) => {
-      if (entries.some(({ isIntersecting }) => isIntersecting)) commenting.markRead([thread])
-    })
-    observer.observe(card.current)
-    return () => observer.disconnect()
-  }, [card, commenting, thread])
-}
-
 /** Only a quote's first lines are shown, but the browser would lay out all of it. */
 const MAX_QUOTE_LENGTH = 2_000
 
-type ThreadCardProps = {
+export type ThreadCardProps = {
   thread: Thread
+  /** Only the list quotes the passage. A short card has no replies and no buttons. */
+  form: 'listed' | 'beside' | 'short'
   place: ResolvedAnchor | undefined
   /** For a comment on a whole section, which has no quote: the heading that it is listed under. */
   heading: string | null
@@ -49,9 +41,9 @@ type ThreadCardProps = {
   isUnread: boolean
   /** A change of its status is in the outbox. */
   isWaiting: boolean
-  onGo: (block: BlockId) => void
+  onGo: (block: BlockId, isEditing?: boolean) => void
   /** It was resolved and may leave the list. Unless `isDone`, the text still has to be changed by hand. */
-  onResolved: (thread: EventId, isDone: boolean) => void
+  onResolved: ((thread: EventId, isDone: boolean) => void) | undefined
 }
 
 /** One thread: its quote, remarks and actions. */
@@ -87,15 +79,18 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const needsAnswer = rights.isConsulted && isOpinion(thread)
   const isSuggestion = suggestedText(thread) !== null
   const closeLabel = !isSuggestion ? words.resolve : rights.edit ? words.decline : words.withdraw
-  useMarkRead(card, commenting, thread)
+  const isShort = props.form === 'short'
+  useMarkRead(card, commenting, thread, isShort)
+  // An empty reply would otherwise take the focus when the card is chosen again.
+  if (isShort && reply !== 'closed') setReply('closed')
 
-  const onResolved = (): void => props.onResolved(thread.id, true)
+  const onResolved = (): void => props.onResolved?.(thread.id, true)
   const onAnswered = (answer: Decision): void => {
     if (!journal.drafts.get().has(thread.id)) setReply('closed')
     const isDone = answer === 'rejected' || (answer === 'accepted' && isSuggestion)
     // The card stays beside the words that are to be changed.
     if (!isDone) commenting.active.set(thread.id)
-    props.onResolved(thread.id, isDone)
+    props.onResolved?.(thread.id, isDone)
   }
   const awaitsEdit =
     (decision === 'accepted' || decision === 'partly-accepted') &&
@@ -103,9 +98,10 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
     place?.kind === 'range' &&
     !place.changed &&
     mayWrite(rights.role, rights.stage)
-  const onGo = (): void => {
+  const onGo = (isEditing?: boolean): void => {
     commenting.active.set(thread.id)
-    if (place !== undefined && place.kind !== 'orphan') props.onGo(place.block)
+    commenting.isSheetOpen.set(true)
+    if (place !== undefined && place.kind !== 'orphan') props.onGo(place.block, isEditing)
   }
   const closeReply = (): void => {
     const next = replyButton.current ?? card.current
@@ -115,6 +111,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const remark = (one: Remark) => (
     <RemarkView
       key={one.id}
+      isShort={isShort}
       remark={one}
       journal={journal}
       names={names}
@@ -127,55 +124,18 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
       mayErase={rights.owns(one.author) || (rights.role === 'chair' && !rights.isGone)}
     />
   )
-  return (
-    <article
-      ref={card}
-      tabIndex={-1}
-      className="box padded thread"
-      data-thread={thread.id}
-      data-active={isActive}
-      data-resolved={thread.resolved}
-      aria-label={words.thread(name, quote)}
-    >
-      {isOrphaned && thread.anchor !== null && (
-        <>
-          <p className="soft">{words.gone}</p>
-          <blockquote className="clamp thread-quote" lang={lang}>
-            {quote}
-          </blockquote>
-        </>
+  const summary = (
+    <>
+      {isSuggestion && (
+        <div className="clamp suggestion">
+          <SuggestedChange doc={commenting.doc} suggested={thread} isLabelled />
+        </div>
       )}
-      {!isOrphaned && thread.anchor !== null && heading === null && (
-        <Button variant="bare" className="clamp thread-quote" aria-label={words.goTo(quote)} onClick={onGo}>
-          <span lang={lang}>{quote}</span>
-        </Button>
-      )}
-      <div className="row gap-1">
-        {isUnread && (
-          <span className="thread-unread" title={words.unread}>
-            <span className="sr-only">{words.unread}</span>
-          </span>
-        )}
-        {thread.internal && <InternalMark />}
-        {mentionsMe && <span className="panel-chip">{words.mentionsMe}</span>}
-        {thread.resolved && !(rights.isConsulted && decision) && (
-          <span className="panel-chip">
-            {thread.accepted
-              ? words.acceptedBy(names.get(thread.accepted.author) ?? words.unknown)
-              : needsAnswer
-                ? report.resolved
-                : isSuggestion
-                  ? words.declined
-                  : words.resolved}
-          </span>
-        )}
-        {place?.kind === 'range' && place.changed && !thread.accepted && (
-          <span className="panel-chip tone-warn">{words.changed}</span>
-        )}
-        {awaitsEdit && <span className="panel-chip tone-warn">{words.awaitsEdit}</span>}
-        {isWaiting && <span className="panel-chip tone-warn">{words.waiting}</span>}
-      </div>
-      {remark(thread)}
+      {replies.length > 0 && <p className="hint">{words.replies(replies.length)}</p>}
+    </>
+  )
+  const details = (
+    <>
       <Suggestion
         thread={thread}
         commenting={commenting}
@@ -194,7 +154,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
           onAnswered={onAnswered}
         />
         {awaitsEdit && (
-          <Button variant="quiet" small onClick={onGo}>
+          <Button variant="quiet" small onClick={() => onGo(true)}>
             {words.editText}
           </Button>
         )}
@@ -202,7 +162,9 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
           <Button
             variant="quiet"
             small
-            onClick={() => {
+            onClick={({ detail }) => {
+              // The second click of a double click would land on the next card.
+              if (detail > 1) return
               journal.propose({ kind: thread.resolved ? 'reopen' : 'resolve', thread: thread.id })
               if (!thread.resolved) onResolved()
             }}
@@ -241,6 +203,64 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
           focus={reply === 'opened' ? 0 : null}
         />
       )}
+    </>
+  )
+  return (
+    <article
+      ref={card}
+      tabIndex={props.form === 'listed' ? -1 : 0}
+      data-short={isShort}
+      className="box padded thread"
+      data-thread={thread.id}
+      data-active={isActive}
+      data-resolved={thread.resolved}
+      aria-label={words.thread(name, quote)}
+    >
+      {isOrphaned && thread.anchor !== null && (
+        <>
+          <p className="soft">{words.gone}</p>
+          <blockquote className="clamp thread-quote" lang={lang}>
+            {quote}
+          </blockquote>
+        </>
+      )}
+      {props.form === 'listed' && !isOrphaned && thread.anchor !== null && heading === null && (
+        <Button
+          variant="bare"
+          className="clamp thread-quote"
+          aria-label={words.goTo(quote)}
+          onClick={() => onGo()}
+        >
+          <span lang={lang}>{quote}</span>
+        </Button>
+      )}
+      <div className="row gap-1">
+        {isUnread && (
+          <span className="thread-unread" title={words.unread}>
+            <span className="sr-only">{words.unread}</span>
+          </span>
+        )}
+        {thread.internal && <InternalMark />}
+        {mentionsMe && <span className="panel-chip">{words.mentionsMe}</span>}
+        {thread.resolved && !(rights.isConsulted && decision) && (
+          <span className="panel-chip">
+            {thread.accepted
+              ? words.acceptedBy(names.get(thread.accepted.author) ?? words.unknown)
+              : needsAnswer
+                ? report.resolved
+                : isSuggestion
+                  ? words.declined
+                  : words.resolved}
+          </span>
+        )}
+        {place?.kind === 'range' && place.changed && !thread.accepted && (
+          <span className="panel-chip tone-warn">{words.changed}</span>
+        )}
+        {awaitsEdit && <span className="panel-chip tone-warn">{words.awaitsEdit}</span>}
+        {isWaiting && <span className="panel-chip tone-warn">{words.waiting}</span>}
+      </div>
+      {remark(thread)}
+      {isShort ? summary : details}
     </article>
   )
 })

@@ -13,6 +13,12 @@ const sortKey = (place: ResolvedAnchor | undefined): [number, number] => {
   return place?.kind === 'section' ? [place.passage, -1] : [Number.MAX_SAFE_INTEGER, 0]
 }
 
+/** The text's order. What has no place comes last. */
+export function comparePlaces(a: ResolvedAnchor | undefined, b: ResolvedAnchor | undefined): number {
+  const [first, second] = [sortKey(a), sortKey(b)]
+  return first[0] - second[0] || first[1] - second[1]
+}
+
 /** Threads whose anchors are not resolved yet sort last. */
 export function sortThreads(
   threads: readonly Thread[],
@@ -21,13 +27,7 @@ export function sortThreads(
   const isOrphaned = ({ id, anchor }: Thread): boolean => anchor === null || places.get(id)?.kind === 'orphan'
   const anchored = threads
     .filter((thread) => !isOrphaned(thread))
-    .toSorted((a, b) => {
-      const [[passageA, offsetA], [passageB, offsetB]] = [
-        sortKey(places.get(a.id)),
-        sortKey(places.get(b.id)),
-      ]
-      return passageA - passageB || offsetA - offsetB
-    })
+    .toSorted((a, b) => comparePlaces(places.get(a.id), places.get(b.id)))
   return { anchored, gone: threads.filter(isOrphaned) }
 }
 

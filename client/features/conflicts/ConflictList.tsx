@@ -21,7 +21,7 @@ export type ConflictListProps = {
   conflicts: readonly OpenConflict[]
   user: UserId
   editable: boolean
-  onGo: (block: BlockId) => void
+  onGo?: (block: BlockId) => void
   /** Deciding removes the card, so the caller must move the focus. */
   onDecided: () => void
 }

@@ -1,8 +1,9 @@
 import type { Editor } from '@tiptap/core'
 import { X } from 'lucide-react'
 import { useEffect, useState, useSyncExternalStore } from 'react'
-import type { BlockId } from '#shared/plan/ids.ts'
+import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import { setConflictMarkers } from '../../editor/conflictMarkers.ts'
+import { hasScreenKeyboard } from '../../editor/navigation/goToBlock.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { conflictWords } from './messages/conflicts.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -12,38 +13,42 @@ import { navigate, useFragment } from '../../lib/router.ts'
 import { Button } from '../../ui/Button.tsx'
 import './mergeReview.css'
 
-/** The line that reports a merge, the markers beside blocks in conflict, and the dialog that both open. */
-export function MergeReview({
-  editor,
-  ...list
-}: Omit<ConflictListProps, 'conflicts' | 'onDecided'> & { editor: Editor | null }) {
+type Props = Omit<ConflictListProps, 'conflicts' | 'onDecided'> & {
+  editor: Editor | null
+  /** Shows a conflict's card beside its block. */
+  onOpen: (conflict: EventId) => void
+}
+
+/** The markers on blocks in conflict, the line that reports a merge, and its list of all conflicts. */
+export function MergeReview({ editor, onOpen, ...list }: Props) {
   const { session } = list
   const words = useMessages(conflictWords)
   const common = useMessages(commonWords)
   const conflicts = useSyncExternalStore(session.conflicts.subscribe, session.conflicts.get)
   const summary = useSyncExternalStore(session.mergeSummary.subscribe, session.mergeSummary.get)
-  const [opened, setOpened] = useState<{ block?: BlockId } | null>(null)
+  const [isOpen, setOpen] = useState(false)
   useEffect(() => {
     const blocks = conflicts.flatMap(({ block }) => block ?? [])
-    if (editor !== null)
-      setConflictMarkers(editor, { blocks, label: words.title, onOpen: (block) => setOpened({ block }) })
-  }, [editor, conflicts, words])
+    // A marker outlives this list, while its block has any conflict.
+    const openAt = (block: BlockId): void => {
+      const first = session.conflicts.get().find((conflict) => conflict.block === block)
+      if (first !== undefined) onOpen(first.id)
+    }
+    if (editor !== null) setConflictMarkers(editor, { blocks, label: words.title, onOpen: openAt })
+  }, [editor, session, conflicts, words, onOpen])
 
   // Home links here. The conflicts may arrive after the page has opened.
   const isLinked = useFragment() === 'conflicts' && conflicts.length > 0
-  if (isLinked && opened === null) setOpened({})
+  if (isLinked && !isOpen) setOpen(true)
   useEffect(() => {
     if (isLinked) navigate(location.pathname, { replace: true })
   }, [isLinked])
 
-  const shown = conflicts.filter(({ block }) => opened?.block === undefined || block === opened.block)
-  if (opened !== null && shown.length === 0) setOpened(null)
+  if (isOpen && conflicts.length === 0) setOpen(false)
   const hasMerged = Boolean(summary?.merged)
   const undecided = conflicts.filter(({ id }) => summary?.conflicts.includes(id) === true).length
   const line = words.summary(hasMerged, undecided)
-  // On a phone, focusing the text would open the keyboard.
-  const textElement = (): HTMLElement | null =>
-    matchMedia('(pointer: coarse)').matches ? null : (editor?.view.dom ?? null)
+  const textElement = (): HTMLElement | null => (hasScreenKeyboard() ? null : (editor?.view.dom ?? null))
   return (
     <>
       {(hasMerged || undecided > 0) && (
@@ -52,7 +57,7 @@ export function MergeReview({
             {undecided === 0 ? (
               line
             ) : (
-              <Button variant="link" aria-haspopup="dialog" onClick={() => setOpened({})}>
+              <Button variant="link" aria-haspopup="dialog" onClick={() => setOpen(true)}>
                 {line}
               </Button>
             )}
@@ -69,12 +74,12 @@ export function MergeReview({
           </Button>
         </div>
       )}
-      {opened !== null && (
+      {isOpen && (
         <LazyReviewDialog
           session={session}
-          list={{ ...list, conflicts: shown }}
+          list={{ ...list, conflicts }}
           finalFocus={textElement}
-          onClose={() => setOpened(null)}
+          onClose={() => setOpen(false)}
         />
       )}
     </>

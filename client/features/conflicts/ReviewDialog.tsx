@@ -43,7 +43,7 @@ export default function ReviewDialog({ session, list, finalFocus, onClose }: Rev
           {...list}
           onGo={(block) => {
             onClose()
-            list.onGo(block)
+            list.onGo?.(block)
           }}
           onDecided={() => popup.current?.focus()}
         />

@@ -37,7 +37,7 @@ type VersionsCardProps = {
   /** Gives the change that keeps both versions, where that makes sense. */
   keepBoth?: ((doc: Y.Doc, conflict: Conflict) => Patch | null) | undefined
   choose: (choice: Choice, options: ChoiceOptions) => Promise<ChoiceResult>
-  onGo?: (block: BlockId) => void
+  onGo?: ((block: BlockId) => void) | undefined
   onDecided: () => void
 }
 

@@ -13,6 +13,7 @@ import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { TextArea } from '../../ui/Field.tsx'
+import { submitOnCtrlEnter } from '../../ui/submitOnCtrlEnter.ts'
 import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useUserNames } from '../../ui/useNames.ts'
@@ -139,7 +140,7 @@ export function ThreadAnswer({ target, thread, role, stage, isOffered = true, on
       )}
       <ErrorNote error={task.error} />
       {form !== null && (
-        <form className="stack gap-2" onSubmit={submit}>
+        <form className="stack gap-2" onSubmit={submit} onKeyDown={submitOnCtrlEnter}>
           <TextArea
             autoFocus={chosen !== null}
             label={needsReason ? words.reason : words.note}

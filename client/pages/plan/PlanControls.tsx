@@ -29,6 +29,7 @@ import { FormDialog } from '../../ui/Dialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { usePlanRole } from '../../ui/usePlanRole.ts'
+import { Beside } from './Beside.tsx'
 import { Count } from './Count.tsx'
 import { planWords } from './messages.ts'
 import { useOpenCounts } from './OpenIssues.tsx'
@@ -183,13 +184,14 @@ export function TextTools({ screen }: Props) {
   )
 }
 
-/** The side panel and its rail. */
+/** The cards beside the text, the side panel and its rail. */
 export function Side({ screen }: Props) {
   const { session } = screen
   const { guest } = useMe()
   useEffect(() => handleBrowserPrint(session.doc, () => frozenSource(session)), [session])
   return (
     <>
+      {screen.tab === 'text' && screen.editor !== null && <Beside screen={screen} editor={screen.editor} />}
       {!guest && <Rail screen={screen} />}
       <SidePanel screen={screen} />
       <FieldsPopoverHost editor={screen.editor} journal={session.journal} />

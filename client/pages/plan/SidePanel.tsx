@@ -76,16 +76,15 @@ function PanelBody({ screen, panel, isVisible }: { screen: PlanScreen; panel: Sh
   const { session, editor, editable, commenting, goTo } = screen
   const typed = useTypedPlan(editor, !isVisible)
   if (typed === null) return null
-  const shared = { typed, editor, editable }
   switch (panel) {
     case 'check':
       return <Check screen={screen} typed={typed} />
     case 'comments':
-      return <CommentsPanel {...shared} {...{ session, commenting }} onGo={goTo} />
+      return isVisible && <CommentsPanel {...{ session, commenting, typed, editable }} onGo={goTo} />
     case 'table':
       return isVisible && <Table screen={screen} />
     case 'history':
-      return <HistoryPanel {...shared} session={session} />
+      return <HistoryPanel {...{ session, typed, editor, editable }} />
   }
 }
 

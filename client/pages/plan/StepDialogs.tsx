@@ -27,8 +27,7 @@ export function StepDialogs({ screen, original }: { screen: PlanScreen; original
     onGo(block, thread) {
       setStep(null)
       screen.goTo(block)
-      // On a phone the card covers the text, and leads on to it.
-      if (thread !== undefined) screen.commenting.open(thread)
+      if (thread !== undefined) screen.commenting.open(thread, 'scroll')
     },
     onPanel(panel) {
       setStep(null)

@@ -39,8 +39,15 @@ const NOTICES: Record<string, (context: Context) => ReactNode> = {
   storage: ({ session, title }) => <StorageNote session={session} title={title} />,
   resync: ({ session, editor, isBlocked }) => !isBlocked && <ResyncNote session={session} editor={editor} />,
   outdated: ({ session, access }) => <OutdatedNote journal={session.journal} access={access} />,
-  merge: ({ session, editor, me, editable, goTo }) => (
-    <MergeReview session={session} editor={editor} user={me.user.id} editable={editable} onGo={goTo} />
+  merge: ({ session, editor, me, editable, commenting, goTo }) => (
+    <MergeReview
+      onOpen={commenting.open}
+      session={session}
+      editor={editor}
+      user={me.user.id}
+      editable={editable}
+      onGo={goTo}
+    />
   ),
   changes: ({ session, me, editable, editor, goTo }) => (
     <ChangesNote session={session} user={me.user.id} editor={editable ? editor : null} onGo={goTo} />

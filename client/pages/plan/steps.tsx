@@ -56,7 +56,6 @@ const submitStep = ({ isHeld }: { isHeld: boolean }): Step => ({
     // The last look reads and corrects the text, and opens a panel where one is needed.
     screen.showText()
     screen.closePanel()
-    screen.commenting.active.set(null)
   },
   dialog: ({ props, links, prefill, setStep }) => (
     <SubmitDialog {...props} {...links} {...prefill} isHeld={isHeld} onAdopted={() => setStep('download')} />
@@ -78,12 +77,7 @@ export const STEPS: Record<StepName, Step> = {
   consult: consultation,
   remind: { dialog: ({ props }) => <ProgressDialog {...props} /> },
   deadline: consultation,
-  comment: {
-    run(screen) {
-      screen.showPanel('comments')
-      beginComment(screen.commenting)
-    },
-  },
+  comment: { run: ({ commenting }) => beginComment(commenting) },
   agree: {
     run: ({ session, setError }) =>
       void session.journal.submit({ kind: 'consultation-no-comment' }).catch(setError),

@@ -1,9 +1,10 @@
 import type { Editor, Extensions } from '@tiptap/core'
-import { useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react'
+import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState } from 'react'
 import { useRoute } from 'wouter'
 import type { Finding } from '#shared/plan/check.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
+import { mayComment } from '#shared/record/permissions.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import type { StepName } from '#shared/record/standing.ts'
 import { CopyAsShown } from '../../editor/clipboard/copy.ts'
@@ -54,6 +55,9 @@ function useQuestionKey(isEnabled: boolean, goToTable: (target: TableTarget) => 
   }, [isEnabled, goToTable])
 }
 
+/** Where the margin fits beside an open panel (plan.css). */
+export const MARGIN_BESIDE_PANEL = '(min-width: 1700px)'
+
 /** The panels that open beside the table too. */
 const TABLE_PANELS: readonly Panel[] = ['comments', 'check']
 
@@ -92,7 +96,7 @@ export type PlanScreen = TextFacts &
     /** Those that this user may see. */
     panels: readonly Panel[]
     showPanel: (panel: Panel) => void
-    goTo: (block: BlockId) => void
+    goTo: (block: BlockId, isEditing?: boolean) => void
     goToTable: (target: TableTarget) => void
     dialog: PlanDialog | null
     setDialog: (dialog: PlanDialog | null) => void
@@ -174,11 +178,24 @@ export function usePlanScreen(
   )
   const closePanel = useCallback((): void => {
     if (document.activeElement?.closest('.plan-panel, .plan-outline')) focusOpener()
-    commenting.closeBlank()
+    commenting.close()
     setPanel(null)
   }, [commenting])
   const showCheck = useCallback(() => showPanel('check'), [showPanel])
-  useEffect(() => commenting.asked.subscribe(() => showPanel('comments')), [commenting, showPanel])
+  // A card opens beside its passage. The list takes it while it is open, and where the text shows no comments.
+  const showCard = useEffectEvent((): void => {
+    const isConflict = session.conflicts.get().some(({ id }) => id === commenting.active.get())
+    const isListed = commenting.reveal.get() !== 'unanswered' && (panel === 'comments' || tab === 'table')
+    if (!isConflict && (isListed || isProjected || !mayComment('chair', stage))) showPanel('comments')
+    else {
+      showText()
+      planStoreOf(editor).flush()
+      if (panel === 'comments' || !matchMedia(MARGIN_BESIDE_PANEL).matches) setPanel(null)
+    }
+    // On the table's tab, nothing would carry it out until the text is shown again.
+    if (isListed && tab === 'table') commenting.reveal.set(null)
+  })
+  useEffect(() => commenting.asked.subscribe(() => showCard()), [commenting])
   useDraftNotes(editor, session.doc, editable, showCheck)
 
   const goToTable = useCallback(
@@ -197,11 +214,11 @@ export function usePlanScreen(
   useQuestionKey(editable && dialog === null && summary === undefined, goToTable)
 
   const goTo = useCallback(
-    (block: BlockId) => {
+    (block: BlockId, isEditing?: boolean) => {
       if (isPhone()) setPanel(null)
       showText()
       // The text may be hidden until this render.
-      if (editor !== null) requestAnimationFrame(() => goToBlock(editor, block))
+      if (editor !== null) requestAnimationFrame(() => goToBlock(editor, block, isEditing))
     },
     [editor, showText],
   )

@@ -1,0 +1,78 @@
+import type { Editor } from '@tiptap/core'
+import type { Transaction } from '@tiptap/pm/state'
+import { typedBlock } from '../readings/typedPlan.ts'
+
+type Follower = {
+  /** The blocks that something stands beside. */
+  blocks: () => Iterable<Element>
+  /** Called when the text may have moved or, without `hasMoved`, when only `near` has changed. */
+  place: (hasMoved: boolean) => void
+}
+
+/**
+ * Keeps something level with blocks of the text, such as the headings' buttons or the margin's cards. Only blocks
+ * near the screen should be measured: a long text has no other layout.
+ */
+export class NearBlocks {
+  readonly near = new Set<Element>()
+  private readonly editor: Editor
+  private readonly follower: Follower
+  private readonly nearness: IntersectionObserver
+  private readonly sizes = new ResizeObserver(() => this.moved())
+  private blocks = new Set<Element>()
+  private frame = 0
+  /** The text is at its least height, so a block can move without changing that. */
+  private isShort = true
+
+  /** `layer` is as high as the sheet. */
+  constructor(editor: Editor, layer: HTMLElement, follower: Follower) {
+    this.editor = editor
+    this.follower = follower
+    this.nearness = new IntersectionObserver(
+      (entries) => {
+        for (const { target, isIntersecting } of entries) this.near[isIntersecting ? 'add' : 'delete'](target)
+        if (!editor.isDestroyed) follower.place(false)
+      },
+      { root: layer.closest('.plan-main'), rootMargin: '100% 0px' },
+    )
+    for (const element of [editor.view.dom, layer]) this.sizes.observe(element)
+    editor.on('transaction', this.onTransaction)
+    this.observe()
+  }
+
+  /** Asks the follower for its blocks again. */
+  observe(): void {
+    const before = this.blocks
+    this.blocks = new Set(this.follower.blocks())
+    for (const block of this.blocks) if (!before.delete(block)) this.nearness.observe(block)
+    for (const block of before) {
+      this.nearness.unobserve(block)
+      this.near.delete(block)
+    }
+  }
+
+  destroy(): void {
+    cancelAnimationFrame(this.frame)
+    this.editor.off('transaction', this.onTransaction)
+    this.nearness.disconnect()
+    this.sizes.disconnect()
+  }
+
+  private readonly onTransaction = ({ transaction }: { transaction: Transaction }): void => {
+    // A key that moves a block also changes the text's height, which is observed.
+    const isTyping = !transaction.docChanged || typedBlock(transaction) !== null
+    if (isTyping && !this.isShort) return
+    cancelAnimationFrame(this.frame)
+    this.frame = requestAnimationFrame(() => {
+      if (!this.editor.isDestroyed) this.observe()
+      this.moved()
+    })
+  }
+
+  private moved(): void {
+    if (this.editor.isDestroyed) return
+    const text = this.editor.view.dom
+    this.isShort = text.offsetHeight <= Math.ceil(Number.parseFloat(getComputedStyle(text).minHeight))
+    this.follower.place(true)
+  }
+}

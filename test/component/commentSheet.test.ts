@@ -1,0 +1,78 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { expectAccessible } from '../harness/axe.ts'
+import { boxOf, hasFocus, isReachable } from '../pages/controls.ts'
+import { commentOn } from './harness/commentOn.ts'
+import { mount, type MountedPlan, PHONE } from './harness/mount.ts'
+
+const QUOTES = ['第一车间', '第二车间', '第三车间']
+const PLAN = [
+  '工会2027年工作计划',
+  ...QUOTES.flatMap((quote) => ['认真听取意见并逐条记录。'.repeat(26), `走访${quote}。`]),
+].join('\n')
+
+async function mountCommented(): Promise<MountedPlan> {
+  const plan = await mount(PLAN, { ...PHONE, keyboard: 'android' })
+  for (const quote of QUOTES) await commentOn(plan.id, quote, `关于${quote}`)
+  await expect.poll(() => plan.comments.marks.count()).toBe(3)
+  return plan
+}
+
+async function expectReading({ beside, comments, editor }: MountedPlan, quote: string): Promise<void> {
+  await beside.chosen.shows(`关于${quote}`)
+  await expect.poll(() => comments.activeMarks.allInnerTexts()).toEqual([quote])
+  await expect.poll(() => isReachable(comments.activeMarks)).toBe(true)
+  expect(await hasFocus(editor.root)).toBe(false)
+}
+
+test('a tap on marked words or on a listed quote shows the thread below its passage, and starts no editing', async () => {
+  const plan = await mountCommented()
+  const { beside, comments } = plan
+  await comments.marks.first().tap()
+  await expectReading(plan, '第一车间')
+  expect((await boxOf(beside.root)).height).toBeLessThan(PHONE.height / 3)
+  await expectAccessible(plan)
+  await beside.next.tap()
+  await expectReading(plan, '第二车间')
+  for (const quote of ['第三车间', '第一车间']) {
+    await beside.button('全部').tap()
+    await comments.thread(quote).quote.tap()
+    await expectReading(plan, quote)
+  }
+})
+
+test('somebody who is typing reads a comment with one tap, and can then edit its words', async () => {
+  const plan = await mountCommented()
+  const { beside, comments, editor } = plan
+  const startTyping = () => editor.block('第一车间').tap({ position: { x: 300, y: 16 } })
+  await startTyping()
+  await comments.marks.first().tap()
+  await expectReading(plan, '第一车间')
+  await startTyping()
+  await beside.root.waitFor({ state: 'detached' })
+  await comments.marks.first().tap()
+  await plan.page.keyboard.insertText('冲压')
+  await expect.poll(() => editor.lines()).toContain('走访第一冲压车间。')
+})
+
+test.for(['shrinks the page', 'covers the page'])(
+  'the passage and the reply stay in view above a keyboard that %s',
+  async (kind) => {
+    const plan = await mountCommented()
+    const { beside, comments, page } = plan
+    const height = 460
+    await comments.marks.last().tap()
+    await beside.chosen.replyToggle.tap()
+    if (kind === 'shrinks the page') await page.setViewportSize({ width: PHONE.width, height })
+    else {
+      await page.evaluate((value) => {
+        Object.defineProperty(visualViewport, 'height', { value, configurable: true })
+        visualViewport?.dispatchEvent(new Event('resize'))
+      }, height)
+      onTestFinished(() => page.evaluate(() => void Reflect.deleteProperty(visualViewport ?? {}, 'height')))
+    }
+    for (const part of [beside.button('发表回复'), beside.chosen.replyBox, comments.activeMarks])
+      await expect
+        .poll(async () => (await boxOf(part)).bottom <= height && (await isReachable(part)))
+        .toBe(true)
+  },
+)
