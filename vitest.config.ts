@@ -101,7 +101,9 @@ export default defineConfig({
           sequence: { groupOrder: 2 },
         },
       },
-      { test: { ...PAGES, name: 'webkit', include: ['test/webkit/offline.test.ts'], setupFiles: [] } },
+      {
+        test: { ...PAGES, name: 'webkit', include: ['test/webkit/{offline,review}.test.ts'], setupFiles: [] },
+      },
       // Only `npm run soak` runs these three.
       {
         test: {

@@ -22,8 +22,6 @@ export async function keystrokeTimes(page: Page): Promise<number[]> {
   const before = await countTyped()
   // At its first words: a click on a chip would open the correction of its reading.
   await line.click({ position: { x: 60, y: 14 } })
-  // A click on a comment moves the focus to its card.
-  await page.locator('.tiptap').focus()
   await page.evaluate(() => {
     const times: number[] = []
     Object.assign(window, { gongniTimes: times })

@@ -5,6 +5,7 @@ import { expectAccessible } from '../harness/axe.ts'
 import { boxOf, hasFocus, isReachable } from '../pages/controls.ts'
 import { commentOn } from './harness/commentOn.ts'
 import { backend, mount, type MountedPlan } from './harness/mount.ts'
+import { storedText } from './harness/setup.ts'
 
 const LAPTOP = { width: 1366, height: 768 }
 const FILLER = '认真听取意见并逐条记录。'.repeat(14)
@@ -105,6 +106,7 @@ test('a reply stays still while a colleague types above it, replies, and deletes
   await plan.beside.card('改到九月').click()
   await chosen.replyToggle.click()
   await plan.type('我')
+  await expect.poll(() => isReachable(chosen.button('发表回复'))).toBe(true)
   const { y } = await boxOf(chosen.replyBox)
   const typeOn = async (words: string): Promise<void> => {
     await expect.poll(async () => Math.abs((await boxOf(chosen.replyBox)).y - y)).toBeLessThan(2)
@@ -153,9 +155,7 @@ test('after a merge, a conflict is decided beside its passage, and comments are 
   await plan.replace('组织', '20', '25')
   await colleague.replace('组织', '20', '30')
   await colleague.append('现将全年', FILLER)
-  await expect
-    .poll(async () => (await plan.backend.connect(plan.id)).doc.getXmlFragment('default').toJSON())
-    .toContain(`如下。${FILLER}`)
+  await expect.poll(() => storedText(plan.id)).toContain(`如下。${FILLER}`)
   await plan.tab.setOffline(false)
   await beside.expectLevel('同时修改', editor.block('工会组织'))
   await beside.expectLevel('带上慰问品', mark(plan, '第一车间'))
@@ -186,7 +186,8 @@ test('a long plan draws the cards near the screen, and Next reaches the others',
   for (const line of [2, 200, 390]) await commentOn(plan.id, `走访${line}号`, `关于${line}号`)
   await beside.stepper.shows('3 条待处理')
   await expect.poll(() => beside.cards.count()).toBe(1)
-  await plan.editor.block('走访390号').scrollIntoViewIfNeeded()
+  await plan.editor.clickEnd('走访1号')
+  await plan.press('ControlOrMeta+End')
   await beside.expectLevel('关于390号', mark(plan, '390'))
   await beside.next.click()
   await beside.next.click()

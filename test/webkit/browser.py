@@ -12,7 +12,7 @@ import gi
 gi.require_versions({'Gdk': '3.0', 'Gtk': '3.0', 'WebKit2': '4.1'})
 from gi.repository import Gdk, GLib, Gtk, WebKit2
 
-KEYS = {'\n': Gdk.KEY_Return, '\b': Gdk.KEY_BackSpace}
+KEYS = {'\n': Gdk.KEY_Return, '\b': Gdk.KEY_BackSpace, '\t': Gdk.KEY_Tab}
 
 folder = sys.argv[1]
 answers = os.fdopen(3, 'w', buffering=1)
@@ -90,6 +90,11 @@ def click(answer, point):
     answer()
 
 
+def resize(answer, width):
+    window.resize(width, window.get_size().height)
+    answer()
+
+
 def clear_databases(answer, _argument):
     storage.clear(WebKit2.WebsiteDataTypes.INDEXEDDB_DATABASES, 0, None, lambda *_: answer())
 
@@ -100,6 +105,7 @@ COMMANDS = {
     'addInitScript': add_init_script,
     'type': type_keys,
     'click': click,
+    'resize': resize,
     'clearDatabases': clear_databases,
 }
 

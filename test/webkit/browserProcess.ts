@@ -20,7 +20,7 @@ const NO_DESKTOP = {
 const NOISE = /Blocked script execution|contains an invalid source|Connection refused|access control checks/u
 const LINES_SHOWN = 30
 
-type Command = 'goto' | 'evaluate' | 'addInitScript' | 'type' | 'click' | 'clearDatabases'
+type Command = 'goto' | 'evaluate' | 'addInitScript' | 'type' | 'click' | 'resize' | 'clearDatabases'
 type Answer = { id: number; value?: unknown; error?: string }
 
 /** A file's content, or '' if it went away after it was listed. */

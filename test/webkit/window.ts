@@ -81,6 +81,11 @@ export class WebKitWindow {
     return this.browser.send('evaluate', callOf(work, arg))
   }
 
+  async resize(width: number): Promise<void> {
+    await this.browser.send('resize', width)
+    await expect.poll(() => this.evaluate(() => innerWidth)).toBe(width)
+  }
+
   /** Runs a function before the scripts of each later page. */
   addInitScript<Arg>(work: (arg: Arg) => void, arg: Arg): Promise<void> {
     return this.browser.send('addInitScript', callOf(work, arg))
@@ -122,7 +127,7 @@ export class WebKitWindow {
     return expect.poll(() => this.evaluate(isFocused, selector), { message: selector }).toBe(true)
   }
 
-  /** Presses a key for each character, wherever the focus is: Enter for `\n`, and Backspace for `\b`. */
+  /** Presses a key for each character, wherever the focus is: Enter for `\n`, Tab for `\t`, and Backspace for `\b`. */
   async type(text: string): Promise<void> {
     // WebKit queues keys, so a later click would overtake them.
     await Promise.all([this.evaluate(keysReleased, text.length), this.browser.send('type', text)])

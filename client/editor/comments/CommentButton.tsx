@@ -19,7 +19,11 @@ export function CommentButton({ editor, commenting }: CommentButtonProps) {
       className="comment-button"
       // The selection must still be there when the click arrives.
       onMouseDown={(event) => event.preventDefault()}
-      onClick={() => beginOnSelection(editor.state, commenting) || beginComment(commenting)}
+      onClick={() => {
+        if (!beginOnSelection(editor.state, commenting)) beginComment(commenting)
+        // The form marks the words from now on, and the toolbar would cover the line above.
+        editor.commands.setTextSelection(editor.state.selection.to)
+      }}
     >
       <MessageSquarePlus size={18} aria-hidden /> {words.comment}
     </button>

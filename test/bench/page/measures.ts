@@ -144,8 +144,6 @@ export async function openForTyping(context: BrowserContext, url: string, rhythm
     .nth(2)
     .click({ position: { x: 60, y: 10 } })
   await pause(SETTLE_MS)
-  // A click on a comment moves the focus to its card.
-  await page.locator(EDITABLE).focus()
   await type(page, {
     ...rhythm,
     strokes: WARM_UP_STROKES,
@@ -157,6 +155,22 @@ export async function openForTyping(context: BrowserContext, url: string, rhythm
 export async function type(page: Page, { strokes, intervalMs, strike }: Rhythm): Promise<void> {
   for (let stroke = 0; stroke < strokes; stroke++) await Promise.all([strike(page), sleep(intervalMs)])
   await pause(PAUSE_MS)
+}
+
+/** A mouse wheel that is turned steadily, through most of 200 blocks. */
+const WHEEL = { notches: sized(60, 2), pixels: 100, intervalMs: 80 }
+
+/** The CPU time per notch of the wheel, with the pointer over the text. */
+export async function measureScrolling(page: Page): Promise<number> {
+  const cdp = await page.context().newCDPSession(page)
+  const cpuMs = await cpuMsOf(cdp, async () => {
+    for (let notch = 0; notch < WHEEL.notches; notch++)
+      await Promise.all([page.mouse.wheel(0, WHEEL.pixels), sleep(WHEEL.intervalMs)])
+    await pause(PAUSE_MS)
+  })
+  await page.waitForFunction(() => document.querySelector('main')?.scrollTop)
+  await cdp.detach()
+  return cpuMs / WHEEL.notches
 }
 
 export type Typing = { cpuMsPerStroke: number; heapMB: number }

@@ -20,6 +20,7 @@ import {
   SLOW_WORDS,
   WORD_BY_WORD,
   type Rhythm,
+  measureScrolling,
   measureTyping,
   measureVisit,
   openForTyping,
@@ -34,8 +35,8 @@ const SIZES = z
   .parse(process.env['BLOCKS']?.split(',') ?? sized(undefined, ['20']))
 const Part = z.enum(['visits', 'keys', 'words', 'slow-words', 'comments'])
 const PARTS = z.array(Part).default(Part.options).parse(process.env['PARTS']?.split(','))
-/** The benchmark fails above these multiples of the bare editor. */
-const MAX_RATIO = { firstVisit: 2.3, reopening: 3, word: 2.3 }
+/** The benchmark fails above these multiples of the bare editor or, for the last two, of a plan without comments. */
+const MAX_RATIO = { firstVisit: 2.3, reopening: 3, word: 2.3, commentedKey: 1.2, commentedScroll: 1.5 }
 const FIRST_HEADING = '指导思想'
 /** Few enough comments each to stay under the rate limit. */
 const COMMENTERS = sized(40, 2)
@@ -121,19 +122,31 @@ export async function commentedPlan(chair: Person, blocks: number): Promise<Plan
   return plan
 }
 
-async function typingWithComments(setup: Setup): Promise<void> {
+async function withComments(setup: Setup): Promise<void> {
   const { chair } = setup
   const [commented, plain] = [
     await commentedPlan(chair, COMMENTED_BLOCKS),
     await chair.createPlan(textOf(COMMENTED_BLOCKS)),
   ]
-  const pair = await compare(setup, [urlOf(setup, commented), urlOf(setup, plain)], typing(KEY_BY_KEY))
+  const pair = await compare(setup, [urlOf(setup, commented), urlOf(setup, plain)], async (context, url) => {
+    const tab = await openForTyping(context, url, KEY_BY_KEY)
+    if (url.endsWith(commented)) await tab.locator('.comment-margin .thread').first().waitFor()
+    return { ...(await measureTyping(tab, KEY_BY_KEY)), cpuMsPerNotch: await measureScrolling(tab) }
+  })
   printHeading('', 'with', 'without')
   report(
     `CPU per key, ${COMMENTED_BLOCKS} blocks, ${COMMENTS} comments`,
     pair,
     ({ cpuMsPerStroke }) => cpuMsPerStroke,
     ' ms',
+    MAX_RATIO.commentedKey,
+  )
+  report(
+    'CPU per notch of the mouse wheel',
+    pair,
+    ({ cpuMsPerNotch }) => cpuMsPerNotch,
+    ' ms',
+    MAX_RATIO.commentedScroll,
   )
 }
 
@@ -148,5 +161,5 @@ export const page = (): Promise<void> =>
       for (const blocks of SIZES ?? [100, 1_000]) await words(setup, blocks, WORD_BY_WORD, MAX_RATIO.word)
     if (PARTS.includes('slow-words'))
       for (const blocks of SIZES ?? [100]) await words(setup, blocks, SLOW_WORDS)
-    if (PARTS.includes('comments')) await typingWithComments(setup)
+    if (PARTS.includes('comments')) await withComments(setup)
   })

@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { type KeyboardEvent, type ReactNode, useState } from 'react'
+import { type FocusEvent, type KeyboardEvent, type ReactNode, useState } from 'react'
 import { createPortal } from 'react-dom'
 import type { EventId } from '#shared/plan/ids.ts'
 import { mayComment } from '#shared/record/permissions.ts'
@@ -38,12 +38,12 @@ export default function CommentsBeside({ editor, view, onList, ...props }: Props
   const { user } = useMe()
   const { title } = useMessages(conflictWords)
   const { rights, propsOf, warnings } = useThreadCards(props)
-  const { unsent, onFocus } = useWriting(commenting.journal)
+  const writing = useWriting(commenting.journal)
   const marks = useObservable(commenting.readMarks)
   const isSheetOpen = useObservable(commenting.isSheetOpen)
   const [toEdit, setToEdit] = useState<readonly EventId[]>([])
   const showsThreads = mayComment('chair', rights.stage)
-  const { cards, chosen } = useCards(commenting, { showsThreads, unsent, toEdit })
+  const { cards, chosen } = useCards(commenting, { showsThreads, unsent: writing.unsent, toEdit })
   const steps = { commenting, cards, chosen }
   useStepKeys(editor, steps)
   useReveal(editor, commenting, view !== 'covered')
@@ -98,6 +98,10 @@ export default function CommentsBeside({ editor, view, onList, ...props }: Props
       {card === chosen && warnings}
     </>
   )
+  const onFocus = (event: FocusEvent): void => {
+    writing.onFocus(event)
+    if (event.target.matches('textarea')) event.target.scrollIntoView({ block: 'nearest' })
+  }
   const onKeyDown = ({ key, target, nativeEvent, defaultPrevented }: KeyboardEvent): void => {
     // The keys of a dialog or a select's list arrive through a portal.
     const isInside = target instanceof Element && target.closest('.comments-beside') !== null
