@@ -241,7 +241,8 @@ test('[T6] an edited comment mentions a colleague by pinyin, and is unread for t
 
   const { comments } = colleague
   await colleague.shell.rail.button('未读').click()
-  for (const text of ['太少@李老师', '已编辑', '提到我', '未读']) await comments.thread().shows(text)
+  for (const text of ['太少@李老师', '已编辑', '提到我']) await comments.thread().shows(text)
+  await comments.thread().field('未读').waitFor()
   await colleague.shell.rail.button('未读').waitFor({ state: 'detached' })
   await colleague.remount()
   await comments.open()

@@ -49,6 +49,8 @@ test('cards are short until chosen, make room for the chosen one, and mark their
   await mark(plan, '工会组织').click()
   await beside.chosen.shows('偏高')
   expect(await hasFocus(editor.root)).toBe(true)
+  await plan.type('A 1')
+  await expect.poll(() => storedText(plan.id)).toContain('新建工会A 1组织')
   await editor.clickEnd('现将全年')
   await beside.chosen.root.waitFor({ state: 'detached' })
 })

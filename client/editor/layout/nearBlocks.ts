@@ -2,6 +2,11 @@ import type { Editor } from '@tiptap/core'
 import type { Transaction } from '@tiptap/pm/state'
 import { typedBlock } from '../readings/typedPlan.ts'
 
+/** A block is near within one screen. That is checked again after scrolling this share of a screen. */
+const SURVEY_SHARE = 0.7
+/** And this long after the text has moved. */
+const SURVEY_MS = 200
+
 type Follower = {
   /** The blocks that something stands beside. */
   blocks: () => Iterable<Element>
@@ -17,10 +22,14 @@ export class NearBlocks {
   readonly near = new Set<Element>()
   private readonly editor: Editor
   private readonly follower: Follower
+  private readonly scroller: Element
   private readonly nearness: IntersectionObserver
   private readonly sizes = new ResizeObserver(() => this.moved())
   private blocks = new Set<Element>()
   private frame = 0
+  private timer: ReturnType<typeof setTimeout> | undefined
+  /** The scroll position at the last survey. */
+  private surveyedAt = 0
   /** The text is at its least height, so a block can move without changing that. */
   private isShort = true
 
@@ -28,14 +37,18 @@ export class NearBlocks {
   constructor(editor: Editor, layer: HTMLElement, follower: Follower) {
     this.editor = editor
     this.follower = follower
+    this.scroller = layer.closest('.plan-main') ?? layer
     this.nearness = new IntersectionObserver(
       (entries) => {
         for (const { target, isIntersecting } of entries) this.near[isIntersecting ? 'add' : 'delete'](target)
+        // Each observed block would cost time in every frame, and so on every key.
+        for (const { target } of entries) this.nearness.unobserve(target)
         if (!editor.isDestroyed) follower.place(false)
       },
-      { root: layer.closest('.plan-main'), rootMargin: '100% 0px' },
+      { root: this.scroller, rootMargin: '100% 0px' },
     )
-    for (const element of [editor.view.dom, layer]) this.sizes.observe(element)
+    for (const element of [editor.view.dom, layer, this.scroller]) this.sizes.observe(element)
+    this.scroller.addEventListener('scroll', this.onScroll, { passive: true })
     editor.on('transaction', this.onTransaction)
     this.observe()
   }
@@ -53,9 +66,23 @@ export class NearBlocks {
 
   destroy(): void {
     cancelAnimationFrame(this.frame)
+    clearTimeout(this.timer)
+    this.scroller.removeEventListener('scroll', this.onScroll)
     this.editor.off('transaction', this.onTransaction)
     this.nearness.disconnect()
     this.sizes.disconnect()
+  }
+
+  private survey(): void {
+    clearTimeout(this.timer)
+    this.timer = undefined
+    this.surveyedAt = this.scroller.scrollTop
+    for (const block of this.blocks) this.nearness.observe(block)
+  }
+
+  private readonly onScroll = (): void => {
+    const { scrollTop, clientHeight } = this.scroller
+    if (Math.abs(scrollTop - this.surveyedAt) > clientHeight * SURVEY_SHARE) this.survey()
   }
 
   private readonly onTransaction = ({ transaction }: { transaction: Transaction }): void => {
@@ -73,6 +100,7 @@ export class NearBlocks {
     if (this.editor.isDestroyed) return
     const text = this.editor.view.dom
     this.isShort = text.offsetHeight <= Math.ceil(Number.parseFloat(getComputedStyle(text).minHeight))
+    this.timer ??= setTimeout(() => this.survey(), SURVEY_MS)
     this.follower.place(true)
   }
 }

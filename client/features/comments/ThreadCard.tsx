@@ -236,9 +236,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
       )}
       <div className="row gap-1">
         {isUnread && (
-          <span className="thread-unread" title={words.unread}>
-            <span className="sr-only">{words.unread}</span>
-          </span>
+          <span className="thread-unread" role="img" aria-label={words.unread} title={words.unread} />
         )}
         {thread.internal && <InternalMark />}
         {mentionsMe && <span className="panel-chip">{words.mentionsMe}</span>}

@@ -26,9 +26,13 @@ export class MarginLayout {
   private readonly scroller: Element
   private readonly onDrawn: (drawn: Drawn) => void
   private readonly blocks: NearBlocks
-  private readonly sizes = new ResizeObserver(() => this.place())
+  private readonly sizes = new ResizeObserver(() => this.placeIfResized())
   private readonly shortHeights = new Map<string, number>()
   private cards: readonly Card[] = []
+  /** Those that are laid out. */
+  private nearCards: readonly Card[] = []
+  /** The height of each drawn card when it was placed. */
+  private readonly heights = new WeakMap<Element, number>()
   private chosen: string | null = null
   private elements = new Map<string, HTMLElement>()
   /** By block id. */
@@ -49,7 +53,10 @@ export class MarginLayout {
     this.onDrawn = onDrawn
     this.blocks = new NearBlocks(editor, layer, {
       blocks: () => this.findPassages(),
-      place: (hasMoved) => this.place(hasMoved),
+      place: (hasMoved) => {
+        this.findNearCards()
+        this.place(hasMoved)
+      },
     })
     this.scroller.addEventListener('scroll', this.onWriting, { passive: true })
     layer.addEventListener('focusin', this.onWriting)
@@ -60,16 +67,19 @@ export class MarginLayout {
     if (this.editor.isDestroyed) return
     if (chosen !== this.chosen) this.offset = 0
     this.chosen = chosen
-    if (cards !== this.cards) {
+    const isNew = cards !== this.cards
+    if (isNew) {
       this.cards = cards
       this.blocks.observe()
+      this.findNearCards()
     }
     const before = new Set(this.elements.values())
     const elements = [...this.layer.querySelectorAll<HTMLElement>('[data-card]')]
     this.elements = new Map(elements.map((element) => [element.dataset['card'] ?? '', element]))
     for (const element of elements) if (!before.delete(element)) this.sizes.observe(element)
     for (const element of before) this.sizes.unobserve(element)
-    this.place()
+    if (isNew) this.place()
+    else this.placeIfResized()
   }
 
   destroy(): void {
@@ -100,9 +110,16 @@ export class MarginLayout {
     return [...this.passages.values()].filter((element) => element !== null)
   }
 
-  private isNear({ place }: Card): boolean {
-    const passage = place && this.passages.get(place.block)
-    return passage ? this.blocks.near.has(passage) : false
+  private findNearCards(): void {
+    const isNear = ({ place, isOpen }: Card): boolean => {
+      const passage = place && this.passages.get(place.block)
+      return isOpen || (passage ? this.blocks.near.has(passage) : false)
+    }
+    this.nearCards = this.drawsAll() ? this.cards : this.cards.filter(isNear)
+  }
+
+  private placeIfResized(): void {
+    if ([...this.elements.values()].some((one) => one.offsetHeight !== this.heights.get(one))) this.place()
   }
 
   private levelOf({ id, place, isOpen }: Card, origin: number): number | undefined {
@@ -139,11 +156,11 @@ export class MarginLayout {
     if (this.editor.isDestroyed || this.layer.offsetParent === null) return
     // All reads come before the writes, for a single layout.
     const origin = this.layer.getBoundingClientRect().top
-    const drawsAll = this.drawsAll()
+    for (const element of this.elements.values()) this.heights.set(element, element.offsetHeight)
     const sizes: CardSize[] = []
-    for (const card of this.cards) {
+    for (const card of this.nearCards) {
       const { id, isOpen } = card
-      const level = drawsAll || isOpen || this.isNear(card) ? this.levelOf(card, origin) : undefined
+      const level = this.levelOf(card, origin)
       if (level === undefined) continue
       const height = this.elements.get(id)?.offsetHeight
       if (height !== undefined && !isOpen) this.shortHeights.set(id, height)
