@@ -2,7 +2,6 @@ import { DownloadRequest } from '#shared/documents/export/formats.ts'
 import { LOSS_MESSAGES } from '#shared/documents/export/losses.ts'
 import { MAX_EXPORT_ROWS } from '#shared/plan/limits.ts'
 import { firstFault } from '#shared/wire/firstFault.ts'
-import { runExportJob } from '../features/export/exportJob.ts'
 import { GongniError } from './error.ts'
 import type { PlanDocument } from './planDocument.ts'
 import { stateOf } from './state.ts'
@@ -59,8 +58,9 @@ export async function exportPlan(
   format: Format,
   options: ExportOptions = {},
 ): Promise<ExportedFile> {
-  const plan = stateOf(document)
-  const file = await runExportJob({ plan, request: requestOf(format, options), now: Date.now() })
+  const job = { plan: stateOf(document).stored, request: requestOf(format, options), now: Date.now() }
+  const { runExportJob } = await import('../features/export/exportJob.ts')
+  const file = await runExportJob(job)
   if (file === 'year-required')
     throw new GongniError(file, 'The plan’s period is not clear. Give the `year` in which it starts.')
   if (file === 'too-many-rows')

@@ -1,7 +1,11 @@
 /** What `import … from 'gongni'` gives. Every name here is a promise to other programs (docs/develop/library.md). */
+import { checkNode } from './checkNode.ts'
+
 export { Plan } from '#shared/plan/plan.ts'
 export { applyOperations, type Operation } from './applyOperations.ts'
 export { GongniError } from './error.ts'
 export { exportPlan } from './exportPlan.ts'
 export type { PlanDocument } from './planDocument.ts'
 export { readDocument, readPlan } from './readDocument.ts'
+
+checkNode(process.versions.node)

@@ -6,6 +6,7 @@ import { promisify } from 'node:util'
 import mammoth from 'mammoth'
 import { expect, expectTypeOf, test } from 'vitest'
 import { read } from '../../../server/cli/read.ts'
+import manifest from '../../../package.json' with { type: 'json' }
 import * as library from '../../../server/library/index.ts'
 import type { Operation, PlanDocument } from '../../../server/library/index.ts'
 import { ExportFormat } from '#shared/documents/export/formats.ts'
@@ -135,6 +136,30 @@ test.each<[string, (document: PlanDocument) => unknown, string, string]>([
   const failure = (async () => call(document))()
   await expect(failure).rejects.toBeInstanceOf(GongniError)
   await expect(failure).rejects.toMatchObject({ code, message: expect.stringContaining(words) })
+})
+
+/** Imports the library in a new process, after running `before` there. */
+const importAfter = (before: string) =>
+  promisify(execFile)(process.execPath, [
+    '--input-type=module',
+    '--eval',
+    `${before}; await import('${pathToFileURL(source('server/library/index.ts')).href}')`,
+  ])
+
+test('an import loads no reader or writer, and no package but zod', async () => {
+  const { stdout } = await importAfter(`import { registerHooks } from 'node:module'
+    registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) })`)
+  expect(new Set(stdout.match(/(?<=node_modules\/)[^/]+/gu))).toEqual(new Set(['zod']))
+  expect(stdout).not.toMatch(/shared\/(?:reading|writing)\//u)
+})
+
+test('an import on an older Node names the version that it needs', async () => {
+  const on = (version: string) =>
+    importAfter(`Object.defineProperty(process.versions, 'node', { value: '${version}' })`)
+  const needed = manifest.engines.node.replace('>=', '')
+  await expect(on('20.19.0')).rejects.toThrow(`needs Node ${needed} or newer, and this is Node 20.19.0`)
+  expect((await on('22.12.0')).stderr).toContain(`needs Node ${needed}`)
+  expect((await on(`${needed}.0`)).stderr).not.toContain('needs Node')
 })
 
 test('starts no server, worker or process, opens no database and writes no file', async () => {
