@@ -112,7 +112,8 @@ export function makeApp(deps: Deps<ServerPlugin>, dist: string | null): Hono<Env
     }),
   )
   app.use(...logged(deps.ops, deps.now))
-  app.use(requireOwnOrigin(deps))
+  const tokenPaths = deps.plugins.flatMap((plugin) => plugin.tokenPaths ?? [])
+  app.use(requireOwnOrigin(deps, tokenPaths))
   app.route('/', operatorRoutes(deps.ops))
   app.use('/api/*', async (c, next) => {
     await next()
@@ -136,6 +137,8 @@ export function makeApp(deps: Deps<ServerPlugin>, dist: string | null): Hono<Env
     return c.body(null)
   })
   app.all('/sync/*', (c) => errorResponse(c, 'not-found'))
+  // After a 401, MCP clients look here for OAuth and OpenID settings, and would try to parse the page.
+  app.get('/.well-known/*', (c) => errorResponse(c, 'not-found'))
 
   if (dist === null) app.get('*', (c) => c.text('The client is not built: run `npm run build`.', 404))
   else app.route('/', clientRoutes(dist))

@@ -21,6 +21,8 @@ export type ServerPlugin = EventPlugin & {
   routes?: readonly Routes[]
   /** Mounted at the root, for another protocol. They are not in the route table. */
   rootRoutes?: readonly Routes[]
+  /** The paths that take only a token. A program that sends none is asked for it, and not for an Origin. */
+  tokenPaths?: readonly string[]
   /** Of `gongni`, by name. It is given the whole list, which a plugin cannot import. */
   commands?: (plugins: readonly ServerPlugin[]) => Record<string, Command>
   /** Started once the server listens, and closed when it stops. */

@@ -9,6 +9,7 @@ import { passagesOfDoc } from '#shared/text/passages.ts'
 import { withDigest } from '#shared/text/sectionText.ts'
 import type { QuotedComment } from '#shared/wire/routes/operations.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
+import { withoutEdgeSpaces } from './edgeSpaces.ts'
 
 type Input = { text: EncodedText; body: QuotedComment['body'] }
 
@@ -16,8 +17,11 @@ const wrong = (field: string, reason: string): { fault: Fault } => ({
   fault: { field: `body.anchor.${field}`, reason },
 })
 
-/** The anchor, and a wording's base, that a screen would store for this comment. */
-export function place({ text, body }: Input): { anchor: Anchor } | Based | { fault: Fault } {
+/** The anchor, and a wording with its base, that a screen would store for this comment. */
+export function place({
+  text,
+  body,
+}: Input): { anchor: Anchor } | (Based & { suggestion: string }) | { fault: Fault } {
   const { block, quote, before = '', after = '' } = body.anchor
   const doc = decode(text)
   const current = new CurrentText(doc)
@@ -40,9 +44,15 @@ export function place({ text, body }: Input): { anchor: Anchor } | Based | { fau
       'The block does not have these words on one line. Its number is not among its words',
     )
   if (other !== undefined) return wrong('quote', 'The block has these words twice: quote more of it')
-  const anchor = current.anchorAt(hit.passage, hit.from, hit.from + quote.length)
-  if (anchor?.quote !== quote) return wrong('quote', 'Must not start or end with a space')
-  return isWording ? withBase(anchor, hit.leaf, hit.from) : { anchor }
+  const { from, to, wording } = withoutEdgeSpaces(hit.leaf.text, {
+    from: hit.from,
+    to: hit.from + quote.length,
+    wording: body.suggestion ?? quote,
+  })
+  const anchor = current.anchorAt(hit.passage, from, to)
+  if (!anchor) return wrong('quote', 'Needs the words that are meant')
+  if (anchor.quote !== hit.leaf.text.slice(from, to)) return wrong('quote', 'Is too long: quote fewer words')
+  return isWording ? { ...withBase(anchor, hit.leaf, from), suggestion: wording } : { anchor }
 }
 
 /** Whether an anchor can be placed by its block or its quote alone. */

@@ -149,7 +149,7 @@ export async function setSessionCookies(
  * A valid API token needs no Origin, because browsers never attach one automatically (RULES H8).
  */
 export const requireOwnOrigin =
-  (deps: Deps): MiddlewareHandler =>
+  (deps: Deps, tokenPaths: readonly string[]): MiddlewareHandler =>
   async (c, next) => {
     const changes = c.req.method !== 'GET' && c.req.method !== 'HEAD'
     const upgrades = c.req.header('upgrade')?.toLowerCase() === 'websocket'
@@ -157,6 +157,7 @@ export const requireOwnOrigin =
     const hasToken = (await tokenOf(deps, c)) !== null
     const isDowngraded = origin.startsWith('http:') && isOnLanHttps(deps, c)
     const isOurs = origin === '' ? hasToken : deps.origins().includes(origin) && !isDowngraded
+    if (origin === '' && !hasToken && tokenPaths.includes(c.req.path)) return errorResponse(c, 'signed-out')
     if ((changes || upgrades) && !isOurs) return errorResponse(c, 'foreign-origin')
     return next()
   }

@@ -54,6 +54,7 @@ const DEFAULT_RETRY_MS = 60_000
 export function errorResponse(c: Context, code: RefusalCode, details: ErrorDetails = {}): Response {
   const { reason, limit, invalid, fields, serverTime, retryAfterMs = DEFAULT_RETRY_MS } = details
   if (code === 'too-many') c.header('retry-after', String(Math.ceil(retryAfterMs / 1000)))
+  if (code === 'signed-out') c.header('www-authenticate', 'Bearer realm="gongni"')
   c.set('refusal', code)
   const serverDate = serverTime === undefined ? undefined : localDate(new Date(serverTime))
   return c.json({ refusal: code, reason, serverDate, limit, invalid, ...fields }, STATUS[code])

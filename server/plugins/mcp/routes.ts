@@ -5,6 +5,7 @@ import type { Deps } from '../../features/deps.ts'
 import { visiblePlans } from '../../features/plans/access.ts'
 import { tokenOf } from '../../http/routes/auth.ts'
 import { readJson } from '../../http/routes/body.ts'
+import { errorResponse } from '../../http/routes/errors.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
@@ -13,7 +14,9 @@ import type { ServerPlugin } from '../types.ts'
 /** Streamable HTTP without sessions: each request is checked against its token, so revoking holds at once. */
 export function mcpRoutes(deps: Deps<ServerPlugin>): Hono {
   const rate = new RateLimiter(MAX_EXCHANGES_PER_MINUTE, deps.now)
-  return new Hono().all('/mcp', async (c: Context) => {
+  // The last place where a client looks for OpenID settings is below the endpoint.
+  const routes = new Hono().get('/mcp/.well-known/*', (c) => errorResponse(c, 'not-found'))
+  return routes.all('/mcp', async (c: Context) => {
     c.header('cache-control', 'no-store')
     const by = await tokenOf(deps, c)
     if (by === null) throw new ApiError('signed-out')

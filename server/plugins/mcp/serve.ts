@@ -3,6 +3,7 @@ import { type CallToolResult, createMcpHandler, McpServer } from '@modelcontextp
 import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { actOnPlan } from '../../features/plans/access.ts'
 import { ApiError } from '../../lib/apiError.ts'
+import { withFlatSchema } from './flatSchema.ts'
 import { type Caller, INSTRUCTIONS, type Tool, TOOLS } from './tools.ts'
 
 export type Asker = Omit<Caller, 'plan'> & { plan: Caller['plan']['id'] }
@@ -20,6 +21,13 @@ const ADVICE: Partial<Record<RefusalCode, string>> = {
   'too-large': 'Send less at a time.',
 }
 
+/** The tools' names for the fields of a comment's event. */
+const ARGUMENTS: Record<string, string> = {
+  'body.anchor.block': 'block',
+  'body.anchor.quote': 'quote',
+  'body.suggestion': 'wording',
+}
+
 const json = (value: object): CallToolResult => ({ content: [{ type: 'text', text: JSON.stringify(value) }] })
 
 async function call({ deps, by, plan: id }: Asker, tool: Tool, input: unknown): Promise<CallToolResult> {
@@ -31,8 +39,9 @@ async function call({ deps, by, plan: id }: Asker, tool: Tool, input: unknown): 
     if (!(cause instanceof ApiError)) deps.ops.fault(cause)
     const { code, details } = cause instanceof ApiError ? cause : new ApiError('server-fault')
     const { invalid, fields } = details
+    const field = invalid && (ARGUMENTS[invalid.field] ?? invalid.field)
     return {
-      ...json({ refusal: code, ...(fields ?? { reason: invalid?.reason }), advice: ADVICE[code] }),
+      ...json({ refusal: code, ...(fields ?? { field, reason: invalid?.reason }), advice: ADVICE[code] }),
       isError: true,
     }
   }
@@ -50,7 +59,7 @@ function serverFor(asker: Asker): McpServer {
     }
     server.registerTool(
       name,
-      { description: tool.description, inputSchema: tool.input, annotations },
+      { description: tool.description, inputSchema: withFlatSchema(tool.input), annotations },
       (input) => call(asker, tool, input),
     )
   }

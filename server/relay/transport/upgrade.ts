@@ -38,9 +38,11 @@ export const makeSocketServer = (): WebSocketServer =>
     handleProtocols: (protocols) => [...protocols].find((one) => offeredSchema([one]) !== null) ?? false,
   })
 
-const refuse = (stream: Duplex, status: number): Duplex =>
+const refuse = (stream: Duplex, status: number, challenge: string | null = null): Duplex =>
   stream.end(
-    `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ''}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`,
+    `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ''}\r\n` +
+      (challenge === null ? '' : `WWW-Authenticate: ${challenge}\r\n`) +
+      'Connection: close\r\nContent-Length: 0\r\n\r\n',
     // Node's HTTP timeouts no longer apply, so the peer could keep the socket open forever.
     () => stream.destroy(),
   )
@@ -65,10 +67,10 @@ export function handleUpgrades({ server, sockets, fetch, onSocket, onFault }: Up
         admitted = { ...as, userAgent: request.headers['user-agent'] }
       },
     }
-    const { status } = await fetch(asRequest(request), upgrading)
+    const { status, headers } = await fetch(asRequest(request), upgrading)
     const as: Admitted | null = admitted
     if (stream.destroyed) return
-    if (as === null) refuse(stream, status)
+    if (as === null) refuse(stream, status, headers.get('www-authenticate'))
     else sockets.handleUpgrade(request, stream, head, (socket) => onSocket(socket, stream, as))
   }
   server.on('upgrade', (request, stream, head) => {

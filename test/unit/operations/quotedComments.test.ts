@@ -56,7 +56,6 @@ test('a wording without a place is refused with the reason', async () => {
     [{ block: 'nowhere', quote: 'the roof', ...JUNK }, /no Yjs positions/u],
     [{ block, quote: 'the roof' }, /does not have these words/u],
     [{ block, quote: 'the hall' }, /twice/u],
-    [{ block, quote: ' and' }, /space/u],
     [{ block }, /Needs the words/u],
     [{ block: 'nowhere', quote: 'Paint' }, /no block/u],
     [{ block, quote: 'Paint' }, /Must change words/u],

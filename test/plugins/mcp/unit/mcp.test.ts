@@ -114,7 +114,7 @@ test('a refusal says why, and an adopted plan’s table can still be read', asyn
   const comment = { block: entry.block, text: 'Where to?' }
   await expect(reader.call('comment', comment)).rejects.toThrow(/may only read/u)
   await expect(member.call('comment', { ...comment, quote: 'Autumn' })).rejects.toThrow(
-    /does not have these words/u,
+    /"field":"quote".*does not have these words/u,
   )
   const operations = [{ type: 'set', entry, changes: { target: '3' } }]
   await expect(member.call('suggest_fields', { seq: 1, operations })).rejects.toThrow(
@@ -134,6 +134,72 @@ test('a browser’s session is no way in, and nothing can be subscribed to', asy
   const { program, client } = await assistant('member')
   expect((await app.hono.request('/mcp', { headers: program.headers })).status).toBe(405)
   await expect(client.listen({ toolsListChanged: true })).rejects.toThrow(/limit/u)
+})
+
+test('a client without a valid token is asked for one, and finds no OAuth settings', async () => {
+  const { app, assistant } = await setUp()
+  const { token } = (await assistant('reader')).program
+  const post = async (path: string, headers: Record<string, string> = {}) => {
+    const answer = await app.hono.request(path, { method: 'POST', headers, body: '{}' })
+    return [answer.status, answer.headers.get('www-authenticate')]
+  }
+  const asked = [401, 'Bearer realm="gongni"']
+  expect(await post('/mcp')).toEqual(asked)
+  for (const authorization of [token, 'Bearer wrong'])
+    expect(await post('/mcp', { authorization })).toEqual(asked)
+  expect(await post('/mcp', { origin: 'https://elsewhere.example' })).toEqual([403, null])
+  expect(await post('/api/search')).toEqual([403, null])
+  for (const path of [
+    '/.well-known/oauth-protected-resource/mcp',
+    '/.well-known/oauth-authorization-server',
+    '/mcp/.well-known/openid-configuration',
+  ]) {
+    const answer = await app.hono.request(path)
+    expect([answer.status, await answer.json()]).toEqual([404, { refusal: 'not-found' }])
+  }
+})
+
+test('the tools are listed with flat schemas, and each operation is still checked by its own', async () => {
+  const { call, client, program } = await (await setUp()).assistant('member')
+  const { tools } = await client.listTools()
+  expect(JSON.stringify(tools)).not.toMatch(/"(?:oneOf|anyOf|allOf|const|\$ref)"|"type":\[/u)
+  expect(
+    tools.find(({ name }) => name === 'suggest_fields')?.inputSchema.properties?.['operations'],
+  ).toMatchObject({
+    items: {
+      description: expect.stringContaining('{type: set, entry, changes, keepsSentence?} Sets fields.'),
+      required: ['type'],
+      properties: {
+        type: { enum: ['set', 'add', 'delete', 'move', 'reorder', 'budget'] },
+        entry: { required: ['block'], properties: { index: { type: 'integer' }, quote: { type: 'string' } } },
+        words: { type: 'string' },
+      },
+    },
+  })
+  const entry = rowWith((await program.read()).plan, 'walk')
+  const suggest = (operation: object) => call('suggest_fields', { seq: 1, operations: [operation] })
+  expect(await suggest({ type: 'move', entry, months: [5], part: null })).toMatchObject({
+    suggestions: [{ months: [5] }],
+  })
+  await expect(suggest({ type: 'move', entry })).rejects.toThrow(/months/u)
+})
+
+test.for([
+  [' walk', ' hike', 'walk', 'hike'],
+  ['Spring ', 'Easter ', 'Spring', 'Easter'],
+  [' walk ', ' hike ', 'walk', 'hike'],
+  [' walk', '', 'Spring walk', 'Spring'],
+  ['Spring ', '', 'Spring walk', 'walk'],
+  [' walk', 'time', 'Spring walk', 'Springtime'],
+  [' walk ', ' ', 'walk (', '('],
+])('the quote "%s" takes a comment, and the wording "%s"', async ([quote, wording, before, after]) => {
+  const { call, program } = await (await setUp()).assistant('member')
+  const { block } = rowWith((await program.read()).plan, 'walk')
+  await call('suggest_wording', { block, quote, wording })
+  await call('comment', { block, quote, text: 'Why?' })
+  expect(await call('read_comments')).toMatchObject({
+    comments: [{ suggests: { before, after } }, { quote: quote?.trim() }],
+  })
 })
 
 test('each call of a batch counts against the rate limit', async () => {
