@@ -2,11 +2,11 @@ import { useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { hashOf } from '#shared/plan/hash.ts'
 import type { EventId } from '#shared/plan/ids.ts'
 import { newId } from '../lib/newId.ts'
-import type { Drafts } from '../sync/record/drafts.ts'
+import type { FormDrafts } from '../sync/record/drafts.ts'
 import type { Draft } from '../sync/record/recordStore.ts'
 
 /** A plan's journal or, outside a plan, `accountDrafts`. */
-export type DraftHolder = { drafts: Drafts }
+export type DraftHolder = { drafts: FormDrafts }
 
 export type DraftForm<T> = {
   /** Identifies the form and its subject among the holder's drafts. Change it when the shape of `T` changes. */

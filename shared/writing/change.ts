@@ -113,7 +113,7 @@ export function applyStep(blocks: readonly Block[], step: Step): readonly Block[
 }
 
 /** The text after a change that was made for it. */
-export function applyChange({ front, blocks }: Text, { steps, verdicts }: Change): Text {
+export function applyToText({ front, blocks }: Text, { steps, verdicts }: Change): Text {
   const isJudged = Object.keys(verdicts).length > 0
   return {
     front: isJudged ? { ...front, verdicts: { ...front.verdicts, ...verdicts } } : front,

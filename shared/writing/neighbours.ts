@@ -1,7 +1,7 @@
 /** The screen previews what an operation does to the other rows of its sentence. A program is refused instead. */
 import { FIELD_NAMES } from '#shared/plan/fields.ts'
 import { overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
-import { applyChange, type Change } from './change.ts'
+import { applyToText, type Change } from './change.ts'
 import type { Operation } from './operations.ts'
 import { type AnyRow, followRows, rowsOf, valueOf } from './rowValues.ts'
 import type { ReadText } from './workingCopy.ts'
@@ -33,7 +33,7 @@ export function affectingNeighbours(
   const neighboursOf = (row: AnyRow): AnyRow[] =>
     inBlock.get(row.block)?.filter((one) => !named.has(one)) ?? []
   if (!targets.some((row) => row && neighboursOf(row).length > 0)) return []
-  const { front, blocks } = applyChange(text, change)
+  const { front, blocks } = applyToText(text, change)
   const now = followRows(rows, rowsOf({ front, blocks, ...text.reread(front, blocks) }))
   return targets.flatMap((row, index) => {
     // Another kind may well take the place of the rows in its words.

@@ -51,7 +51,7 @@ const listOf = (text: string): number | null => {
   return number && listKey(number)
 }
 
-/** Gives the paragraphs of one typed list the numbers that their places had. */
+/** After a move, renumbers a hand-numbered list so that it still reads 1、2、3、. */
 function keepNumbers(
   copy: WorkingCopy,
   before: readonly Block[],

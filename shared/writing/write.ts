@@ -4,7 +4,7 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { COSTS_INCLUDE_ENTRIES, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
 import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
-import { applyChange, type Change, type Text } from './change.ts'
+import { applyToText, type Change, type Text } from './change.ts'
 import { balanceSteps } from './costs/balance.ts'
 import { fillsLine } from './costs/costWords.ts'
 import { settleSums } from './costs/settle.ts'
@@ -192,7 +192,7 @@ export function previewEdits(text: ReadText, operation: SetFields): CellEdit[] {
   let count = 0
   const { change } = write(text, [operation], () => BlockId.parse(`preview-${count++}`))
   const before = new Map(text.blocks.map((block) => [block.id, block.text]))
-  return applyChange(text, change).blocks.flatMap(({ id, text: words }) =>
+  return applyToText(text, change).blocks.flatMap(({ id, text: words }) =>
     words === before.get(id) ? [] : { block: id, before: before.get(id) ?? '', text: words },
   )
 }

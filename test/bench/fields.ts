@@ -9,7 +9,7 @@ import { hasField, kindOf, type Reading } from '#shared/reading/reader/fields/sp
 import { FIELDS_OF, hasValues, parseField, valuesIn } from '#shared/reading/reader/fields/values.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import { applyChange } from '#shared/writing/change.ts'
+import { applyToText } from '#shared/writing/change.ts'
 import { entryIn } from '#shared/writing/fields/entry.ts'
 import { rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import type { EntryRef } from '#shared/writing/operations.ts'
@@ -104,7 +104,7 @@ function renaming(
   const entry = entryIn(text, ref)
   const dropped = entry ? rewriteEntry(entry, { what: words }, text.plan.lang).dropped : []
   const { change, refused } = write(text, [{ type: 'set', entry: ref, changes: { what: words } }], testId)
-  const { front, blocks } = applyChange(text, change)
+  const { front, blocks } = applyToText(text, change)
   const { plan } = reread(front, blocks)
   const isHeld = alike(plan, ref).some(
     (one) => one.quote.includes(words) && valuesOf(one, 'status') === valuesOf(ref.entry, 'status'),
@@ -144,7 +144,7 @@ function trialsIn(source: string): Trial[] {
           [{ type: 'set', entry: ref, changes: { [name]: words } }],
           testId,
         )
-        const { front, blocks } = applyChange(text, change)
+        const { front, blocks } = applyToText(text, change)
         const [before = '', after = ''] = [text.blocks, blocks].map(
           (all) => all.find(({ id }) => id === ref.block)?.text,
         )

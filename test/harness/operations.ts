@@ -4,7 +4,7 @@ import { blockLabels } from '#shared/plan/numbering.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts'
-import { applyChange } from '#shared/writing/change.ts'
+import { applyToText } from '#shared/writing/change.ts'
 import type { CostRef, EntryRef, Operation } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
@@ -66,7 +66,7 @@ export function costWith(text: ReadText, words: string): CostRef {
 export function written(text: ReadText, ...operations: Operation[]): ReadText {
   const { change, refused } = write(text, operations, testId)
   if (refused.size > 0) throw new Error(`refused: ${JSON.stringify([...refused])}`)
-  return readText(applyChange(text, change))
+  return readText(applyToText(text, change))
 }
 
 /** The lines below the title as the page shows them, and a table's rows as cells between bars. */

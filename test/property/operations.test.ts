@@ -5,7 +5,7 @@ import { BlockId } from '#shared/plan/ids.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
 import type { TaskRow } from '#shared/reading/table/table.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { applyChange, type Text } from '#shared/writing/change.ts'
+import { applyToText, type Text } from '#shared/writing/change.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { readText, write } from '#shared/writing/write.ts'
@@ -128,7 +128,7 @@ scenario({
       ])
       const operations = planned.flatMap(([operation]) => operation ?? [])
       const { change, refused } = write(text, operations, newId)
-      const after = readText(applyChange(text, change))
+      const after = readText(applyToText(text, change))
       const story = [
         ...linesIn(text),
         ...operations.map((one) => JSON.stringify(one)),

@@ -5,7 +5,7 @@ import { sum } from '#shared/plan/sum.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import { applyChange } from '#shared/writing/change.ts'
+import { applyToText } from '#shared/writing/change.ts'
 import type { Operation, Refusal, RowRef } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
@@ -188,7 +188,7 @@ scenario({
         inOrder(meant),
       ])
       expect(totalBudget(after.plan).sums[0]?.total.value ?? 0, story).toBe(totalOf(meant))
-      expect(seenIn(readText(applyChange(text, change))), story).toEqual(seenIn(after))
+      expect(seenIn(readText(applyToText(text, change))), story).toEqual(seenIn(after))
       expectWordsKept(text, operations, after, story)
 
       if (change.steps.length === 0 && Object.keys(change.verdicts).length === 0) continue

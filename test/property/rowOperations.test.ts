@@ -4,7 +4,7 @@ import { expect } from 'vitest'
 import { sum } from '#shared/plan/sum.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import { applyChange } from '#shared/writing/change.ts'
+import { applyToText } from '#shared/writing/change.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import type { Operation, RowRef } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
@@ -174,7 +174,7 @@ scenario({
       const text = textOfDoc(doc)
       const [operations, meant] = anyOperations(text, random, titles)
       const { change, refused } = write(text, operations, testId)
-      const after = readText(applyChange(text, change))
+      const after = readText(applyToText(text, change))
       const story = storyOf(text, operations, after)
       expect([[...refused], seenIn(after)], story).toEqual([[], meant])
       expectTidy(after, story)

@@ -29,7 +29,7 @@ export type ImportPlace = 'end' | 'cursor' | 'new'
 type ImportDialogProps = {
   /** The open plan, if any. */
   plan?: PlanId
-  /** Stores the pasted text. Without a plan, the account does. */
+  /** Keeps the pasted text as a draft. Defaults to the account's drafts. */
   journal?: DraftHolder
   /** A plan that has begun is also offered as the next one's draft. */
   isLastYears?: boolean

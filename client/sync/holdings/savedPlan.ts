@@ -7,7 +7,7 @@ import { LostEvent } from '#shared/record/lost.ts'
 import { ThreadAudience } from '#shared/record/roles.ts'
 import { Anchor } from '#shared/text/anchorSchema.ts'
 import { HeldPlan } from '#shared/wire/recoveryFile.ts'
-import type { StoredDraft } from '../record/draftStore.ts'
+import type { StoredDraft } from '../record/privateCopyStore.ts'
 import type { Draft } from '../record/recordStore.ts'
 import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
 

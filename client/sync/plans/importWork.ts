@@ -22,7 +22,7 @@ import type { SavedPlan } from '../holdings/savedPlan.ts'
 import { withText } from '../holdings/storedText.ts'
 import { loadRecord } from '../holdings/stores.ts'
 import { checkAbsence } from '../record/absence.ts'
-import { DraftStore } from '../record/draftStore.ts'
+import { PrivateCopyStore } from '../record/privateCopyStore.ts'
 import { keepLost } from '../record/lostStore.ts'
 import { RecordStore } from '../record/recordStore.ts'
 import { knownPlans, saveKnownPlan } from '../storage/deviceIndex.ts'
@@ -102,7 +102,7 @@ async function recordPieces(user: UserId, saved: SavedPlan, presence: Presence):
     ...suggesting.map(({ base, edits, ...draft }) => ({
       key: draft.id + edits,
       store: () => {
-        const store = new DraftStore(user, plan)
+        const store = new PrivateCopyStore(user, plan)
         return store
           .save({ ...draft, base: fromBase64(base) }, uint32(), fromBase64(edits))
           .finally(() => store.close())

@@ -1,17 +1,17 @@
 import type { UserId } from '#shared/plan/ids.ts'
 import { hasIndexedDb } from '../storage/idb.ts'
-import { Drafts } from './drafts.ts'
+import { FormDrafts } from './drafts.ts'
 import { RecordStore } from './recordStore.ts'
 import { RetryLoop } from './retryLoop.ts'
 
-type AccountDrafts = { drafts: Drafts }
+type AccountDrafts = { drafts: FormDrafts }
 
 const opened = new Map<UserId, AccountDrafts>()
 
 function open(user: UserId): AccountDrafts {
   const store = new RecordStore(user, null)
   const channel = new BroadcastChannel(store.name)
-  const drafts = new Drafts(store, channel.postMessage.bind(channel, 'changed'))
+  const drafts = new FormDrafts(store, channel.postMessage.bind(channel, 'changed'))
   const reading = new RetryLoop(async () => {
     try {
       drafts.restore((await store.load()).drafts)

@@ -4,7 +4,7 @@ import { type Draft, hasWords, type RecordStore } from './recordStore.ts'
 type ByKey = ReadonlyMap<string, Draft>
 
 /** One user's unfinished comments and forms in one plan, or in none. Each change is in memory at once, and then on disk. */
-export class Drafts implements Observable<ByKey> {
+export class FormDrafts implements Observable<ByKey> {
   private readonly all = createObservable<ByKey>(new Map())
   readonly get = this.all.get
   readonly subscribe = this.all.subscribe

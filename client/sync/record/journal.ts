@@ -21,7 +21,7 @@ import { createObservable, type Observable } from '../../lib/observable.ts'
 import { newId } from '../../lib/newId.ts'
 import { warnOnLeave } from '../../lib/warnOnLeave.ts'
 import { fileCache } from '../files/fileCache.ts'
-import { Drafts } from './drafts.ts'
+import { FormDrafts } from './drafts.ts'
 import { offerLost } from './offerLost.ts'
 import { Outbox } from './outbox.ts'
 import { RecordKeeper } from './recordKeeper.ts'
@@ -57,7 +57,7 @@ export class Journal {
   /** `state` lacks an event that this version cannot read. It is verified and stored, and the page asks for a reload. */
   readonly outdated: Observable<boolean>
   /** Unfinished comments, replies and forms. */
-  readonly drafts: Drafts
+  readonly drafts: FormDrafts
   /** Authors' names, cached for offline use. */
   readonly names = createObservable<ReadonlyMap<UserId, string>>(new Map())
   /** The narrowest circle of each of them, where it is known. */
@@ -102,7 +102,7 @@ export class Journal {
     this.standing = standing
     this.session = session
     this.store = new RecordStore(user, session.plan)
-    this.drafts = new Drafts(this.store, () => this.notifyTabs())
+    this.drafts = new FormDrafts(this.store, () => this.notifyTabs())
     this.seen = new SeenEvents(session.plan)
     this.chain = this.seen.chain
     this.outdated = this.seen.outdated

@@ -51,7 +51,7 @@ export class Outbox {
     return this.unsent().some((id) => !before.has(id))
   }
 
-  /** Keeps the events from counting as stored, or as discarded by another tab if the store lacks them. */
+  /** The browser may have cleared the store, so treat every event as unwritten, not as discarded by another tab. */
   markUnstored(): void {
     this.inStore.clear()
     this.prune()

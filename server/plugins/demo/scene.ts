@@ -8,7 +8,7 @@ import { renderPlan } from '#shared/reading/paper/render.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
-import { applyChange } from '#shared/writing/change.ts'
+import { applyToText } from '#shared/writing/change.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { write } from '#shared/writing/write.ts'
 import type { Deps } from '../../features/deps.ts'
@@ -65,7 +65,7 @@ function withBudgets({ front, blocks }: PlanContent, budgets: readonly string[])
     changes: { budget: budgets[index] ?? '' },
   }))
   const { change } = write({ ...text, ...reading }, operations, () => BlockId.parse(randomId()))
-  const written = applyChange(text, change)
+  const written = applyToText(text, change)
   return { front: written.front, blocks: [...written.blocks] }
 }
 

@@ -11,7 +11,7 @@ import { withText } from '#shared/text/merge/applying/withText.ts'
 import { type Node, sameList, sameNode, withoutSource } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import { applyChange, type Text } from '#shared/writing/change.ts'
+import { applyToText, type Text } from '#shared/writing/change.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
 import type { EntryRef } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
@@ -69,7 +69,7 @@ function withFields(reading: ReadText, entry: EntryRef, changes: Changes, seed: 
   const { change, refused } = write(reading, [{ type: 'set', entry, changes }], newId)
   if (refused.size > 0 || change.steps.some((step) => step.type === 'set' && 'fix' in step.attributes))
     return undefined
-  const texts: Texts = [bodyOf(reading), bodyOf(applyChange(reading, change))]
+  const texts: Texts = [bodyOf(reading), bodyOf(applyToText(reading, change))]
   return sameList(...texts, sameNode) ? undefined : texts
 }
 

@@ -42,11 +42,11 @@ const opensBreakdown = (figure: Figure): boolean =>
 const isPlain = (text: string): boolean =>
   !NOT_PLAIN.test(text.replace(/各[项类]/gu, '')) && !ENGLISH_NOT_PLAIN.test(text)
 
-const sumsIn = (block: Block): Figure[] => (block.cell ? [] : figuresIn(block).filter(isMoney))
+const moneyFiguresIn = (block: Block): Figure[] => (block.cell ? [] : figuresIn(block).filter(isMoney))
 
 /** The amount of a line in a list: its only one, or the result that it ends with. */
 function amountOf(block: Block): Figure | undefined {
-  const sums = sumsIn(block)
+  const sums = moneyFiguresIn(block)
   const last = sums.at(-1)
   if (last === undefined) return undefined
   const isResult = /(?:[计共=＝]|共需)[:：\s]?$/u.test(textBefore(last))
@@ -61,7 +61,10 @@ function listedFrom(blocks: readonly Block[], index: number, step: 1 | -1): Figu
   for (let at = index + step, block = blocks[at]; block !== undefined; block = blocks[(at += step)]) {
     const amount = amountOf(block)
     if (amount !== undefined) parts.push(amount)
-    else if (sumsIn(block).some((figure) => !isTotal(figure)) && !BREAKDOWN.test(plainText(block).slice(-8)))
+    else if (
+      moneyFiguresIn(block).some((figure) => !isTotal(figure)) &&
+      !BREAKDOWN.test(plainText(block).slice(-8))
+    )
       return []
     else if (block.text.trim() !== '') {
       // A line without an amount in the middle of the list.

@@ -11,7 +11,7 @@ import type { WorkingCopy } from '../workingCopy.ts'
 import { addToBudgetSection, addToEmptyTable } from './budgetSection.ts'
 import { amountWords, asTitle, colonFor, fillsLine, replacing, titleOf, wordsOfCost } from './costWords.ts'
 import { hasOtherFields } from './editCost.ts'
-import { type PlacedSum, sumsIn, sumsOfBlock } from './sums.ts'
+import { type PlacedSum, sumsOfPlan, sumsOfBlock } from './sums.ts'
 
 type Cost = { id: BlockId; title: string; amount: string }
 
@@ -19,7 +19,7 @@ type Cost = { id: BlockId; title: string; amount: string }
 function modelFor(copy: WorkingCopy, near: BlockId | undefined): PlacedSum | undefined {
   const isModel = ({ role, sum, line }: PlacedSum): boolean =>
     role === 'cost' && line.topic === 'budget' && (copy.block(sum.block)?.kind ?? 'heading') !== 'heading'
-  return (near && sumsOfBlock(copy.first, near).findLast(isModel)) || sumsIn(copy.first).findLast(isModel)
+  return (near && sumsOfBlock(copy.first, near).findLast(isModel)) || sumsOfPlan(copy.first).findLast(isModel)
 }
 
 /** Where a block's text has an amount last. */

@@ -17,7 +17,7 @@ import { deleteBlock } from '../deleteEntry.ts'
 import { type ReadText, WorkingCopy } from '../workingCopy.ts'
 import { budgetRange, endOfBudget, removeEmptySection } from './budgetSection.ts'
 import { colonFor, fillsLine, replacing, titleOf } from './costWords.ts'
-import { isTotalOfLines, type PlacedSum, sumsIn, sumsOfBlock } from './sums.ts'
+import { isTotalOfLines, type PlacedSum, sumsOfPlan, sumsOfBlock } from './sums.ts'
 
 /** Whether a plan's line is wrong, or was deleted from beside the other. The author's text then stays as it is. */
 function isAltered(plan: Plan, kind: BalanceKind): boolean {
@@ -92,7 +92,8 @@ function removeLine(copy: WorkingCopy, line: Sum): void {
 
 /** A section whose 合计 is the total budget adds up already. */
 const takesLines = (copy: WorkingCopy): boolean =>
-  budgetRange(copy)[1] > 0 && !sumsIn(copy.first).some((one) => one.role === 'stated' && isTotalOfLines(one))
+  budgetRange(copy)[1] > 0 &&
+  !sumsOfPlan(copy.first).some((one) => one.role === 'stated' && isTotalOfLines(one))
 
 /**
  * The steps that give `text` the right lines. `models` are the plans that it was made from. A line that they did

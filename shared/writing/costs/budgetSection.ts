@@ -15,7 +15,7 @@ import { rewriteCell } from '../editEntry.ts'
 import { serialColumn } from '../serials.ts'
 import { cellsOf, insertRow } from '../tableRows.ts'
 import type { WorkingCopy } from '../workingCopy.ts'
-import { isTotalOfLines, sumsIn } from './sums.ts'
+import { isTotalOfLines, sumsOfPlan } from './sums.ts'
 
 const HEADINGS: Record<Plan['lang'], string> = { 'zh-Hans': '经费预算', 'zh-Hant': '經費預算', en: 'Budget' }
 
@@ -110,7 +110,7 @@ export function addToBudgetSection(
   if (!copy.blocks.some(headsBudget)) addSection(copy)
   const { blocks } = copy
   const [from, to] = budgetRange(copy)
-  const totals = new Set(sumsIn(copy.first).flatMap((one) => (isTotalOfLines(one) ? one.sum.block : [])))
+  const totals = new Set(sumsOfPlan(copy.first).flatMap((one) => (isTotalOfLines(one) ? one.sum.block : [])))
   const [rest] = balanceLines(copy.first.plan, 'rest')
   const paragraphs = blocks.slice(from, to).filter(({ kind }) => kind === 'paragraph')
   const total =

@@ -6,7 +6,7 @@ import type { WorkingCopy } from '../workingCopy.ts'
 import { addToBudgetSection, removeEmptySection } from './budgetSection.ts'
 import { amountWords, replacing, wordsOfCost } from './costWords.ts'
 import { deleteSum } from './editCost.ts'
-import { isTotalOfLines, type PlacedSum, sumsIn } from './sums.ts'
+import { isTotalOfLines, type PlacedSum, sumsOfPlan } from './sums.ts'
 import { isListed } from './totals.ts'
 
 const SENTENCES: Record<Plan['lang'], readonly [before: string, after: string]> = {
@@ -20,7 +20,8 @@ const PLAIN_SUM = /\p{Sc}? ?\d[\d,]*(?:\.\d+)?(?: ?[万萬千]?元|[万萬]|[km]
 
 /** Whether the stated budget is the 合计 of the plan's costs, which follows them. */
 const isCostsTotal = ({ first }: WorkingCopy, stated: PlacedSum): boolean =>
-  isTotalOfLines(stated) && sumsIn(first).some((one) => isListed(one) && one.line.scope === stated.line.scope)
+  isTotalOfLines(stated) &&
+  sumsOfPlan(first).some((one) => isListed(one) && one.line.scope === stated.line.scope)
 
 function clearBudget(copy: WorkingCopy, stated: PlacedSum): void {
   const { words, line } = stated
@@ -37,13 +38,13 @@ function clearBudget(copy: WorkingCopy, stated: PlacedSum): void {
     if (copy.block(words.block) === undefined) removeEmptySection(copy, at)
   }
   // The rules would take one of these for the budget instead.
-  for (const other of sumsIn(copy.first))
+  for (const other of sumsOfPlan(copy.first))
     if (other.role === 'subtotal' && other.shape !== 'part')
       copy.expectSum({ words: other.words, since: 0, role: 'subtotal', isOptional: true })
 }
 
 export function setBudget(copy: WorkingCopy, typed: string): Refusal | null {
-  const stated = sumsIn(copy.first).find(({ role }) => role === 'stated')
+  const stated = sumsOfPlan(copy.first).find(({ role }) => role === 'stated')
   if (typed.trim() === '') {
     if (stated) clearBudget(copy, stated)
     return null

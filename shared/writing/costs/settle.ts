@@ -15,7 +15,7 @@ import { overlap, quoteSpan, type Reading } from '#shared/reading/reader/fields/
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import type { Passage, Refusal } from '../operations.ts'
 import type { ExpectedSum, WorkingCopy } from '../workingCopy.ts'
-import { type PlacedSum, sumsAt, sumsIn } from './sums.ts'
+import { type PlacedSum, sumsAt, sumsOfPlan } from './sums.ts'
 
 const VERDICT_ROLES = {
   cost: 'counted',
@@ -63,7 +63,7 @@ function unchanged(copy: WorkingCopy): ExpectedSum[] {
   const { plan, front } = copy.first
   const judged = judgedBlocks(front.verdicts)
   if (copy.steps.length === 0 || (plan.budget === undefined && judged.size === 0)) return []
-  return sumsIn(copy.first).flatMap(({ sum, words, role }): ExpectedSum[] => {
+  return sumsOfPlan(copy.first).flatMap(({ sum, words, role }): ExpectedSum[] => {
     const decided = judged.has(sum.block) ? decidedRole(sum, front.verdicts) : undefined
     const kept = { words, since: 0, isOptional: true }
     if (decided === undefined) return role === 'cost' ? [{ ...kept, role }] : []
@@ -105,7 +105,7 @@ export function settleSums(
       refused.set(one, 'needsAmount')
   }
   const stated = [...wanted].findLast(([, { role, isOptional }]) => role === 'stated' && !isOptional)?.[0]
-  for (const other of stated ? sumsIn(text) : []) {
+  for (const other of stated ? sumsOfPlan(text) : []) {
     const role = wanted.get(other)?.role ?? decidedRole(other.sum, stored)
     if (other === stated || role !== 'stated') continue
     // A plan has one total budget. The rules could count the former one, if it reads like a cost.

@@ -20,7 +20,7 @@ export type PlacedSum = Line['sums'][number] & {
 const placeOf = ({ block, start }: SumRef): string => `${block} ${start}`
 
 /** In text order. */
-export const sumsIn = memoizeWeak(({ plan, text }: PlanReading): PlacedSum[] => {
+export const sumsOfPlan = memoizeWeak(({ plan, text }: PlanReading): PlacedSum[] => {
   const { costs = [], budget } = plan
   const listed: [PlacedSum['role'], readonly Sum[]][] = [
     ['cost', costs],
@@ -39,7 +39,7 @@ export const sumsIn = memoizeWeak(({ plan, text }: PlanReading): PlacedSum[] => 
   )
 })
 
-const byBlock = memoizeWeak((text: PlanReading) => Map.groupBy(sumsIn(text), ({ sum }) => sum.block))
+const byBlock = memoizeWeak((text: PlanReading) => Map.groupBy(sumsOfPlan(text), ({ sum }) => sum.block))
 
 export const sumsOfBlock = (text: PlanReading, block: BlockId): PlacedSum[] => byBlock(text).get(block) ?? []
 

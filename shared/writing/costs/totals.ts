@@ -6,7 +6,7 @@ import { showAmount } from '#shared/reading/render/notes.ts'
 import type { Step } from '../change.ts'
 import type { ReadText, WorkingCopy } from '../workingCopy.ts'
 import { replacing, withValue } from './costWords.ts'
-import { isTotalOfLines, type PlacedSum, sumsAt, sumsIn } from './sums.ts'
+import { isTotalOfLines, type PlacedSum, sumsAt, sumsOfPlan } from './sums.ts'
 
 /** （一）文体活动 5000, above the lines that it adds up. */
 const headsGroup = ({ role, shape, whole }: PlacedSum): boolean =>
@@ -76,7 +76,7 @@ export type RightTotal = { total: PlacedSum; range: Range; isPart: (one: PlacedS
 
 /** A text's totals, and those of them that agree with their parts. */
 export function rightTotals(text: ReadText): { totals: Sums['totals']; right: RightTotal[] } {
-  const all = text.plan.budget === undefined ? [] : sumsIn(text)
+  const all = text.plan.budget === undefined ? [] : sumsOfPlan(text)
   const sums: Sums = { all, totals: new Set(all.filter(isTotal)) }
   const right = [...sums.totals].flatMap((total) => {
     // The likeliest range comes first in both ways, since other lines may have the same sum by chance.
@@ -100,7 +100,7 @@ export function totalEdits(
   totals: Sums['totals'],
   costs: ReadonlySet<PlacedSum | undefined>,
 ): Step[] {
-  const sums: Sums = { all: sumsIn(text), totals }
+  const sums: Sums = { all: sumsOfPlan(text), totals }
   return right
     .toSorted((a, b) => sums.all.indexOf(b.total) - sums.all.indexOf(a.total))
     .flatMap(({ total, range, isPart }) => {
@@ -122,7 +122,7 @@ export function followTotals(copy: WorkingCopy): void {
   const nowOf = (words: PlacedSum['words'], since = 0): PlacedSum | undefined =>
     sumsAt(text, copy.passageNow(words, since))[0]
   const costs = new Set([
-    ...sumsIn(first).flatMap(({ words, role }) => (role === 'cost' ? [nowOf(words)] : [])),
+    ...sumsOfPlan(first).flatMap(({ words, role }) => (role === 'cost' ? [nowOf(words)] : [])),
     ...copy.expectedSums.flatMap(({ words, since, role }) =>
       role === 'cost' && since > 0 ? [nowOf(words, since)] : [],
     ),

@@ -70,7 +70,7 @@ function changedValues(before: Entry, after: Entry, lang: Lang, title?: Span): V
   return Object.fromEntries(changed)
 }
 
-/** An entry that goes with the old words leaves the renamed one the owners and the budget that stand outside them. */
+/** If a rename removes another entry, the renamed one inherits its owners and budget, unless the old name held them. */
 function inheritedValues(original: Entry, dropped: readonly Entry[], lang: Lang): Values {
   const [own, old] = [placedOf(original), sentenceOf(original)]
   const inherited = dropped.flatMap((entry) =>

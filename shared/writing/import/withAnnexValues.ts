@@ -6,7 +6,7 @@ import { quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { type EntryKind, FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
 import { PRINTED_WORDS, printedRows } from '#shared/reading/table/printedRows.ts'
 import { cellLine, changedFields, type RowWords, rowWords } from '#shared/reading/table/rowWords.ts'
-import { applyChange, type Step, type Text } from '../change.ts'
+import { applyToText, type Step, type Text } from '../change.ts'
 import type { Changes } from '../fields/rewrite.ts'
 import type { Operation } from '../operations.ts'
 import type { ReadText } from '../workingCopy.ts'
@@ -95,14 +95,14 @@ function remarkSteps(text: ReadText, annex: Annex): Step[] {
 export function withAnnexValues(body: Text, annex: Annex, newId: () => BlockId): Text & { unused: string[] } {
   const { lang, unit } = annex
   const after = (text: ReadText, operations: readonly Operation[]): Text =>
-    applyChange(text, write(text, operations, newId).change)
+    applyToText(text, write(text, operations, newId).change)
   // A row without a title still has to be an entry.
   const rows = annex.rows.map((row) => ({ ...row, title: row.title || PRINTED_WORDS[lang].pending }))
   const named = { lang, unit, rows }
   const first = readText(body)
   const matches = rowSources(first, rows)
   const complete = readText(after(first, missingEntries(matches, named, newId)))
-  const remarked = readText(applyChange(complete, { steps: remarkSteps(complete, named), verdicts: {} }))
+  const remarked = readText(applyToText(complete, { steps: remarkSteps(complete, named), verdicts: {} }))
   const found = wordsOf(rowSources(remarked, rows), named)
   const operations = found.flatMap(({ entry, listed, read }): Operation[] => {
     if (entry === undefined) return []

@@ -17,7 +17,7 @@ import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { addTo, mapVersions, opposite, SIDES, type Versions } from '#shared/text/merge/node.ts'
-import { type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
+import { type PlacedSum, sumsOfPlan, sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
 import type { Merge } from './covers.ts'
 import { locate } from './locate.ts'
@@ -113,7 +113,7 @@ function entryVerdicts(all: readonly Wanted[], merged: Version): Verdicts {
 }
 
 const sumRows = memoizeWeak(({ text }: Version) =>
-  sumsIn(text).map((sum) => ({ block: sum.words.block, cells: cellsOfSum(sum.sum), sum })),
+  sumsOfPlan(text).map((sum) => ({ block: sum.words.block, cells: cellsOfSum(sum.sum), sum })),
 )
 
 /** The roles that `verdicts` give the sums of `merged` under a version's words; null where a decision is withdrawn. */

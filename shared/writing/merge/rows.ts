@@ -15,7 +15,7 @@ import type { Cells } from '#shared/reading/table/cells.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { hasSameCells } from '#shared/reading/table/matchRows.ts'
 import { entryRowsOf } from '#shared/reading/table/table.ts'
-import { budgetsIn, isTotalOfLines, type PlacedSum, sumsIn, sumsOfBlock } from '../costs/sums.ts'
+import { budgetsIn, isTotalOfLines, type PlacedSum, sumsOfPlan, sumsOfBlock } from '../costs/sums.ts'
 import { entryIn, placedOf } from '../fields/entry.ts'
 import { titleWordsOf } from '../fields/event.ts'
 import { UNDECIDED } from '../fields/fieldWords.ts'
@@ -59,7 +59,7 @@ export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
     )
   }
   const counts = new Map<BlockId, number>()
-  const sums = sumsIn(version.text)
+  const sums = sumsOfPlan(version.text)
     .filter((one) => one.role !== 'entry' && !(isAside(one) && isTaken(one.sum)))
     // A balance line is worked out from the rows (derived.ts).
     .filter(({ role, sum }) => role !== 'subtotal' || !balanceKindOf(sum))

@@ -7,7 +7,7 @@ import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { frontConflict } from '#shared/text/merge/merging/merge.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { isSumVerdictKey, withVerdicts } from '#shared/text/verdicts.ts'
-import { sumsIn, sumsOfBlock } from '../costs/sums.ts'
+import { sumsOfPlan, sumsOfBlock } from '../costs/sums.ts'
 import { type Version, Versioner } from './version.ts'
 
 /** `ours` is null if our version only withdraws a decision, as one of the two conflicts that 0.7 stored for a sum does. */
@@ -42,7 +42,7 @@ function editedSum(text: Version['text'], { block, sums = [] }: Conflict): Sum |
 export function sumChoiceOf(tree: Tree, conflict: Conflict): SumChoice | null {
   if (!isAboutSum(conflict)) return null
   const { text, verdicts } = new Versioner('').read(tree)
-  for (const { sum } of sumsIn(text)) {
+  for (const { sum } of sumsOfPlan(text)) {
     const role = SUM_ROLES.find(
       (one) => withVerdicts({}, sumVerdicts(sum, one))[conflict.field ?? ''] === 'right',
     )

@@ -3,7 +3,7 @@ import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
 import { costRows } from '#shared/reading/table/costRows.ts'
 import { taskTableOf } from '#shared/reading/table/table.ts'
-import { isTotalOfLines, sumsIn } from '#shared/writing/costs/sums.ts'
+import { isTotalOfLines, sumsOfPlan } from '#shared/writing/costs/sums.ts'
 import type { RowRef, SumRef } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { KNOWN_NAMES } from './plans.ts'
@@ -85,7 +85,7 @@ const unlistedRows = ({ plan: { dropped = [], budget }, blocks }: ReadText): Row
 
 /** A 合计 that serves as the budget follows its costs, and is nobody's value. */
 function totalBudgetOf(text: ReadText): string {
-  const stated = text.plan.budget?.stated ? sumsIn(text).find(({ role }) => role === 'stated') : undefined
+  const stated = text.plan.budget?.stated ? sumsOfPlan(text).find(({ role }) => role === 'stated') : undefined
   return stated && !isTotalOfLines(stated) ? String(stated.sum.amount.value) : ''
 }
 

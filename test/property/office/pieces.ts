@@ -4,7 +4,7 @@ import * as Y from 'yjs'
 import { exportHolding, unsentWork } from '../../../client/sync/holdings/holdings.ts'
 import { unsentWords } from '../../../client/sync/holdings/unsentWords.ts'
 import type { PlanSession } from '../../../client/sync/planSession.ts'
-import { DraftStore } from '../../../client/sync/record/draftStore.ts'
+import { PrivateCopyStore } from '../../../client/sync/record/privateCopyStore.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
 import { planScope } from '../../../server/store/record/journal.ts'
 import type { Store } from '../../../server/store/store.ts'
@@ -32,7 +32,7 @@ export const OFFLINE = {
   },
   draft: ({ journal }, text) => journal.keepDraft({ key: text, text, anchor: null }),
   suggesting({ doc, plan }, mark, user) {
-    const [base, store] = [Y.encodeStateAsUpdate(doc), new DraftStore(user, plan)]
+    const [base, store] = [Y.encodeStateAsUpdate(doc), new PrivateCopyStore(user, plan)]
     const copy = docOf(base)
     type(copy, mark)
     return store.save({ id: mark, base }, 1, Y.encodeStateAsUpdate(copy)).finally(() => store.close())

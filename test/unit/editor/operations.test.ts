@@ -8,7 +8,7 @@ import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { passagesOfDoc, wordsOfSpan } from '#shared/text/passages.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import { applyChange } from '#shared/writing/change.ts'
+import { applyToText } from '#shared/writing/change.ts'
 import type { Operation, SetFields } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
@@ -73,7 +73,7 @@ describe.each(
       const { editor } = new HeadlessEditor(doc)
       const text = readText(blocksOfDoc(doc))
       const { change } = write(text, [operationOn(text)], testId)
-      const wanted = readText(applyChange(text, change))
+      const wanted = readText(applyToText(text, change))
       expect(linesIn(wanted)).not.toEqual(linesIn(text))
 
       applyToEditor(editor, change)

@@ -5,7 +5,7 @@ import { fileCache } from '../../../client/sync/files/fileCache.ts'
 import { exportHolding, forgetPlan, unsentWork } from '../../../client/sync/holdings/holdings.ts'
 import { unsentWords } from '../../../client/sync/holdings/unsentWords.ts'
 import { kindsIn, type Work } from '../../../client/sync/holdings/work.ts'
-import { DraftStore } from '../../../client/sync/record/draftStore.ts'
+import { PrivateCopyStore } from '../../../client/sync/record/privateCopyStore.ts'
 import { keepLost } from '../../../client/sync/record/lostStore.ts'
 import { RecordStore } from '../../../client/sync/record/recordStore.ts'
 import { deleteKnownPlan, saveCreation, saveKnownPlan } from '../../../client/sync/storage/deviceIndex.ts'
@@ -52,7 +52,7 @@ const WORK: Record<keyof Work, (user: UserId) => Promise<unknown>> = {
       },
       'conflict',
     ),
-  suggesting: (user) => new DraftStore(user, PLAN).save({ id: 'd', base: state }, 1, edit),
+  suggesting: (user) => new PrivateCopyStore(user, PLAN).save({ id: 'd', base: state }, 1, edit),
   drafts: (user) => new RecordStore(user, PLAN).saveDraft({ key: 'new', text: '改到四月', anchor: null }),
   lost: (user) => keepLost(user, PLAN, [{ ...comment, author: user, at: 0 }]),
 }

@@ -8,7 +8,7 @@ import { kindsIn } from '../../../client/sync/holdings/work.ts'
 import { createPlan } from '../../../client/sync/plans/createPlan.ts'
 import { countDecisions } from '../../../client/sync/plans/importWork.ts'
 import type { PlanSession } from '../../../client/sync/planSession.ts'
-import { DraftStore, readDrafts } from '../../../client/sync/record/draftStore.ts'
+import { PrivateCopyStore, readDrafts } from '../../../client/sync/record/privateCopyStore.ts'
 import { openInBackground } from '../../../client/sync/session/openPlan.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
 import { planScope, sha256 } from '../../../server/store/record/journal.ts'
@@ -78,7 +78,7 @@ test('[L11] text, a comment and drafts arrive at another address, once, beside a
     const base = Y.encodeStateAsUpdate(doc)
     const copy = docOf(base)
     typeAfter({ doc: copy }, '目标', '和任务')
-    await new DraftStore(user, plan).save({ id: 'd', base }, 1, Y.encodeStateAsUpdate(copy))
+    await new PrivateCopyStore(user, plan).save({ id: 'd', base }, 1, Y.encodeStateAsUpdate(copy))
   })
   const file = await phone.moveAddress()
   await desk.open(app, plan, (session) => retype(session, '兴趣', '文体'))
@@ -95,7 +95,7 @@ test('[L11] text, a comment and drafts arrive at another address, once, beside a
     journal.keepDraft({ key: 'new', text: '', anchor: null })
   })
   expect(await readDrafts(user, plan)).toMatchObject([{ id: 'd' }])
-  await new DraftStore(user, plan).remove('d', () => true)
+  await new PrivateCopyStore(user, plan).remove('d', () => true)
 
   // Not even what she has discarded since comes back.
   expect(await phone.import(app, file)).toEqual([])

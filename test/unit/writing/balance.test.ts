@@ -4,7 +4,7 @@ import * as Y from 'yjs'
 import { totalBudget, wrongTotals } from '#shared/reading/budget/total.ts'
 import { decisionsOf } from '#shared/reading/table/decisions.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
-import { applyChange } from '#shared/writing/change.ts'
+import { applyToText } from '#shared/writing/change.ts'
 import { balanceEdit } from '#shared/writing/costs/balance.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import { shownText, Versioner } from '#shared/writing/merge/version.ts'
@@ -155,7 +155,7 @@ test('lines that typing has outdated stay as they are, until the author has them
   const stale = after(readText({ front: FULL.front, blocks }), allot('棋赛', '2100元'))
   expect(sectionOf(stale)).toEqual(sectionOf(FULL))
   const steps = wrongTotals(stale.plan).flatMap((line) => balanceEdit(stale, line) ?? [])
-  expect(sectionOf(readText(applyChange(stale, { steps, verdicts: {} }))).slice(1)).toEqual([
+  expect(sectionOf(readText(applyToText(stale, { steps, verdicts: {} }))).slice(1)).toEqual([
     '各项任务经费（见附件）：8100元',
     '报刊：600元',
     '超出预算的经费：700元',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { contradictionsOf } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import { checkReport } from '#shared/reading/proofreading/report.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import { applyChange } from '#shared/writing/change.ts'
+import { applyToText } from '#shared/writing/change.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
 import { writeRequests } from '#shared/writing/request.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
@@ -48,7 +48,7 @@ test('a program still replaces a name in brackets', () => {
     [{ type: 'set', entry: entryWith(text, 'Book'), changes: { owners: 'Jo' } }],
     testId,
   )
-  expect('change' in result && applyChange(text, result.change).blocks.at(-1)?.text).toBe('Book sale (Jo)')
+  expect('change' in result && applyToText(text, result.change).blocks.at(-1)?.text).toBe('Book sale (Jo)')
 })
 
 test('a label stands beside its task, and not after work that has no row', () => {
@@ -138,7 +138,7 @@ test('a program still moves a row of plain text under its new month', () => {
     [{ type: 'set', entry: entryWith(text, '体检'), changes: { due: '7月' } }],
     testId,
   )
-  expect('change' in result && applyChange(text, result.change).blocks.at(-1)).toMatchObject({
+  expect('change' in result && applyToText(text, result.change).blocks.at(-1)).toMatchObject({
     text: '体检 | 7月 | 王芳',
     months: [7],
   })

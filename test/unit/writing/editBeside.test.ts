@@ -1,6 +1,6 @@
 /** Deleting or renaming one row of a sentence or a cell leaves its neighbours' words and sums. */
 import { expect, test } from 'vitest'
-import { applyChange } from '#shared/writing/change.ts'
+import { applyToText } from '#shared/writing/change.ts'
 import { writeRequests } from '#shared/writing/request.ts'
 import { testId } from '../../harness/ids.ts'
 import { costsIn, costWith, entryWith, linesIn, planOf, tableOf, written } from '../../harness/operations.ts'
@@ -71,7 +71,7 @@ test.for([
     testId,
   )
   expect(
-    'change' in result ? applyChange(text, result.change).blocks.at(-1)?.text : result.faults[0]?.reason,
+    'change' in result ? applyToText(text, result.change).blocks.at(-1)?.text : result.faults[0]?.reason,
   ).toEqual(expected)
 })
 

@@ -57,7 +57,7 @@ export function eventEntries(
   }
   const tails = tailsIn(text)
   const placed = { start: time.start, end: text.length, reading: item, spans: {}, tails }
-  // The writer adds a time that would make a campaign of the event as a field of its own.
+  // A labelled date replaces the event's own time. A labelled hour does not.
   const isRedated = later.some(({ name, from, to }) => name === 'due' && !isClock(text.slice(from, to)))
   const entry = withValues(placed, isRedated ? later : [time, ...later], { text, tails, months: [], context })
   const reading = described(entry, text)

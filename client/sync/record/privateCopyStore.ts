@@ -16,7 +16,7 @@ const readEdits = (tx: IDBTransaction, id: string): Promise<Uint8Array[]> =>
   resultOf(tx.objectStore(EDITS).getAll(editKeys(id)) as IDBRequest<Uint8Array[]>)
 
 /** What one user has typed in a plan's 建议模式 and not submitted. */
-export class DraftStore {
+export class PrivateCopyStore {
   private readonly db: Idb
 
   constructor(user: UserId, plan: PlanId) {
@@ -65,7 +65,7 @@ export class DraftStore {
 }
 
 export function readDrafts(user: UserId, plan: PlanId): Promise<StoredDraft[]> {
-  const store = new DraftStore(user, plan)
+  const store = new PrivateCopyStore(user, plan)
   return store.loadAll().finally(() => store.close())
 }
 
