@@ -21,8 +21,8 @@ const filesWith = (globs: string[], pattern: RegExp): string[] =>
     pattern.test(readFileSync(join(import.meta.dirname, file), 'utf8')),
   )
 
-/** The retry timers of the client's sync layer outlive a file, so its tests get a process each. */
-const USES_SYNC = /stubGlobal\('(fetch|indexedDB)'|\b(freshDevice|new Device)\(/
+/** The retry timers of the client's sync layer outlive a file, so its tests get a process each. SETUP fails one that this misses. */
+const USES_SYNC = /stubGlobal\('(fetch|indexedDB)'|\bfreshDevice\b|\bnew Device\(/
 const SYNC = filesWith([UNIT], USES_SYNC)
 const RELAY_SYNC = filesWith([RELAY], USES_SYNC)
 /** These need both Vite and a process each. */
@@ -41,6 +41,8 @@ const NODE = { ...timeouts(120), expect: { poll: { timeout: 10_000 } }, setupFil
 
 /** Files share a process, and Node imports them itself, which is faster than Vite's module runner. */
 const NATIVE = { ...NODE, isolate: false, experimental: { viteModuleRunner: false, nodeLoader: false } }
+
+const OWN_PROCESS = { isolate: true, env: { GONGNI_TEST_OWN_PROCESS: 'true' } }
 
 const PAGE_SETUP = 'test/harness/pageSetup.ts'
 
@@ -75,8 +77,12 @@ export default defineConfig({
         },
       },
       // A Vite option gives it a server of its own. A shared one keeps what `client` made external, which mocks miss.
-      { mode: 'test', plugins: [traditional()], test: { ...NODE, name: 'isolated', include: ISOLATED } },
-      { test: { ...NATIVE, name: 'sync', include: SYNC, exclude: ISOLATED, isolate: true } },
+      {
+        mode: 'test',
+        plugins: [traditional()],
+        test: { ...NODE, ...OWN_PROCESS, name: 'isolated', include: ISOLATED },
+      },
+      { test: { ...NATIVE, name: 'sync', include: SYNC, exclude: ISOLATED, ...OWN_PROCESS } },
       {
         test: {
           ...NATIVE,
@@ -87,7 +93,7 @@ export default defineConfig({
         },
       },
       { test: { ...NATIVE, name: 'relay', include: [RELAY], exclude: RELAY_SYNC } },
-      { test: { ...NATIVE, name: 'relay-sync', include: RELAY_SYNC, isolate: true } },
+      { test: { ...NATIVE, name: 'relay-sync', include: RELAY_SYNC, ...OWN_PROCESS } },
       {
         test: {
           name: 'install',
