@@ -65,7 +65,7 @@ test('the last look lists what would be adopted unseen, and its fixes reach the 
   const answer = { kind: 'comments-answered', decision: 'accepted', text: '' } as const
   await post(await backend().user('chair'), PlanId.parse(plan.id), { ...answer, threads: [thread] })
   await form.shows('已采纳“应为42000元”，正文仍是“45000”')
-  await form.shows('通过后跟踪：2 项月度工作')
+  await form.shows('通过后跟踪：2 项工作')
   await expectAccessible(form)
 
   await form.click('删除')

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises'
 import type { CommitteeId } from '#shared/plan/ids.ts'
 import { formatChange, formatWhen } from '#shared/plugins/year/progress/format.ts'
 import { isMet } from '#shared/plugins/year/progress/goalResult.ts'
-import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
+import { countWork, isCounted, type Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import { isCopied } from '#shared/plugins/year/progress/scores/words.ts'
 import {
   countScored,
@@ -32,7 +32,10 @@ const inForce = (progress: Progress): Progress => ({
   goals: progress.goals.filter(({ removed }) => !removed),
 })
 
-function totalsOf({ counts, disclosed, goals, budget, baseline, scores }: Progress): Totals {
+function totalsOf(progress: Progress): Totals {
+  const { disclosed, goals, budget, baseline, scores } = progress
+  // Goals have a column of their own here.
+  const counts = baseline.tracksTable ? countWork(progress.rows.filter(isCounted)) : progress.counts
   const rows = scores?.rows ?? []
   const [own, copied] = [rows.filter((row) => !isCopied(row)), rows.filter(isCopied)]
   return {
@@ -59,7 +62,7 @@ function share(progress: Progress): SharedProgress {
   return SharedProgress.parse({
     ...progress,
     rows: rows
-      .filter(({ kind, origin }) => kind !== 'goal' && origin !== 'removed')
+      .filter(({ kind, origin, isOptional }) => kind !== 'goal' && !isOptional && origin !== 'removed')
       .map((row) => ({
         ...row,
         title: [row, ...row.merged].map(({ title }) => title).join(' + '),

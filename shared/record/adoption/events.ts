@@ -111,6 +111,8 @@ const Motion = z.object({
   redrafts: Version.optional(),
   /** The baseline reading of the server that froze the text. Set by the server, after release 0.6. */
   reading: z.int().optional(),
+  /** Asks for a year that counts the rows of the task table. An amendment follows the plan's first version. */
+  tracksTable: z.boolean().optional(),
 })
 
 const RoundTerms = Motion.extend({

@@ -22,7 +22,7 @@ export type Criterion = z.infer<typeof Criterion>
 export type { DateSpan }
 
 /** Rises when the same text gives other rows or budgets. See "Closed years" in docs/develop/formats.md. */
-export const READING = 9
+export const READING = 10
 /** That of release 0.3. Years that it and 0.2 closed are still read this way. */
 export const RELEASED_READING = 5
 
@@ -120,6 +120,12 @@ export const Baseline = Plan.pick({ lang: true, title: true, organisation: true,
     'The first adopted version. Post reports to it: its journal holds the progress of all versions. A token needs access to it and to `current`.',
   ),
   current: PlanId,
+  tracksTable: z
+    .literal(true)
+    .optional()
+    .describe(
+      'Set if the first version’s round asked for it. Each goal and item of the task table then counts as one row, and a measure only once it has a report or a date.',
+    ),
   span: DateSpan,
   items: z.array(TrackedItem),
   goals: z.array(TrackedGoal),

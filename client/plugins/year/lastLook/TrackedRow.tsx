@@ -1,7 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { formatWhenAsWritten } from '#shared/plugins/year/progress/format.ts'
-import type { RowKind } from '#shared/plugins/year/progress/rows.ts'
 import { isCurrent } from '#shared/plugins/year/progress/scores/criteria.ts'
 import { trackedIn } from '#shared/plugins/year/progress/tracked.ts'
 import { useMessages } from '../../../i18n/messages.ts'
@@ -22,20 +21,13 @@ export default function TrackedRow({ plan, frozen, meetingDate, onGo }: Slots['l
   const words = useMessages(trackedWords)
   const reading = useMessages(readingWords)
   const [isOpen, setOpen] = useState(false)
-  const rowsOf = (kind: RowKind) =>
-    rows
-      .filter((row) => row.kind === kind)
-      .map((row) => ({ ...row, quote: row.title, when: formatWhenAsWritten(row, lang) }))
+  const entries = rows.map((row) => ({ ...row, quote: row.title, when: formatWhenAsWritten(row, lang) }))
   const all = {
-    monthly: rowsOf('monthly'),
-    recurring: rowsOf('standing'),
-    measures: rowsOf('measure'),
-    goals: rowsOf('goal'),
+    goals: entries.filter(({ kind }) => kind === 'goal'),
+    work: entries.filter(({ kind }) => kind !== 'goal'),
     criteria: criteria.filter(isCurrent),
   }
-  const kinds = (['monthly', 'recurring', 'measures', 'goals', 'criteria'] as const).filter(
-    (kind) => all[kind].length > 0,
-  )
+  const kinds = (['goals', 'work', 'criteria'] as const).filter((kind) => all[kind].length > 0)
   if (kinds.length === 0) return <Row tone="warn">{words.nothingTracked}</Row>
   const summary = words.tracked(reading.list(kinds.map((kind) => words.counts[kind](all[kind].length))))
   return (

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { awaitsReport } from '#shared/plugins/year/progress/rows.ts'
 import { mayReport } from '#shared/record/progress.ts'
 import { ApiError } from '../../../api/errors.ts'
 import type { Slots } from '../../types.ts'
@@ -52,8 +53,7 @@ function Overview({ view, link, lacksText }: ViewProps & Shell & { link: URLSear
   const [isAddingGoal, setAddingGoal] = useState(false)
   const onAddGoal = (): void => setAddingGoal(true)
   const isReported =
-    progress.counts.done > 0 &&
-    progress.rows.every(({ goal, status }) => goal !== null || status !== 'unreported')
+    progress.counts.done > 0 && progress.rows.every((row) => row.goal !== null || !awaitsReport(row))
   const needsBudgetChoice =
     role === 'chair' && mayReport(role, stage) && progress.state.isReread === undefined
   const props = { view, onOpen: setTarget }

@@ -5,7 +5,7 @@ import { mayReport } from '#shared/record/progress.ts'
 import { plannedDate } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import { dueFor } from '#shared/plugins/year/progress/due.ts'
 import { isCounted, type Progress } from '#shared/plugins/year/progress/rollUp.ts'
-import { isUnreported, type Work } from '#shared/plugins/year/progress/rows.ts'
+import { awaitsReport, type Work } from '#shared/plugins/year/progress/rows.ts'
 import { progressApi } from '#shared/plugins/year/routes/progress.ts'
 import { call } from '../../../api/call.ts'
 import { commonWords } from '../../../i18n/common.ts'
@@ -35,7 +35,7 @@ type Props = { plan: PlanId; progress: Progress; isNamedAbove: boolean }
 function ProgressCard({ plan, progress, isNamedAbove }: Props) {
   const { words, terms } = useWords()
   const { baseline, rows, counts } = progress
-  const unreported = rows.filter(isCounted).filter(isUnreported).length
+  const unreported = (baseline.tracksTable ? rows : rows.filter(isCounted)).filter(awaitsReport).length
   return (
     <div className="box home-card home-progress">
       <div className="row">

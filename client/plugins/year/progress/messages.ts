@@ -4,6 +4,7 @@ export const progressWords = messages({
   'zh-Hans': {
     text: '回到正文',
     work: '工作',
+    workAndGoals: '全部任务',
     goals: '目标',
     budget: '经费',
     doneUnit: '项',
@@ -131,6 +132,7 @@ export const progressWords = messages({
   en: {
     text: 'Back to the text',
     work: 'Items',
+    workAndGoals: 'All tasks',
     goals: 'Goals',
     budget: 'Budget',
     doneUnit: 'done',

@@ -43,7 +43,9 @@ export function progressTables(progress: Progress): SheetTable[] {
     widths: columns.map(([, width]) => width),
     rows: entries.map((entry) => columns.map(([, , value]) => value(entry) ?? '')),
   })
-  const all = [...rows, ...hidden].toSorted((a, b) => ROW_KINDS.indexOf(a.kind) - ROW_KINDS.indexOf(b.kind))
+  const all = [...rows.filter(({ isOptional }) => !isOptional), ...hidden].toSorted(
+    (a, b) => ROW_KINDS.indexOf(a.kind) - ROW_KINDS.indexOf(b.kind),
+  )
   const work = all.filter(({ kind }) => kind !== 'goal')
   const goals = all.flatMap((row) => (row.goal ? [{ ...row.goal, row }] : []))
   const [workTitles, goalTitles] = [titlesOf(work), titlesOf(goals.map(({ row }) => row))]

@@ -41,7 +41,7 @@ export type Progress = {
   disclosed: Row[]
   /** The occurrences of `rows`. A measure is among them once it has a date or a report. */
   work: Work[]
-  /** Of `rows`, without goals and without work that is unplanned or removed. */
+  /** Of `rows`, without those that are optional, unplanned or removed. Goals count only if the year tracks the task table. */
   counts: Counts
   goals: GoalProgress[]
   budget: Budget
@@ -63,8 +63,10 @@ export function countWork(work: readonly { status: RowStatus }[]): Counts {
   return counts
 }
 
-export const isCounted = ({ kind, origin, uncounted }: Row): boolean =>
-  kind !== 'goal' && !uncounted && origin !== 'unplanned' && origin !== 'removed'
+export const isCounted = ({ kind, origin, uncounted, isOptional }: Row): boolean =>
+  kind !== 'goal' && !uncounted && !isOptional && origin !== 'unplanned' && origin !== 'removed'
+
+const isTableRow = (row: Row): boolean => (row.kind === 'goal' ? row.origin !== 'removed' : isCounted(row))
 
 function ledgerOf(rows: readonly Row[], reports: readonly Report[]): LedgerEntry[] {
   // A report on both work and a goal is listed under the work, which comes first.
@@ -148,7 +150,7 @@ export function rollUp(
     work: rows.flatMap(({ kind, span, reports, occurrences }) =>
       kind === 'measure' && span === null && reports.length === 0 ? [] : occurrences,
     ),
-    counts: closed?.counts ?? countWork(rows.filter(isCounted)),
+    counts: closed?.counts ?? countWork(rows.filter(baseline.tracksTable ? isTableRow : isCounted)),
     goals: rows.flatMap(({ goal }) => goal ?? []),
     budget: { ...budgetOf(baseline, state, ledger), ...(closed && { planned: closed.planned }) },
     budgetReadings: budgetReadings(adopted, state),

@@ -51,6 +51,8 @@ export type Row = Theme & {
   origin: Work['origin']
   /** Listed, but in no total. */
   uncounted?: boolean
+  /** A measure without a report or a date, in a year that tracks the task table. It is in no total, and nobody is asked for it. */
+  isOptional?: true
   item: TrackedItem | null
   goal: GoalProgress | null
   owners: Owner[]
@@ -85,6 +87,8 @@ export function totalsOf(reports: Report[]): Pick<Row, 'reports' | 'participants
 }
 
 export const isUnreported = ({ status }: Row): boolean => status === 'unreported'
+
+export const awaitsReport = (row: Row): boolean => isUnreported(row) && !row.isOptional
 
 /** The federation and the summary's table must show these rows, with `formatChange`. */
 export const isDisclosed = ({ hidden, moves }: Row): boolean => hidden || moves.length > 0

@@ -4,8 +4,9 @@ import { type AdoptedVersion, buildBaseline } from './baseline/build.ts'
 import { rollUp } from './rollUp.ts'
 import type { Row } from './rows.ts'
 
-/** What progress will be measured against, if this text is adopted. */
+/** The task table's rows and the criteria, which progress will be measured against if this text is adopted. */
 export function trackedIn(version: AdoptedVersion): { rows: readonly Row[]; criteria: Baseline['criteria'] } {
-  const baseline = buildBaseline(version)
-  return { rows: rollUp(baseline, INITIAL_STATE.progress, []).rows, criteria: baseline.criteria }
+  const baseline = buildBaseline({ ...version, tracksTable: true })
+  const { rows } = rollUp(baseline, INITIAL_STATE.progress, [])
+  return { rows: rows.filter(({ isOptional }) => !isOptional), criteria: baseline.criteria }
 }

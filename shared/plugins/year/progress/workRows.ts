@@ -49,8 +49,11 @@ function rowOf(parts: readonly [Source, ...Source[]], context: RowContext): Omit
   const settled = !isOnOneOfMany && (overall === latest || overall?.status === 'done') ? overall : null
   const budgets = parts.flatMap(({ item }) => item?.budget ?? [])
   const current = occurrences.filter(({ origin }) => origin !== 'removed')
+  const isBareMeasure =
+    reports.length === 0 && dated.length === 0 && parts.every(({ kind }) => kind === 'measure')
   return {
     ...head,
+    ...(context.baseline.tracksTable && isBareMeasure && { isOptional: true }),
     ...totalsOf(reports),
     title,
     originalTitle: head.title,

@@ -3,7 +3,7 @@ import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/block.ts'
 import type { Finding } from '#shared/plan/check.ts'
 import { memoize } from '#shared/plan/memoize.ts'
-import { isUnreported } from '../progress/rows.ts'
+import { awaitsReport } from '../progress/rows.ts'
 import { readDraftedFrom } from '#shared/text/draftedFrom.ts'
 import { isIgnored } from '#shared/text/ignoredFindings.ts'
 import { type Entered, stampsOf } from './factSheet.ts'
@@ -13,7 +13,7 @@ import { lateLines } from './sources.ts'
 export function reportChecker(entered: Entered): (doc: Y.Doc, blocks: readonly Block[]) => Finding[] {
   const { rows, progress, cutoff } = entered.context
   const doubtsIn = memoize(doubtFinder(entered))
-  const titles = rows.filter(isUnreported).map(({ title }) => title)
+  const titles = rows.filter(awaitsReport).map(({ title }) => title)
   const href = `/plan/${progress.baseline.root}/progress`
   return (doc, blocks) => {
     const [first] = blocks

@@ -3,7 +3,13 @@ import { type ReactNode, useCallback, useLayoutEffect, useRef, useState } from '
 import { mayReport } from '#shared/record/progress.ts'
 import { canTick } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import type { ProgressEvent } from '#shared/record/progress/events.ts'
-import { isUnreported, type Row, ROW_KINDS, type RowKind } from '#shared/plugins/year/progress/rows.ts'
+import {
+  awaitsReport,
+  isUnreported,
+  type Row,
+  ROW_KINDS,
+  type RowKind,
+} from '#shared/plugins/year/progress/rows.ts'
 import { commonWords } from '../../../../i18n/common.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
 import { Button } from '../../../../ui/Button.tsx'
@@ -39,6 +45,9 @@ const inOrder = (kind: RowKind, rows: readonly Row[]): readonly Row[] =>
       )
     : rows
 
+const optionalKeys = (rows: readonly Row[]): ReadonlySet<string> =>
+  new Set(rows.flatMap(({ key, isOptional }) => (isOptional ? key : [])))
+
 /** The committee's list: what is to be reported, to tick off many rows at once. */
 export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: Props) {
   const { user, role } = useMe()
@@ -49,13 +58,15 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
   const canReport = !view.isVoid && mayReport(role, view.stage)
   const inScope = ({ kind }: Row): boolean => !onlyGoals || kind === 'goal'
   const [rows, hidden] = [progress.rows.filter(inScope), progress.hidden.filter(inScope)]
-  const unreported = rows.filter(isUnreported).length
+  const unreported = rows.filter(awaitsReport).length
   const [chosen, setFilter] = useState<Filter>(
     canReport && !onlyGoals && unreported > 0 ? 'unreported' : 'all',
   )
   const filter = chosen === 'hidden' && hidden.length === 0 ? 'all' : chosen
   /** A row that was just reported stays under 未填报, so that the list does not jump and a sentence can follow. */
   const [kept, setKept] = useState<ReadonlySet<string>>(new Set())
+  /** For the same reason, optional work stays in its fold until the filter changes. */
+  const [wasOptional, setWasOptional] = useState(() => optionalKeys(rows))
   const [search, setSearch] = useState('')
   const [notice, setNotice] = useState<Notice | null>(null)
   const [menu, setMenu] = useState<OpenMenu | null>(null)
@@ -71,7 +82,10 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
     if (filter === 'unreported') return isUnreported(row) || kept.has(key) || ticks.typed.has(key)
     return filter !== 'mine' || owners.some((owner) => owner.user === user.id)
   })
-  const groups = Map.groupBy(shown, ({ kind }) => kind)
+  const isFolded = (row: Row): boolean => !row.hidden && (row.isOptional ?? wasOptional.has(row.key))
+  const [listed, folded] = [shown.filter((row) => !isFolded(row)), shown.filter(isFolded)]
+  const isFoldOpen = query !== '' || filter === 'mine' || rows.every(isFolded)
+  const groups = Map.groupBy(listed, ({ kind }) => kind)
   const selected = rows.filter((row) => ticks.selected.has(row.key) && canTick(row))
 
   const keep = (keys: readonly string[]): void => setKept((before) => new Set([...before, ...keys]))
@@ -132,12 +146,14 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
   const choose = (next: Filter): void => {
     setFilter(next)
     setKept(new Set())
+    setWasOptional(optionalKeys(rows))
   }
   const undo = (events: readonly ProgressEvent[]): void => {
     for (const event of events) journal.propose(event)
     setNotice(null)
     box.current?.focus({ preventScroll: true })
   }
+  const groupProps = { progress, ticks, canReport, onAction }
   return (
     <>
       <div className="row gap-1 progress-toolbar" data-ticking={selected.length > 0}>
@@ -181,13 +197,13 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
       </div>
       <div ref={box} tabIndex={-1} className="box progress-box">
         <ListHead
-          rows={canReport ? shown : []}
+          rows={canReport ? listed : []}
           ticks={ticks}
           search={rows.length >= SEARCH_FROM || query !== '' ? search : null}
           onSearch={setSearch}
         />
         {filter === 'hidden' && <p className="soft tracked-note">{list.hiddenHint}</p>}
-        {shown.length === 0 && (
+        {(isFoldOpen ? shown : listed).length === 0 && (
           <p className="soft tracked-note">
             {
               list.empty[
@@ -197,16 +213,14 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
           </p>
         )}
         {ROW_KINDS.filter((kind) => groups.has(kind)).map((kind) => (
-          <RowGroup
-            key={kind}
-            progress={progress}
-            kind={kind}
-            rows={inOrder(kind, groups.get(kind) ?? [])}
-            ticks={ticks}
-            canReport={canReport}
-            onAction={onAction}
-          />
+          <RowGroup key={kind} {...groupProps} kind={kind} rows={inOrder(kind, groups.get(kind) ?? [])} />
         ))}
+        {folded.length > 0 && (
+          <details className="tracked-optional" open={isFoldOpen}>
+            <summary className="soft">{list.optional}</summary>
+            <RowGroup {...groupProps} kind="measure" rows={folded} />
+          </details>
+        )}
       </div>
       <div role="status" className="tracked-status">
         {notice && canReport && selected.length === 0 && (

@@ -13,8 +13,9 @@ type Props = { progress: Progress; current: Part; onChoose: (part: Part) => void
 export function Cards({ progress: { counts, goals, budget, scores, baseline }, current, onChoose }: Props) {
   const { words, terms } = useWords()
   const kept = goals.filter(({ removed }) => !removed)
+  const work = baseline.tracksTable && kept.length > 0 ? words.workAndGoals : words.work
   const cards: (Card | false)[] = [
-    { part: 'work', label: words.work, value: counts.done, total: counts.total, unit: words.doneUnit },
+    { part: 'work', label: work, value: counts.done, total: counts.total, unit: words.doneUnit },
     kept.length > 0 && {
       part: 'goal',
       label: words.goals,

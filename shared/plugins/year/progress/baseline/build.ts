@@ -35,7 +35,7 @@ import { essence, goalTitle, itemTitle } from './titles.ts'
 const seriesOf = ({ recurrence, block, title, task }: TrackedItem): string =>
   `${recurrence === null ? block : toSimplified(recurrence.text)} ${title ?? task}`
 
-/** Proposes one row for work that the text states more than once. */
+/** Proposes one row for work that the text states more than once. The task table keeps its items apart. */
 function withMerges(baseline: Baseline): Baseline {
   const current = baseline.items.filter(({ removed, inReview }) => !removed && !inReview)
   const series = Map.groupBy(current, seriesOf)
@@ -44,7 +44,7 @@ function withMerges(baseline: Baseline): Baseline {
     ...baseline,
     items: baseline.items.map((item) => {
       const [first = item] = item.removed || item.inReview ? [] : (series.get(seriesOf(item)) ?? [])
-      return first === item ? item : { ...item, into: first.key }
+      return first === item || baseline.tracksTable ? item : { ...item, into: first.key }
     }),
     measures: baseline.measures.map((measure) => {
       const [item] = measure.proposed && !measure.removed ? (named.get(essence(measure.title)) ?? []) : []
@@ -73,6 +73,7 @@ export type AdoptedVersion = {
   recordedAs?: string | undefined
   /** The reading that its round recorded. Releases up to 0.6 recorded none. */
   reading?: number | undefined
+  tracksTable?: boolean | undefined
   /** When its round opened. A draft has none. */
   frozenAt?: number | undefined
 }
@@ -136,6 +137,7 @@ function readVersion(
     reading,
     root: root.id,
     current: id,
+    ...(root.tracksTable && { tracksTable: true }),
     lang,
     title,
     organisation,
@@ -179,7 +181,7 @@ function readVersion(
         proposed:
           typedGoals.has(goal.block) &&
           !reviewed.has(goal.block) &&
-          !repeatsItem(goal, itemsIn.get(goal.block)),
+          (root.tracksTable === true || !repeatsItem(goal, itemsIn.get(goal.block))),
       }
     }),
     measures: measuresOf(plan, lines).map(({ offset, ...measure }) => ({
