@@ -134,7 +134,10 @@ function spanOf(text: string, quote: string): { start: number; end: number } {
   if (start < 0) throw new WrongOperation('The block does not have the words of `quote`')
   if (text.includes(quote, start + 1))
     throw new WrongOperation('The block has `quote` twice: quote more words')
-  return { start, end: start + quote.length }
+  // Spaces at the quote's ends only help to find it. Deleting them too would join its neighbours.
+  const words = quote.trim() || quote
+  const from = start + quote.indexOf(words)
+  return { start: from, end: from + words.length }
 }
 
 /** The writer skips a field that the kind lacks, and a program must hear of that. */

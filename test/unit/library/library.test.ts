@@ -138,6 +138,18 @@ test.each<[string, (document: PlanDocument) => unknown, string, string]>([
   await expect(failure).rejects.toMatchObject({ code, message: expect.stringContaining(words) })
 })
 
+test('deleting a quote with spaces at its ends keeps its neighbours apart', async () => {
+  const document = await readDocument(
+    '# Plan 2027\n## Actions\nWe meet often. Paint the hall. Tidy the shed.',
+  )
+  const changed = applyOperations(document, [
+    { type: 'delete', entry: { block: 'b3', quote: ' Paint the hall. ' } },
+  ])
+  expect(new TextDecoder().decode((await exportPlan(changed, 'md')).bytes)).toContain(
+    'We meet often. Tidy the shed.',
+  )
+})
+
 /** Imports the library in a new process, after running `before` there. */
 const importAfter = (before: string) =>
   promisify(execFile)(process.execPath, [
@@ -153,13 +165,14 @@ test('an import loads no reader or writer, and no package but zod', async () => 
   expect(stdout).not.toMatch(/shared\/(?:reading|writing)\//u)
 })
 
+const importOn = (version: string) =>
+  importAfter(`Object.defineProperty(process.versions, 'node', { value: '${version}' })`)
+
 test('an import on an older Node names the version that it needs', async () => {
-  const on = (version: string) =>
-    importAfter(`Object.defineProperty(process.versions, 'node', { value: '${version}' })`)
   const needed = manifest.engines.node.replace('>=', '')
-  await expect(on('20.19.0')).rejects.toThrow(`needs Node ${needed} or newer, and this is Node 20.19.0`)
-  expect((await on('22.12.0')).stderr).toContain(`needs Node ${needed}`)
-  expect((await on(`${needed}.0`)).stderr).not.toContain('needs Node')
+  await expect(importOn('20.19.0')).rejects.toThrow(`needs Node ${needed} or newer, and this is Node 20.19.0`)
+  expect((await importOn('22.12.0')).stderr).toContain(`needs Node ${needed}`)
+  expect((await importOn(`${needed}.0`)).stderr).not.toContain('needs Node')
 })
 
 test('starts no server, worker or process, opens no database and writes no file', async () => {
