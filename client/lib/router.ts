@@ -1,7 +1,7 @@
 import { navigate as setLocation, useLocationProperty } from 'wouter/use-browser-location'
 
-/** Tells the destination page that its plan was just imported or that the link to it has ended, asks it for a download, or hands it a file. */
-type NavigationState = 'imported' | 'link-ended' | 'download' | File
+/** Tells the destination page that its plan was just imported or that the link to it has ended, asks it for all files or the adopted one, or hands it a file. */
+type NavigationState = 'imported' | 'link-ended' | 'download' | 'adopted' | File
 
 /** Opens another page of the app, scrolled to the top. */
 export function navigate(to: string, options?: { replace?: boolean; state?: NavigationState }): void {
@@ -15,8 +15,8 @@ export const wasImported = (): boolean =>
 export const cameByEndedLink = (): boolean =>
   (history.state as unknown) === ('link-ended' satisfies NavigationState)
 
-export const useCameToDownload = (): boolean =>
-  useLocationProperty(() => (history.state as unknown) === ('download' satisfies NavigationState))
+export const useCameFor = (state: NavigationState): boolean =>
+  useLocationProperty(() => (history.state as unknown) === state)
 
 export const passedFile = (): File | null => (history.state instanceof File ? history.state : null)
 

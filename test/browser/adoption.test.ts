@@ -87,7 +87,6 @@ test(
     await chair.click('宣布结果')
     await adoption.form.submit()
     expect(await wordText(await adoption.downloadAdopted())).toContain(code)
-    await adoption.form.close()
 
     // Someone without an account verifies the bundle against the code in the minutes.
     await chair.materials.open()

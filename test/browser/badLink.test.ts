@@ -73,8 +73,8 @@ test('[L9] when the link drops on a first visit, typing goes on, and the late ch
   link.cutAt = Infinity
   await device.goOnline()
   await device.ready()
-  await device.exportDialog.open()
-  expect(await wordText(await device.exportDialog.download('Word'))).toContain('两场，另有摄影展')
+  await device.materials.open()
+  expect(await wordText(await device.materials.download('计划正文'))).toContain('两场，另有摄影展')
   // The import takes what the download left in the cache.
   expect(requestsFor(editor)).toBe(1)
 })

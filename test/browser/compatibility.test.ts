@@ -48,8 +48,8 @@ test('the main story works without the built-ins that any of the oldest supporte
   await colleague.comments.open()
   await colleague.comments.thread('请列出经费').shows('郑老师')
 
-  await old.exportDialog.open()
-  const text = await wordText(await old.exportDialog.download('Word 文档'))
+  await old.materials.open()
+  const text = await wordText(await old.materials.download('计划正文'))
   expect(text).toContain('详见工会网站')
   expect(text).toContain('教师节座谈会')
 })
@@ -84,8 +84,8 @@ test('the page says when its service worker is refused', async () => {
 
 test('the page says how to keep a download on plain http', async () => {
   const desk = await open(chair, await chair.createPlan(SCHOOL_YEAR))
-  await desk.exportDialog.open()
-  await desk.exportDialog.download('Word 文档')
+  await desk.materials.open()
+  await desk.materials.download('计划正文')
   await desk.shows('请在右上角的下载列表里点“保留”')
 })
 

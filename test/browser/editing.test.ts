@@ -56,27 +56,26 @@ test('[T3][T6] an imported plan is written in two tabs, and with an IME while a 
   expect(await first.convergedWith(colleague)).toContain(`b0b1b2${item}工会`)
 })
 
-test('offline, the export dialog writes Word and JSON files with the unsynced edit, and prints', async () => {
+test('offline, the tab of files writes Word and JSON files with the unsynced edit, and prints', async () => {
   const plan = await open(chair, await chair.createPlan(SCHOOL_YEAR))
-  const dialog = plan.exportDialog
+  const { materials } = plan
   await plan.goOffline()
   await plan.editor.clickEnd('教工书画展')
   await plan.page.keyboard.insertText('暨摄影展')
   await plan.toolbar.use('红头和文号')
   await plan.editor.masthead('红头').fill('校工会文件')
-  await dialog.open()
-  const buffer = await dialog.download('Word 文档')
+  await materials.open()
+  const buffer = await materials.download('计划正文')
   expect((await mammoth.extractRawText({ buffer })).value).toContain('暨摄影展')
-  await dialog.text('已生成 青杨路小学工会2026年工作计划（草案）.docx').waitFor()
+  await materials.text('已生成 青杨路小学工会2026年工作计划（草案）.docx').waitFor()
 
   expect(zipEntry(buffer, 'word/document.xml')).toContain('校工会文件')
-  await expect.poll(() => dialog.text('红头').count()).toBe(0)
+  await expect.poll(() => materials.text('红头').count()).toBe(0)
   expect(await violations(plan.page)).toEqual([])
-  await dialog.expand('更多格式')
-  expect(String(await dialog.download('JSON'))).toContain('暨摄影展')
+  expect(String(await materials.downloadFormat('json'))).toContain('暨摄影展')
 
-  await dialog.button('另存为 PDF').click()
-  await dialog.printCopy.waitFor({ state: 'attached' })
+  await materials.button('打印/PDF').click()
+  await materials.printCopy.waitFor({ state: 'attached' })
 
   // The header's buttons still fit on the narrowest tablet.
   await plan.page.setViewportSize({ width: 768, height: 1024 })

@@ -56,7 +56,7 @@ test.each(['reader', 'kit', 'dialogs'])(
     await failImport(phone, chunk)
     await phone.goto(`/plan/${plan}`)
     if (chunk === 'dialogs') {
-      await phone.exportDialog.open()
+      await phone.shell.act('分享')
       await phone.dialog.shows('刷新后才能用')
       await phone.dialog.close()
     }

@@ -47,15 +47,15 @@ function textOf(file: Buffer): string {
     .join('\n')
 }
 
-async function expectEveryFormat({ exportDialog, page }: Device): Promise<void> {
-  await exportDialog.open()
-  await exportDialog.expand('更多格式')
+async function expectEveryFormat({ materials }: Device): Promise<void> {
+  await materials.open()
   for (const format of ExportFormat.options) {
-    const text = textOf(await exportDialog.download(`(.${format})`))
+    const text = textOf(
+      await (format === 'docx' ? materials.download('计划正文') : materials.downloadFormat(format)),
+    )
     for (const words of [ITEM, LINK]) expect(text, format).toContain(words)
     if (format === 'html') expect(text.match(/(?<=href=")http[^"]*/gu)).toEqual([LINK])
   }
-  await page.keyboard.press('Escape')
 }
 
 async function expectPaper({ materials }: Device, kind: MaterialKind): Promise<void> {

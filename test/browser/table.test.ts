@@ -5,7 +5,6 @@ import { expectAccessible } from '../harness/axe.ts'
 import { PHONE } from '../harness/device.ts'
 import { zipEntry } from '../harness/exporting.ts'
 import { fullStack } from '../harness/fullStack.ts'
-import { TaskTableExport } from '../pages/taskTableExport.ts'
 
 const { chair, member, visit, open } = await fullStack()
 await chair.bring('member', '孙莉')
@@ -119,14 +118,13 @@ test.each(LANGUAGES)(
     const word = await chair.request('GET', `/plans/${id}/export/docx`)
     expect(wordsOf(new Uint8Array(await word.arrayBuffer()))).toContain(printed)
 
-    const paper = new TaskTableExport(desk.page)
-    const [sheet] = await readExcelFile(await paper.download('Excel'))
+    const [sheet] = await readExcelFile(await desk.materials.downloadTasks('Excel'))
     const rowWith = (words: string) => sheet?.data.find((row) => row.join().includes(words))
     for (const [at, title] of titles.entries())
       expect(rowWith(title)).toEqual(expect.arrayContaining([OWNERS[at], BUDGETS[at] ?? null]))
     expect(rowWith('孙莉')).toContain(6000)
     expect(sheet?.data.flat()).toContain(9500)
-    expect(wordsOf(await paper.download('Word'))).toMatch(
+    expect(wordsOf(await desk.materials.downloadTasks('Word'))).toMatch(
       new RegExp(`${checks}.*李老师.*3,?000.*9,?500`, 'u'),
     )
   },

@@ -7,12 +7,12 @@ const { chair, open } = await fullStack()
 
 test('a plan with unsynced text goes to Word and comes back with a suggestion, all offline', async () => {
   const desk = await open(chair, await chair.createPlan(SOURCE))
-  const { exportDialog, importDialog } = desk
+  const { materials, importDialog } = desk
   await desk.goOffline()
   await desk.append('清点图书', '和器材')
-  await exportDialog.open()
-  const exported = await exportDialog.download('Word 文档')
-  await desk.dialog.escape()
+  await materials.open()
+  const exported = await materials.download('计划正文')
+  await materials.backToText()
 
   const reviewed = editPart(exported, (xml) => xml.replace('和器材', '和乐器'))
   await importDialog.open()

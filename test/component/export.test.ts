@@ -10,9 +10,9 @@ import { mount, mountPath, PHONE } from './harness/mount.ts'
 test('a large sheet exports under the content security policy', async () => {
   const items = Array.from({ length: 90 }, (_, index) => `${index + 1}、走访职工`)
   const months = Array.from({ length: 12 }, (_, index) => [`${index + 1}月份：`, ...items])
-  const { exportDialog } = await mount(['工作计划', '一、月程安排', ...months.flat()].join('\n'))
-  await exportDialog.open()
-  const bytes = await exportDialog.download('Excel 表格')
+  const { materials } = await mount(['工作计划', '一、月程安排', ...months.flat()].join('\n'))
+  await materials.open()
+  const bytes = await materials.downloadFormat('xlsx')
   // From this size on, fflate's asynchronous zip starts a worker.
   expect(zipEntry(bytes, 'xl/worksheets/sheet1.xml').length).toBeGreaterThan(160_000)
   expect((await readExcelFile(bytes))[0]?.data).toHaveLength(1 + 12 * 90)
@@ -20,15 +20,16 @@ test('a large sheet exports under the content security policy', async () => {
 
 test('in WeChat a delegate is asked for the year and downloads the calendar by link', async () => {
   const plan = await mount('20xx年工作计划\n一、月程安排\n三月份：\n春游', { ...PHONE, role: 'delegate' })
-  const dialog = plan.exportDialog
+  const { materials } = plan
   await plan.stub('navigator', 'userAgent', 'Mozilla/5.0 Chrome/120.0 MicroMessenger/8.0')
-  await dialog.open()
-  await dialog.button('.ics').click()
-  await dialog.field('从哪一年开始').fill('2031')
-  await dialog.button('导出日历').click()
-  await dialog.text('不含其余正文').waitFor()
+  await materials.open()
+  await materials.expand('其他格式')
+  await materials.button('.ics').click()
+  await materials.field('从哪一年开始').fill('2031')
+  await materials.button('导出日历').click()
+  await materials.text('不含其余正文').waitFor()
   expect(await violations(plan.page)).toEqual([])
-  expect((await dialog.downloadByLink()).toString()).toContain('DTSTART;VALUE=DATE:20310301')
+  expect((await materials.downloadByLink()).toString()).toContain('DTSTART;VALUE=DATE:20310301')
 })
 
 test('exported HTML shows markup as text', async () => {
@@ -57,15 +58,14 @@ test('exported HTML shows markup as text', async () => {
   expect(parsed).toEqual({ title: markup, blocks: [markup + markup, markup, markup, markup + markup], href })
 })
 
-test('the dialog exports the task table by owner', async () => {
-  const { exportDialog, page } = await mount(
+test('the task table can be grouped by owner', async () => {
+  const { materials, page } = await mount(
     '2027年工作计划\n一、月程安排\n三月份：\n春游（负责人：王芳；经费：300元）',
     PHONE,
   )
-  await exportDialog.open()
-  await exportDialog.expand('任务分解表')
-  await exportDialog.text('按负责人').click()
-  const [sheet] = await readExcelFile(await exportDialog.download('任务分解表 (.xlsx)'))
+  await materials.open()
+  await materials.text('按负责人').click()
+  const [sheet] = await readExcelFile(await materials.download('任务分解表'))
   expect(sheet?.data[2]?.filter(Boolean)).toEqual(['王芳（1项）', 300])
   expect(await violations(page)).toEqual([])
 })

@@ -48,14 +48,16 @@ test('a plan pasted over one of two adjacent images replaces only that image', a
   await expect.poll(() => editor.content()).toMatch(/教工书画展.*慰问职工20人/u)
 })
 
-test('a JSON export made offline brings its image to a new plan on another device', async () => {
+test('offline, the tab of files prints an image, and its JSON brings it to a new plan on another device', async () => {
   const plan = await mount(SCHOOL_YEAR)
   await plan.tab.setOffline(true)
   await plan.editor.transferImage('drop', geotagged('jpg', 8))
   await widths(plan).toEqual([120])
-  await plan.exportDialog.open()
-  await plan.exportDialog.expand('更多格式')
-  const json = await plan.exportDialog.download('JSON')
+  await plan.materials.open()
+  await plan.materials.button('打印/PDF').click()
+  await plan.materials.printCopy.waitFor({ state: 'attached' })
+  expect(String(await plan.page.pdf())).toMatch(/\/Subtype \/Image\s+\/Width (?:120|240)/u)
+  const json = await plan.materials.downloadFormat('json')
 
   const importer = await mountPath('/', { role: 'member' })
   await importer.importDialog.importFile('a.json', json)

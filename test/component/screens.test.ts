@@ -73,7 +73,7 @@ test('on a tablet, the outline and the panels are accessible drawers that Escape
 test('on a small phone, an empty plan is accessible, and the dialogs of 更多 keep their close button in view', async () => {
   const plan = await mount('工会工作计划', { ...PHONE, width: 360, height: 480 })
   await expectAccessible(plan, BOTH)
-  for (const name of ['分享', '导出', '导入']) {
+  for (const name of ['分享', '导入']) {
     await plan.shell.act(name)
     await expect.poll(() => isReachable(plan.dialog.closeButton)).toBe(true)
     await plan.dialog.close()

@@ -3,7 +3,6 @@ import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
 import { cellsOfText, fromWorkbook } from '../fixtures/workbook.ts'
 import { violations } from '../harness/axe.ts'
-import { TaskTableExport } from '../pages/taskTableExport.ts'
 import { type MountedPlan, NARROW } from './harness/mount.ts'
 import { mountTable } from './harness/table.ts'
 
@@ -188,9 +187,10 @@ test('rows that the table has are not doubled by a paste at ＋, unless they are
 
 test('the exported workbook comes back with its numbers, headings and totals, or as a few of its rows', async () => {
   const plan = await mountTable(PLAN)
-  const { table, editor, page } = plan
+  const { table, editor, materials } = plan
   const before = await editor.lines()
-  const [sheet] = await readExcelFile(await new TaskTableExport(page).download('Excel'))
+  const [sheet] = await readExcelFile(await materials.downloadTasks('Excel'))
+  await table.openTab()
   const rows = (sheet?.data ?? []).map((row) => row.map((cell) => String(cell ?? '')))
   await table.row('组织春游').select('title')
   await table.paste(fromWorkbook(edited(rows, { 700: '750' })))

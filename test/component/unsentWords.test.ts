@@ -68,7 +68,7 @@ test('a reason survives a change of tab and a colleague’s answer', async () =>
   await thread.decide('不采纳')
   const typeOn = typistOf(plan, thread.reasonBox)
   await typeOn('经费')
-  await plan.shell.tab('材料').click()
+  await plan.shell.tab('文件').click()
   await plan.shell.tab('正文').click()
   await thread.button('不采纳', { pressed: true }).waitFor()
   await expect.poll(() => hasFocus(thread.reasonBox)).toBe(false)
@@ -156,7 +156,7 @@ test('after adoption an unsent comment stays to be copied, and a refused one is 
 
   await plan.shell.closePanel()
   await comments.refusedNotice.shows('2 条意见或答复没有发表成功')
-  await plan.shell.tab('材料').click()
+  await plan.shell.tab('文件').click()
   await comments.refusedNotice.click('查看')
   await comments.refused.shows('太晚的意见')
 })

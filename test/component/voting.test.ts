@@ -49,10 +49,11 @@ test('four buttons, by keyboard, record that five agreed and download the adopte
   const text = await wordText(await form.adoptWithKeys())
   expect(text).toContain('教工书画展')
   expect(text).toContain(await sealedCode(plan))
-  await plan.clickWithKeys('关闭')
+  await plan.materials.text(await sealedCode(plan)).waitFor()
   await expect.poll(() => hasFocus(adoption.nextStep)).toBe(true)
   await expect.poll(() => adoption.primaryActions.allInnerTexts()).toEqual(['公示'])
   await expectAccessible(plan)
+  await plan.materials.backToText()
   await expect.poll(() => plan.text('校验码').count()).toBe(0)
   expect(await adoption.code()).toBe(await sealedCode(plan))
 })
@@ -107,10 +108,11 @@ test('a printed adopted plan carries the date and the code, and a later 文号 c
   expect(pages[0]).toContain('计划(2026年1月8日工会委员会第三次会议通过)')
   expect(pages.filter((page) => !page.includes(`校验码:${code}`))).toEqual([])
 
-  await plan.exportDialog.open()
-  await plan.exportDialog.expand('补加红头和文号')
-  await plan.exportDialog.field('文号').fill('校工〔2026〕1号')
-  expect(await wordText(await plan.exportDialog.download('Word 文档'))).toContain('校工〔2026〕1号')
+  await plan.materials.open()
+  expect(await printedPages(plan.page)).toEqual(pages)
+  await plan.materials.expand('补加红头和文号')
+  await plan.materials.field('文号').fill('校工〔2026〕1号')
+  expect(await wordText(await plan.materials.download('计划正文'))).toContain('校工〔2026〕1号')
 })
 
 test('a meeting recorded offline gives the file at once, survives a restart and is sealed with the same code', async () => {

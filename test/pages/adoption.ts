@@ -4,6 +4,7 @@ import { zipEntry } from '../harness/exporting.ts'
 import type { Page } from 'playwright-core'
 import { choose, download } from './controls.ts'
 import { Dialog } from './dialogs.ts'
+import { MaterialsPage } from './materials.ts'
 import type { Name } from './region.ts'
 import { Screen } from './screen.ts'
 import { Shell } from './shell.ts'
@@ -95,13 +96,13 @@ export class Adoption extends Screen {
     return code
   }
 
-  /** Completes the open form with a unanimous vote, and returns the Word file. */
+  /** Completes the open form with a unanimous vote, takes the Word file, and goes back to the text. */
   async recordMeeting(eligible: number): Promise<Buffer> {
     await this.form.setMethod('已开会，登记结果')
     await this.form.setCounts({ 应到: eligible })
     await this.form.setUnanimous()
     const file = await this.form.adopt()
-    await this.form.click('关闭')
+    await new MaterialsPage(this.page).backToText()
     return file
   }
 

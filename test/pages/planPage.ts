@@ -2,7 +2,6 @@ import type { Locator, Page } from 'playwright-core'
 import { expect, vi } from 'vitest'
 import { focusedText } from './controls.ts'
 import { Editor } from './editor.ts'
-import { ExportDialog } from './exportDialog.ts'
 import { ImportDialog } from './importDialog.ts'
 import { type Name, Region } from './region.ts'
 import { Screens } from './screens.ts'
@@ -31,10 +30,9 @@ export class PlanPage extends Screens {
   readonly prompts = new Region(this.page.locator('.plan-prompts'))
   /** The line below the text that says where fields are printed, and the same line in a dialog. */
   readonly placement = new Region(this.page.locator('.sheet > .placement-line'))
-  readonly placementOffer = new Region(this.page.getByRole('dialog').locator('.placement-line'))
+  readonly placementOffer = new Region(this.page.locator(':is([role=dialog], .materials) .placement-line'))
   readonly paperPreview = this.page.getByRole('article', { name: /打印预览|Print preview/u })
   readonly importDialog = new ImportDialog(this.page)
-  readonly exportDialog = new ExportDialog(this.page)
 
   readonly header = this.shell.header
   readonly titleField = this.page.getByRole('textbox', { name: '修改计划名称' })

@@ -1,11 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { Rounds } from '#shared/record/adoption/rounds.ts'
-import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { AnnounceDialog, ConfirmTallyDialog, TallyDialog, WithdrawDialog } from './ballot/closingDialogs.tsx'
 import { VoteDialog } from './ballot/VoteDialog.tsx'
 import type { PlanProps, RoundStep } from './steps.ts'
-
-const DownloadDialog = lazyDialog(() => import('./DownloadDialog.tsx'))
 
 type Props = PlanProps & { step: RoundStep; rounds: Rounds; isProjected?: boolean; onClose: () => void }
 
@@ -14,7 +11,7 @@ export function RoundDialog({ step, rounds, isProjected = false, ...rest }: Prop
   const [id] = useState(rounds.at(-1)?.id)
   const round = rounds.find((one) => one.id === id)
   // The server can refuse a step that was taken offline.
-  const isGone = round === undefined || (step === 'download' && round.status !== 'adopted')
+  const isGone = round === undefined
   const { onClose } = rest
   useEffect(() => {
     if (isGone) onClose()
@@ -34,7 +31,5 @@ export function RoundDialog({ step, rounds, isProjected = false, ...rest }: Prop
       return <ConfirmTallyDialog {...props} />
     case 'withdraw':
       return <WithdrawDialog {...props} />
-    case 'download':
-      return <DownloadDialog {...props} />
   }
 }

@@ -2,15 +2,7 @@ import type { UserId } from '#shared/plan/ids.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 
-export type RoundStep =
-  | 'vote'
-  | 'revote'
-  | 'telephone'
-  | 'announce'
-  | 'tally'
-  | 'confirm'
-  | 'withdraw'
-  | 'download'
+export type RoundStep = 'vote' | 'revote' | 'telephone' | 'announce' | 'tally' | 'confirm' | 'withdraw'
 
 export type PlanProps = { session: PlanSession }
 export type RoundProps = PlanProps & { round: Round }

@@ -1,6 +1,7 @@
 import type { Editor } from '@tiptap/core'
-import { useRef, useState } from 'react'
+import { useCallback, useRef, useState, useSyncExternalStore } from 'react'
 import type { FieldPlacement } from '#shared/plan/block.ts'
+import { frontOf } from '#shared/text/fromDoc.ts'
 import { setFieldPlacement } from '../../editor/commands/fieldPlacement.ts'
 import { hasAnnexFields, hasEntries } from '../../editor/readings/annexNotes.ts'
 import { usePlanSelector } from '../../editor/readings/planStore.ts'
@@ -10,6 +11,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import type { DocReading } from '../../ui/useDocReading.ts'
 import { annexWords } from './messages.ts'
 import './annex.css'
 
@@ -18,7 +20,7 @@ const PaperPreview = lazyDialog(() => import('./PaperPreview.tsx'))
 /** `listed` and `unlisted` are the two settings of a plan that has entries, but no fields in brackets. */
 type State = FieldPlacement | 'offer' | 'listed' | 'unlisted'
 
-function stateOf(typed: TypedPlanState): State | null {
+function stateOf(typed: Pick<TypedPlanState, 'front' | 'blocks' | 'plan'>): State | null {
   const { summary, fields } = typed.front
   if (summary) return null
   if (hasAnnexFields(typed)) return fields ?? 'offer'
@@ -27,9 +29,9 @@ function stateOf(typed: TypedPlanState): State | null {
 }
 
 /** The states in which each place shows the line to those who may change the setting. */
-const SHOWN: Record<'text' | 'export' | 'lastLook', readonly State[]> = {
+const SHOWN: Record<'text' | 'files' | 'lastLook', readonly State[]> = {
   text: ['offer', 'annex', 'inline'],
-  export: ['offer', 'listed', 'unlisted'],
+  files: ['offer', 'listed', 'unlisted'],
   lastLook: ['offer'],
 }
 
@@ -47,31 +49,28 @@ const CHOICES = {
 
 type Props = {
   session: PlanSession
-  editor: Editor | null
   /** False for a frozen text, for those who cannot edit, and in 建议模式, where a setting cannot be suggested. */
   mayChange: boolean
   place?: keyof typeof SHOWN
-  onChanged?: () => void
 }
+type LineProps = Props & { state: State | null; onChoose: (placement: FieldPlacement) => void }
 
 /** Says where the bracketed fields are printed, with a preview and the switch. */
-export function PlacementLine({ session, editor, mayChange, place = 'text', onChanged }: Props) {
+function Line({ session, state, mayChange, place = 'text', onChoose }: LineProps) {
   const words = useMessages(annexWords)
-  const state = usePlanSelector(editor, stateOf)
   const [isPreviewing, setPreviewing] = useState(false)
   const [isAnswered, setAnswered] = useState(false)
   const line = useRef<HTMLDivElement>(null)
-  if (editor === null || state === null) return null
-  // A dialog goes on showing the answer. Those who cannot switch only need to know what grey words mean.
+  if (state === null) return null
+  // Away from the text, the line goes on showing the answer. Those who cannot switch only need to know what grey words mean.
   const isShown = mayChange
     ? SHOWN[place].includes(state) || (isAnswered && place !== 'text')
     : place === 'text' && state === 'annex'
   if (!isShown) return null
 
   const choose = (placement: FieldPlacement): void => {
-    asOneUndo(editor, () => setFieldPlacement(editor, placement))
+    onChoose(placement)
     setAnswered(true)
-    onChanged?.()
     // The pressed button may be gone.
     line.current?.focus({ preventScroll: true })
   }
@@ -91,5 +90,34 @@ export function PlacementLine({ session, editor, mayChange, place = 'text', onCh
         <PaperPreview session={session} isOffer={state === 'offer'} onClose={() => setPreviewing(false)} />
       )}
     </div>
+  )
+}
+
+type EditorProps = Props & { editor: Editor | null; onChanged?: () => void }
+
+/** The line beside an editor, which can undo the switch. */
+export function PlacementLine({ editor, onChanged, ...props }: EditorProps) {
+  const state = usePlanSelector(editor, stateOf)
+  if (editor === null) return null
+  const choose = (placement: FieldPlacement): void => {
+    asOneUndo(editor, () => setFieldPlacement(editor, placement))
+    onChanged?.()
+  }
+  return <Line {...props} state={state} onChoose={choose} />
+}
+
+/** The line on the tab of files. `reading` lags behind the text, so the setting itself is followed. */
+export function FilePlacementLine({ reading, ...props }: Props & { reading: DocReading }) {
+  const { doc, front } = props.session
+  const subscribe = useCallback(
+    (notify: () => void) => {
+      front.observe(notify)
+      return () => front.unobserve(notify)
+    },
+    [front],
+  )
+  const state = useSyncExternalStore(subscribe, () => stateOf({ ...reading, front: frontOf(doc) }))
+  return (
+    <Line {...props} place="files" state={state} onChoose={(placement) => front.set('fields', placement)} />
   )
 }

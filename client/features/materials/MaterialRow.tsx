@@ -1,4 +1,4 @@
-import { Archive, BookOpen, Download, Ellipsis, FileText } from 'lucide-react'
+import { Archive, BookOpen, FileText } from 'lucide-react'
 import {
   type Material,
   MATERIAL_NAMES,
@@ -7,9 +7,9 @@ import {
 } from '#shared/documents/papers/materials.ts'
 import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { Button } from '../../ui/Button.tsx'
-import { Menu, MenuItem, MenuLink } from '../../ui/Menu.tsx'
+import { MenuItem, MenuLink } from '../../ui/Menu.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { FileRow } from './FileRow.tsx'
 import { materialWords } from './messages.ts'
 import type { Choice } from './useMaterials.ts'
 
@@ -22,48 +22,32 @@ export function MaterialRow({ material, state, onDownload }: Props) {
   const { kind, past } = material
   const round = currentRound(state.rounds)
   const isDecided = past !== undefined || Boolean(round?.end)
-  const hints: Partial<typeof words.hints> =
-    round?.status === 'void' ? words.voidHints : isDecided ? {} : words.earlyHints
+  const hints: Partial<Record<Material['kind'], string>> = {
+    ...words.hints,
+    ...(!isDecided && words.earlyHints),
+  }
   const isUndated = kind === 'notice' && isDecided && !state.meeting.noticeDate
-  const hint = isUndated ? words.undatedNotice : (hints[kind] ?? words.hints[kind])
-  const Icon = kind === 'bundle' ? Archive : kind === 'binder' ? BookOpen : FileText
-  const more = (
-    <Button variant="icon" aria-label={words.more(name)}>
-      <Ellipsis size={18} aria-hidden />
-    </Button>
+  const hint = isUndated ? words.undatedNotice : hints[kind]
+  const icon = kind === 'bundle' ? Archive : kind === 'binder' ? BookOpen : FileText
+  const formats =
+    kind === 'report' &&
+    (['xlsx', 'html'] as const).map((format) => (
+      <MenuItem key={format} onClick={() => onDownload({ kind, format })}>
+        {words.formats[format]}
+      </MenuItem>
+    ))
+  const verify = kind === 'bundle' && (
+    <MenuLink href="/verify" target="_blank">
+      {words.verify}
+    </MenuLink>
   )
   return (
-    <li className="row nowrap material">
-      <Icon size={22} aria-hidden />
-      <div className="grow">
-        <h3>{name}</h3>
-        <p className="hint">{hint}</p>
-        {kind === 'publicNotice' && !shareable && <p className="hint text-warn">{words.localQr}</p>}
-      </div>
-      {(kind === 'report' || kind === 'tasks') && (
-        <Menu trigger={more}>
-          {(['xlsx', 'html'] as const).map((format) => (
-            <MenuItem key={format} onClick={() => onDownload({ kind, format })}>
-              {words.formats[format]}
-            </MenuItem>
-          ))}
-        </Menu>
-      )}
-      {kind === 'bundle' && (
-        <Menu trigger={more}>
-          <MenuLink href="/verify" target="_blank">
-            {words.verify}
-          </MenuLink>
-        </Menu>
-      )}
-      <Button
-        variant="quiet"
-        aria-label={words.downloadOne(name)}
-        onClick={() => onDownload({ kind, round: past?.id })}
-      >
-        <Download size={16} aria-hidden />
-        {words.download}
-      </Button>
-    </li>
+    <FileRow
+      {...{ icon, name, hint }}
+      menu={formats || verify}
+      onDownload={() => onDownload({ kind, round: past?.id })}
+    >
+      {kind === 'publicNotice' && !shareable && <p className="hint text-warn">{words.localQr}</p>}
+    </FileRow>
   )
 }

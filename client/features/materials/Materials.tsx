@@ -1,10 +1,5 @@
 import { useState } from 'react'
-import {
-  MATERIAL_GROUPS,
-  MATERIAL_NAMES,
-  materialName,
-  type MaterialsState,
-} from '#shared/documents/papers/materials.ts'
+import { MATERIAL_GROUPS, type MaterialsState } from '#shared/documents/papers/materials.ts'
 import { formatDate } from '#shared/plan/formatDate.ts'
 import { meetingName } from '#shared/record/adoption/bodies.ts'
 import { meetingOf } from '#shared/record/meeting.ts'
@@ -13,10 +8,13 @@ import { browserEnglish, useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
-import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { FilesContext } from '../../ui/files/filesContext.ts'
+import { HelpLink } from '../../ui/HelpLink.tsx'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import { type DocReading, useDocReading } from '../../ui/useDocReading.ts'
 import { useMe } from '../../ui/useMe.ts'
-import { ExportResult } from '../export/ExportStatus.tsx'
+import { DownloadStatus } from './DownloadStatus.tsx'
+import { MainFiles } from './MainFiles.tsx'
 import { MaterialRow } from './MaterialRow.tsx'
 import { materialWords } from './messages.ts'
 import { useMaterials } from './useMaterials.ts'
@@ -55,25 +53,22 @@ function MeetingSummary({ session, state }: { session: PlanSession; state: Mater
   )
 }
 
-/** 材料: every file of a plan, singly and as one zip. */
-export default function Materials({ session }: { session: PlanSession }) {
+function FileList({ session, reading }: { session: PlanSession; reading: DocReading }) {
   const { role } = useMe()
   const words = useMessages(materialWords)
-  const names = useMessages(MATERIAL_NAMES)
-  const { state, materials, task, photo, download, requestLink } = useMaterials(session)
-  const saved = task.result
-  const missing = saved?.file.missing.map((material) => materialName(material, state, names)) ?? []
+  const files = useMaterials(session, reading)
+  const { state, task, download, exportAs } = files
+  const materials = files.materials.filter(({ kind }) => kind !== 'plan' && kind !== 'tasks')
   return (
     <div className="page materials stack gap-4">
       <div className="row nowrap between">
-        <div>
-          <h1>{words.title}</h1>
-          <p className="soft">{words.count(materials.length)}</p>
-        </div>
-        <Button variant="primary" aria-busy={task.isRunning} onClick={() => download({})}>
+        <h1 className="grow">{words.title}</h1>
+        <HelpLink topic="export" />
+        <Button aria-busy={task.isRunning} onClick={() => download({})}>
           {words.downloadAll}
         </Button>
       </div>
+      <MainFiles session={session} reading={reading} onExport={exportAs} />
       {mayWrite(role, 'draft') && <MeetingSummary session={session} state={state} />}
       {MATERIAL_GROUPS.filter((name) => materials.some(({ group }) => group === name)).map((name) => (
         <section key={name} className="materials-group">
@@ -92,14 +87,17 @@ export default function Materials({ session }: { session: PlanSession }) {
           </ul>
         </section>
       ))}
-      <div className="materials-status" role="status">
-        {task.isRunning && (
-          <p className="note tone-neutral">{photo ? words.addingPhotos(...photo) : words.working}</p>
-        )}
-        {missing.length > 0 && <p className="warning-note">{words.missing(missing)}</p>}
-        {saved && <ExportResult result={saved} session={session} onLink={() => requestLink(saved)} />}
-        <ErrorNote error={task.error} />
-      </div>
+      <DownloadStatus session={session} files={files} />
     </div>
+  )
+}
+
+/** 文件: every file of a plan, singly and as one zip. */
+export default function Materials({ session }: { session: PlanSession }) {
+  const reading = useDocReading(session.doc, true)
+  return (
+    <FilesContext value={session.files}>
+      {reading && <FileList session={session} reading={reading} />}
+    </FilesContext>
   )
 }

@@ -2,13 +2,12 @@ import { messages } from '../../i18n/messages.ts'
 
 export const materialWords = messages({
   'zh-Hans': {
-    title: '材料',
-    count: (count: number) => `现有 ${count} 份，下载后可打印或上交`,
+    title: '文件',
     downloadAll: '全部下载',
     download: '下载',
     downloadOne: (name: string) => `下载${name}`,
     more: (name: string) => `${name}的更多操作`,
-    formats: { xlsx: '下载 Excel 表格', html: '下载网页' },
+    formats: { docx: '下载 Word 文档', xlsx: '下载 Excel 表格', html: '下载网页' },
     verify: '核对文件',
     working: '正在生成…',
     addingPhotos: (position: number, count: number) => `正在放入照片：${position} / ${count}`,
@@ -20,8 +19,6 @@ export const materialWords = messages({
     blank: '留空手写',
     groups: { before: '会前', after: '会后', archive: '存档' },
     hints: {
-      plan: '通过稿，页脚印有校验码',
-      tasks: '按月份列出每项工作的时间、负责人和经费',
       notice: '含议程',
       report: '每条意见、是否采纳及理由',
       comparison: '原条文与修订后的条文逐条对照',
@@ -33,16 +30,13 @@ export const materialWords = messages({
       bundle: '日后可证明正文和表决结果没有改动。含意见和记名投票，请勿随意转发',
       binder: '迎检用：计划、会议材料、活动记录和照片、经费、总结合为一册。需单独下载',
     },
-    voidHints: { plan: '文中注明原“通过”无效，仅供存档' },
     undatedNotice: '含议程。落款日期留空，可在上方的“修改”里填写',
     earlyHints: {
-      plan: '草案，通过后换成通过稿',
       minutes: '现在是供会上手写的空白稿，表决后自动填好',
       resolution: '现在是决议草案，通过后自动填好',
     },
   },
   'zh-Hant': {
-    count: (count) => `現有 ${count} 份，下載後可列印或繳交`,
     formats: { xlsx: '下載 Excel 試算表' },
     missing: (names) => `未包含：${names.join('、')}。如果目前沒有連線，請連線後重新下載。`,
     localQr: '共擬目前只能在這台電腦上開啟，別人掃碼打不開',
@@ -61,13 +55,12 @@ export const materialWords = messages({
     },
   },
   en: {
-    title: 'Papers',
-    count: (count) => `${count} to download, then print or hand in`,
+    title: 'Files',
     downloadAll: 'Download all',
     download: 'Download',
     downloadOne: (name) => `Download: ${name}`,
     more: (name) => `More for ${name}`,
-    formats: { xlsx: 'Download for Excel', html: 'Download as a web page' },
+    formats: { docx: 'Download for Word', xlsx: 'Download for Excel', html: 'Download as a web page' },
     verify: 'Verify a file',
     working: 'Writing…',
     addingPhotos: (position, count) => `Adding photo ${position} of ${count}`,
@@ -80,8 +73,6 @@ export const materialWords = messages({
     blank: 'left blank',
     groups: { before: 'Before the meeting', after: 'After the meeting', archive: 'For the archive' },
     hints: {
-      plan: 'As adopted, with the code in the footer',
-      tasks: 'The work by month, with its owners and budgets',
       notice: 'With the agenda',
       report: 'Each comment, with its decision and reason',
       comparison: 'Each changed passage, before and after',
@@ -95,10 +86,8 @@ export const materialWords = messages({
       binder:
         'For an inspection: the plan, its papers, activities with photos, spending and the summary in one file. A separate download',
     },
-    voidHints: { plan: 'It says that the adoption is void. For the files only' },
     undatedNotice: 'With the agenda. Its date of issue is blank until you enter one under Edit, above',
     earlyHints: {
-      plan: 'Marked as a draft until it is adopted',
       minutes: 'A form to complete by pen for now. It is filled in after the vote',
       resolution: 'A draft for now. It is filled in once the plan is adopted',
     },

@@ -1,4 +1,7 @@
 import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react'
+import type { ExportedFile } from '#shared/documents/export/exportPlan.ts'
+import type { DownloadRequest } from '#shared/documents/export/formats.ts'
+import { hasTasks } from '#shared/documents/papers/hasTasks.ts'
 import {
   chooseMaterials,
   listMaterials,
@@ -7,7 +10,6 @@ import {
   type MaterialsRequest,
   type MaterialsState,
 } from '#shared/documents/papers/materials.ts'
-import type { MaterialsFile } from '#shared/documents/papers/writeMaterials.ts'
 import { usualBody } from '#shared/record/adoption/bodies.ts'
 import { meetingOf, withBody } from '#shared/record/meeting.ts'
 import { adoptionApi } from '#shared/wire/routes/adoption.ts'
@@ -17,18 +19,19 @@ import { NetworkError } from '../../api/errors.ts'
 import { browserEnglish } from '../../i18n/language.ts'
 import { today } from '../../lib/dates.ts'
 import { loadNow, prefetch } from '../../lib/prefetch.ts'
-import { clearNavigationState, useCameToDownload } from '../../lib/router.ts'
+import { clearNavigationState, useCameFor } from '../../lib/router.ts'
 import { isInAppBrowser, saveAsFile } from '../../lib/saveAsFile.ts'
 import { PLUGINS } from '../../plugins/index.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import type { DocReading } from '../../ui/useDocReading.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 import { type Task, useTask } from '../../ui/useTask.ts'
 import { usePaperLang } from '../adoption/details/usePaperLang.ts'
+import { exportFile } from '../export/exportFile.ts'
 import { lastOptions } from '../export/planFile.ts'
 import { useDiscussion } from '../export/useDiscussion.ts'
 import { isOnline } from '../../lib/online.ts'
-import { useHasTasks } from './useHasTasks.ts'
 
 const loadWriter = () => import('./materialsFile.ts')
 prefetch(loadWriter)
@@ -36,8 +39,9 @@ const loadBinder = PLUGINS.find(({ binder }) => binder)?.binder
 
 export type Choice = Pick<MaterialsRequest, 'kind' | 'round' | 'format'>
 export type Saved = {
-  file: Pick<MaterialsFile, 'name' | 'losses' | 'missing'>
-  request: MaterialsRequest
+  file: Pick<ExportedFile, 'name' | 'losses'> & { missing?: Material[] }
+  /** Asks the server for the same file. */
+  request: DownloadRequest | { materials: MaterialsRequest }
   link?: string
   linkError?: unknown
 }
@@ -49,11 +53,12 @@ export type Materials = {
   /** While the binder is written: the photo's position and their number. */
   photo: [number, number] | null
   download: (choice: Choice) => void
+  exportAs: (request: DownloadRequest) => void
   /** For a browser that did not save the file. */
   requestLink: (saved: Saved) => void
 }
 
-export function useMaterials(session: PlanSession): Materials {
+export function useMaterials(session: PlanSession, reading: DocReading): Materials {
   const me = useMe()
   const { plan, journal } = session
   const state = useSyncExternalStore(journal.state.subscribe, journal.state.get)
@@ -67,7 +72,7 @@ export function useMaterials(session: PlanSession): Materials {
   const without: MaterialKind[] = meetingOf(state).method === 'named' ? ['ballots'] : []
   // The key that could sign a recovered plan's bundle is lost.
   if (info.data?.seal?.recovered) without.push('bundle')
-  const showsTasks = useHasTasks(session.doc)
+  const showsTasks = hasTasks(session.doc, reading.plan)
   const listFor = (isAmendment: boolean): Material[] =>
     listMaterials(state, me, isAmendment).filter(
       ({ kind }) =>
@@ -78,19 +83,32 @@ export function useMaterials(session: PlanSession): Materials {
     )
 
   const withLink = (saved: Saved): Promise<Saved> =>
-    call(exportApi.createLink, { params: { plan }, body: { materials: saved.request } }).then(
+    call(exportApi.createLink, { params: { plan }, body: saved.request }).then(
       ({ path }) => ({ ...saved, link: location.origin + path, linkError: null }),
       (linkError: unknown) => ({ ...saved, linkError }),
     )
+
+  const deliver = async (file: ExportedFile, request: Saved['request']): Promise<Saved> => {
+    if (isInAppBrowser() && isOnline()) return withLink({ file, request })
+    saveAsFile(file.name, file.bytes, file.mediaType)
+    return { file, request }
+  }
+
+  const saveExport = async (chosen: DownloadRequest): Promise<Saved> => {
+    const request = { ...chosen, locale: browserEnglish() }
+    const timeZone = chosen.comments ? new Intl.DateTimeFormat().resolvedOptions().timeZone : undefined
+    return deliver(await exportFile(me, session, discussion, request), { ...request, timeZone })
+  }
 
   const save = async (choice: Choice): Promise<Saved> => {
     if (choice.kind === 'binder' && loadBinder) {
       const writer = await loadNow(loadBinder)
       if (writer === null) throw new NetworkError()
-      const saved = { file: await writer.describeBinder(session), request: { ...choice, today: today() } }
+      const materials = { ...choice, today: today() }
+      const saved = { file: await writer.describeBinder(session), request: { materials } }
       if (isInAppBrowser()) return withLink(saved)
       const { blob, losses } = await writer
-        .binderFile(plan, saved.request, setPhoto)
+        .binderFile(plan, materials, setPhoto)
         .finally(() => setPhoto(null))
       saveAsFile(saved.file.name, blob, blob.type)
       return { ...saved, file: { ...saved.file, losses } }
@@ -106,6 +124,7 @@ export function useMaterials(session: PlanSession): Materials {
       body,
       without,
       with: showsTasks ? ['tasks'] : [],
+      annexNumbers: true,
       letterhead,
       documentNumber,
       today: today(),
@@ -125,27 +144,40 @@ export function useMaterials(session: PlanSession): Materials {
       chooseMaterials(listFor(original !== null), request),
       request,
     )
-    if (isInAppBrowser() && isOnline()) return withLink({ file, request })
-    saveAsFile(file.name, file.bytes, file.mediaType)
-    return { file, request }
+    return deliver(file, { materials: request })
   }
 
-  // The papers name who commented, so a download that was asked for on the way here waits for the names.
+  const run = (write: () => Promise<Saved>): void =>
+    task.run(() =>
+      write().catch((cause: unknown) => {
+        console.warn('download:', cause)
+        throw cause
+      }),
+    )
+
+  // The papers name who commented, so a zip that was asked for on the way here waits for the names.
   const hasNames = discussion.threads.every((thread) => discussion.byline(thread).author !== '')
-  const isAsked = useCameToDownload()
-  const downloadAll = useEffectEvent(() => task.run(() => save({})))
+  const wantsAll = useCameFor('download') && hasNames
+  const wantsAdopted = useCameFor('adopted')
+  const isAsked = (wantsAll || wantsAdopted) && !task.isRunning
+  const downloadAsked = useEffectEvent(() =>
+    run(() =>
+      wantsAll ? save({}) : saveExport({ ...lastOptions.get(plan), format: 'docx', comments: false }),
+    ),
+  )
   useEffect(() => {
-    if (!hasNames || !isAsked) return
+    if (!isAsked) return
     clearNavigationState()
-    downloadAll()
-  }, [hasNames, isAsked])
+    downloadAsked()
+  }, [isAsked])
 
   return {
     state: withBody(state, body),
     materials: listFor(Boolean(recorded ?? info.data?.amends)),
     task,
     photo,
-    download: (choice) => task.run(() => save(choice)),
+    download: (choice) => run(() => save(choice)),
+    exportAs: (request) => run(() => saveExport(request)),
     requestLink: (saved) => task.run(() => withLink(saved)),
   }
 }

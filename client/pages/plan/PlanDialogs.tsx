@@ -3,7 +3,6 @@ import { useSearch } from 'wouter'
 import type { ReadPart } from '#shared/writing/import/readParts.ts'
 import type { ImportPlace } from '../../features/import/ImportDialog.tsx'
 import { pendingReview } from '../../features/import/wordReview/pendingReview.ts'
-import { PlacementLine } from '../../features/annex/PlacementLine.tsx'
 import { importBlocks, importPlaces } from '../../features/import/importBlocks.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { mayCreatePlan } from '#shared/record/permissions.ts'
@@ -17,7 +16,6 @@ import type { PlanScreen } from './usePlanScreen.ts'
 const ImportDialog = lazyDialog(async () => ({
   default: (await import('../../features/import/ImportDialog.tsx')).ImportDialog,
 }))
-const ExportDialog = lazyDialog(() => import('../../features/export/ExportDialog.tsx'))
 const WordReviewDialog = lazyDialog(() => import('../../features/import/wordReview/WordReviewDialog.tsx'))
 const CopyDialog = lazyDialog(() => import('../../features/polish/CopyDialog.tsx'))
 const PasteDialog = lazyDialog(() => import('../../features/polish/PasteDialog.tsx'))
@@ -65,11 +63,6 @@ export function PlanDialogs({ screen }: { screen: PlanScreen }) {
       )}
       {upload?.plan === session.plan && (
         <WordReviewDialog session={session} upload={upload} onClose={() => pendingReview.set(null)} />
-      )}
-      {dialog === 'export' && (
-        <ExportDialog session={session} journal={session.journal} onClose={onClose}>
-          <PlacementLine place="export" session={session} editor={editor} mayChange={screen.editable} />
-        </ExportDialog>
       )}
       {dialog === 'erase' && (
         <ErasureDialog plan={session.plan} journal={session.journal} onClose={onClose} />

@@ -110,7 +110,6 @@ export function PlanHeader({ screen, isAmendment }: Props & { isAmendment: boole
       editor !== null &&
       screen.tab === 'text' &&
       screen.round === null && { name: find, run: () => findIn(editor) },
-    isCompact && action('export'),
     isGuest && { name: words.tab.materials, run: () => navigate(tabAddress(session.plan, 'materials')) },
     isCompact && mayShare && action('share'),
     maySuggest && !screen.isSuggesting && { name: mode, run: screen.startSuggesting },
@@ -136,9 +135,6 @@ export function PlanHeader({ screen, isAmendment }: Props & { isAmendment: boole
       ) : (
         <>
           <People awareness={session.awareness} />
-          <Button variant="quiet" onClick={() => setDialog('export')}>
-            {words.export}
-          </Button>
           {mayShare && <Button onClick={() => setDialog('share')}>{words.share}</Button>}
         </>
       )}

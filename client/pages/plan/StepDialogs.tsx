@@ -44,5 +44,5 @@ export function StepDialogs({ screen, original }: { screen: PlanScreen; original
   }
   if (isProjected) return <MeetingMode {...links} original={original} onClose={leave} />
   const props = { session, onClose: leave }
-  return step && STEPS[step].dialog?.({ props, round, rounds, links, prefill, setStep })
+  return step && STEPS[step].dialog?.({ props, round, rounds, links, prefill })
 }

@@ -8,7 +8,7 @@ export const planWords = messages({
     absent: '它可能已被删除，或没有分享给您。请联系主席。',
     back: '返回首页',
     rename: '修改计划名称',
-    tab: { text: '正文', table: '任务表', year: '年历', progress: '执行', materials: '材料' },
+    tab: { text: '正文', table: '任务表', year: '年历', progress: '执行', materials: '文件' },
     tabs: '计划的页面',
     panels: '侧栏',
     closePanel: '收起侧栏',
@@ -24,7 +24,6 @@ export const planWords = messages({
     requests: (count: number) => `${count} 人申请进入`,
     copyToPolish: '请人润色',
     erase: '清除隐私内容',
-    export: '导出/打印',
   },
   'zh-Hant': { askToSee: '向主席申請檢視', absentTitle: '無法開啟這份計畫' },
   en: {
@@ -33,7 +32,7 @@ export const planWords = messages({
     absent: 'It may have been deleted, or not shared with you. Ask the chair.',
     back: 'Home',
     rename: 'Rename the plan',
-    tab: { text: 'Text', table: 'Table', year: 'Year', progress: 'Progress', materials: 'Papers' },
+    tab: { text: 'Text', table: 'Table', year: 'Year', progress: 'Progress', materials: 'Files' },
     tabs: 'Pages of the plan',
     panels: 'Side panels',
     closePanel: 'Hide the panel',
@@ -49,6 +48,5 @@ export const planWords = messages({
     requests: (count) => `${count} people ask to be let in`,
     copyToPolish: 'Have it polished',
     erase: 'Erase private content',
-    export: 'Export/Print',
   },
 })

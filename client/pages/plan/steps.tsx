@@ -25,7 +25,7 @@ const ReopenDialog = lazyDialog(() => import('../../features/adoption/correction
 const TellerDialog = lazyDialog(() => import('../../features/adoption/correction/TellerDialog.tsx'))
 const PublishDialog = lazyDialog(() => import('../../features/publish/PublishDialog.tsx'))
 
-type DialogContext = Pick<PlanScreen, 'round' | 'setStep'> & {
+type DialogContext = Pick<PlanScreen, 'round'> & {
   /** The props that every dialog takes. */
   props: PlanProps & { onClose: () => void }
   rounds: Rounds
@@ -51,6 +51,11 @@ const summaryStep = (kind: SummaryKind): Step => ({
   ),
 })
 
+function downloadAdopted({ session }: PlanProps): void {
+  const address = tabAddress(session.plan, 'materials')
+  navigate(address, { state: 'adopted', replace: location.pathname === address })
+}
+
 const submitStep = ({ isHeld }: { isHeld: boolean }): Step => ({
   run(screen) {
     // The last look reads and corrects the text, and opens a panel where one is needed.
@@ -58,8 +63,17 @@ const submitStep = ({ isHeld }: { isHeld: boolean }): Step => ({
     screen.closePanel()
     screen.commenting.active.set(null)
   },
-  dialog: ({ props, links, prefill, setStep }) => (
-    <SubmitDialog {...props} {...links} {...prefill} isHeld={isHeld} onAdopted={() => setStep('download')} />
+  dialog: ({ props, links, prefill }) => (
+    <SubmitDialog
+      {...props}
+      {...links}
+      {...prefill}
+      isHeld={isHeld}
+      onAdopted={() => {
+        props.onClose()
+        downloadAdopted(props)
+      }}
+    />
   ),
 })
 
@@ -100,7 +114,7 @@ export const STEPS: Record<StepName, Step> = {
   confirm: roundStep('confirm'),
   teller: { dialog: ({ props, round }) => round && <TellerDialog {...props} round={round} /> },
   withdraw: roundStep('withdraw'),
-  download: roundStep('download'),
+  download: { run: downloadAdopted },
   materials: tabStep('materials'),
   publish: publicity,
   notice: publicity,

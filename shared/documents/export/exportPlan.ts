@@ -192,7 +192,7 @@ export async function exportPlan(
   const kept = source.adoption && hasFigures({ ...options, format }) ? source.kept : null
   const costed = withYearBudgets(rendered, kept)
   if (options.report === 'tasks') {
-    const text = { plan: costed, document: asTyped(rendered) }
+    const text = { plan: costed, document: asTyped(rendered), annex }
     const file = await writeTaskTable(text, editionOf(source), ReportFormat.parse(format), options)
     return { ...file, mediaType: MEDIA_TYPES[format], bytes: new Uint8Array(file.bytes) }
   }

@@ -95,6 +95,12 @@ export const ExportOptions = z.object({
     .enum(['month', 'owner', 'section'] satisfies Grouping[])
     .optional()
     .describe('The task table: how its rows are grouped. By month by default.'),
+  annexNumbers: z
+    .union([z.boolean(), z.stringbool()])
+    .optional()
+    .describe(
+      'The task table: whether its rows keep their numbers in the plan’s annex, if it has one. By default they are counted from the top.',
+    ),
 })
 export type ExportOptions = z.infer<typeof ExportOptions>
 

@@ -13,7 +13,7 @@ export type Loss =
   | 'missing-images'
   | 'wide-tables'
 
-/** Shown by both the export dialog and the command line. */
+/** Shown by both the page and the command line. */
 export const LOSS_MESSAGES: Record<Plan['lang'], Record<Loss, string>> = {
   'zh-Hans': {
     prose: '只含目标和月度工作，不含其余正文。',

@@ -4,6 +4,7 @@ import { sum } from '#shared/plan/sum.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { sumsOf } from '#shared/reading/reader/sums/add.ts'
 import { budgetLines, keptLines } from '#shared/reading/budget/words.ts'
+import type { AnnexIndex } from '#shared/reading/render/annex.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { type Grouping, groupRows } from '#shared/reading/table/groups.ts'
 import { PRINTED_WORDS, type PrintedRow, printedRows } from '#shared/reading/table/printedRows.ts'
@@ -46,11 +47,19 @@ function rowLine(
   }
 }
 
+const keyOf = ({ block, kind, index }: AnnexIndex['rows'][number]): string => `${block} ${kind} ${index}`
+
+function inAnnexOrder(rows: readonly TaskRow[], annex: AnnexIndex): TaskRow[] {
+  const places = new Map(annex.rows.map((row, at) => [keyOf(row), at]))
+  const placeOf = (row: TaskRow): number => places.get(keyOf(row)) ?? annex.rows.length
+  return rows.toSorted((a, b) => placeOf(a) - placeOf(b))
+}
+
 /** Each entry is listed once, under its first month or owner. A second owner's heading refers to it. */
-function groupLines(table: TaskTable, grouping: Grouping): Line[] {
+function groupLines(table: TaskTable, grouping: Grouping, annex?: AnnexIndex): Line[] {
   const { lang } = table
   const groups = groupRows(table, grouping)
-  const rows = groups.flatMap(({ counted }) => counted)
+  const rows = annex ? inAnnexOrder(table.rows, annex) : groups.flatMap(({ counted }) => counted)
   const printed = printedRows(rows, lang)
   const lineOf = new Map(rows.map((row, at) => [row, printed[at] && rowLine(printed[at], row, lang)]))
   return groups.flatMap((group) => {
@@ -102,11 +111,17 @@ export type TaskSheet = Required<Omit<SheetTable, 'title' | 'summary'>> & {
   portraitWidths: number[]
 }
 
-export function taskSheet(plan: Plan, document: RenderedDocument, grouping: Grouping): TaskSheet {
+/** Given `annex`, the rows keep its numbers. */
+export function taskSheet(
+  plan: Plan,
+  document: RenderedDocument,
+  grouping: Grouping,
+  annex?: AnnexIndex,
+): TaskSheet {
   const { lang } = plan
   const words = PRINTED_WORDS[lang]
   const table = taskTableOf(plan, tableBlocksOf(document, plan))
-  const grouped = groupLines(table, grouping)
+  const grouped = groupLines(table, grouping, annex)
   const lines = [...grouped, ...closingLines(table, plan, grouped)]
   const amounts = [...table.totals, ...table.costs.map(({ amount }) => amount), table.stated ?? []].flat()
   const [currency, second] = sumsOf(amounts)

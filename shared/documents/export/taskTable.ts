@@ -1,9 +1,9 @@
 /** Writes the 任务分解表 as a workbook, a Word file or a web page. */
 import { encodeUtf8 } from 'lib0/string'
-import type { Plan } from '#shared/plan/plan.ts'
+import type { RenderedPlan } from '#shared/reading/paper/render.ts'
 import { taskGrid } from '#shared/reading/paper/taskGrid.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
-import type { RenderedDocument, Table } from '#shared/reading/render/tree.ts'
+import type { Table } from '#shared/reading/render/tree.ts'
 import { POINTS, title } from '../papers/blocks.ts'
 import { adoptionLines, closingNotes } from './adoption.ts'
 import { type Edition, printEdition } from './edition.ts'
@@ -35,13 +35,13 @@ function smallGrid(sheet: TaskSheet, isPortrait: boolean): Table {
 type Written = { name: string; bytes: Uint8Array; losses: Loss[] }
 
 export async function writeTaskTable(
-  { plan, document }: { plan: Plan; document: RenderedDocument },
+  { plan, document, annex }: RenderedPlan,
   edition: Edition,
   format: ReportFormat,
-  { group = 'month', locale }: ExportOptions = {},
+  { group = 'month', locale, annexNumbers }: ExportOptions = {},
 ): Promise<Written> {
   const { lang, version } = document
-  const sheet = taskSheet(plan, document, group)
+  const sheet = taskSheet(plan, document, group, annexNumbers ? annex : undefined)
   // The groups' headings count too.
   checkRowCount(format, () => sheet.rows.length)
   const isPortrait = sheet.rows.length <= MAX_PORTRAIT_ROWS

@@ -42,6 +42,7 @@ export const MaterialsRequest = ExportOptions.pick({
   letterhead: true,
   documentNumber: true,
   locale: true,
+  annexNumbers: true,
 }).extend({
   kind: MaterialKind.optional().describe(
     'One paper, or the binder. Without it, a zip of every file but the bundle and the binder.',

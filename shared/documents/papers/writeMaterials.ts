@@ -98,8 +98,8 @@ export async function writeMaterials(
     }
     if (material.kind === 'tasks') {
       if (source.lacksBudgets || !hasTasks(source.doc, text.plan)) return null
-      const { format = 'docx' } = request
-      const file = await exportPlan(source, format, { report: 'tasks', locale })
+      const { format = 'docx', annexNumbers } = request
+      const file = await exportPlan(source, format, { report: 'tasks', locale, annexNumbers })
       return { ...file, short: exportFileName(label, format) }
     }
     if (material.kind === 'bundle')

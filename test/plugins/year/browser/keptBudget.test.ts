@@ -4,7 +4,6 @@ import { expectAccessible } from '../../../harness/axe.ts'
 import { fullStack } from '../../../harness/fullStack.ts'
 import { Person } from '../../../harness/relayProcess.ts'
 import { releasedJson, startOnReleased } from '../../../harness/released.ts'
-import { TaskTableExport } from '../../../pages/taskTableExport.ts'
 
 const { newDevice } = await fullStack()
 
@@ -26,7 +25,7 @@ test('[O5] after an upgrade from 0.5, the chair is told that a budget reads diff
   await desk.openPlan(plans.misread)
   await table.openTab()
   await expect.poll(() => table.total.textContent()).toContain('5,600元')
-  const [sheet] = await readExcelFile(await new TaskTableExport(desk.page).download('Excel'))
+  const [sheet] = await readExcelFile(await desk.materials.downloadTasks('Excel'))
   expect(sheet?.data.join()).toMatch(/更正：按原文应为4000元.*5600/u)
   await progress.open()
   await progress.click('改用21,000元')

@@ -20,7 +20,7 @@ async function createAdopted(source: string): Promise<PlanId> {
 
 test('the chair reports a figure, corrects it and scores a goal, and the Excel export has it all', async () => {
   const id = await createAdopted(PLAN.replace('工会工作计划', '职工之家建设方案'))
-  const { progress, exportDialog } = await mountPlan(id)
+  const { progress, materials } = await mountPlan(id)
   await progress.open()
   await progress.card('目标').click()
   await progress.reportAmount('兴趣小组', 40)
@@ -39,8 +39,8 @@ test('the chair reports a figure, corrects it and scores a goal, and the Excel e
   await progress.pendingNote.waitFor({ state: 'detached' })
 
   await progress.backToPlan()
-  await exportDialog.open()
-  const sheets = await readExcelFile(await exportDialog.download('Excel'))
+  await materials.open()
+  const sheets = await readExcelFile(await materials.downloadFormat('xlsx'))
   const rows = sheets.flatMap(({ data }) => data)
   expect(rows).toContainEqual(['新建兴趣小组6个', 6, 4, '个', '尚未达标', null])
   expect(rows).toContainEqual([null, '合计（自评：仅 1/8 项，非总分）', 100, 8.5, null, null, null])
