@@ -20,7 +20,7 @@ import {
   title,
 } from './blocks.ts'
 import type { Facts } from './facts.ts'
-import { MINUTES_WORDS } from './minutesWords.ts'
+import { MINUTES_WORDS, type MinutesWords, ONLINE_WORDS } from './minutesWords.ts'
 import { BLANK } from './words.ts'
 
 const RULED_LINE = '_'.repeat(50)
@@ -42,6 +42,14 @@ function namesBy(
 const isNamed = ({ meeting }: Facts): boolean =>
   meeting.method === 'named' && Boolean(meeting.round?.end?.date)
 
+/** A named vote with a place was taken in a room, on the voters' phones. */
+const isOnline = (facts: Facts): boolean => isNamed(facts) && facts.meeting.place === ''
+
+const wordsFor = (facts: Facts): MinutesWords => ({
+  ...MINUTES_WORDS[facts.lang],
+  ...(isOnline(facts) && ONLINE_WORDS[facts.lang]),
+})
+
 /** The presider and the recorder were there, whether or not they voted. */
 function withOfficers(facts: Facts, names: readonly string[]): string[] {
   const { meeting, words, lang } = facts
@@ -56,7 +64,7 @@ function withOfficers(facts: Facts, names: readonly string[]): string[] {
 /** A tally gives only the number present, so it names people only if everyone came. */
 function presence(facts: Facts): { present: string; absent: string } {
   const { words, figures, roll } = facts
-  const own = MINUTES_WORDS[facts.lang]
+  const own = wordsFor(facts)
   const list = (names: readonly string[]): string => names.join(words.separator) || own.nobody
   if (isNamed(facts)) {
     const unlisted = facts.meeting.round?.unlisted
@@ -79,12 +87,12 @@ const wide = (name: string, text: string) => [label(name), cell(text, 'left', 3)
 
 function details(facts: Facts): Table {
   const { words, meeting } = facts
-  const own = MINUTES_WORDS[facts.lang]
+  const own = wordsFor(facts)
   const { present, absent } = presence(facts)
   return grid(
     [
       wide(words.time, facts.time),
-      wide(words.place, meeting.place),
+      isOnline(facts) ? wide(own.method, words.methods.named) : wide(words.place, meeting.place),
       [
         label(own.presider),
         cell(meeting.presider, 'left'),
@@ -93,7 +101,9 @@ function details(facts: Facts): Table {
       ],
       wide(own.present, present),
       wide(isNamed(facts) ? own.notVoted : own.absent, absent),
-      wide(words.observers, meeting.observers.join(words.separator)),
+      ...(isOnline(facts) && meeting.observers.length === 0
+        ? []
+        : [wide(words.observers, meeting.observers.join(words.separator))]),
     ],
     { widths: facts.lang === 'en' ? [2, 3, 2, 3] : [2, 4, 2, 4], rowHeight: 8 },
   )
@@ -101,13 +111,13 @@ function details(facts: Facts): Table {
 
 function discussion(facts: Facts): RenderedBlock[] {
   const { report, meeting } = facts
-  const own = MINUTES_WORDS[facts.lang]
+  const own = wordsFor(facts)
   const end = meeting.round?.end
   const said = end?.date
     ? // Votes in the app do not tell that anyone met to discuss.
       [!isNamed(facts) && own.considered, end.reason]
     : Array<string>(end ? 0 : DISCUSSION_LINES).fill(RULED_LINE)
-  if (report === null && !said.some(Boolean)) return prose(RULED_LINE)
+  if (report === null && !said.some(Boolean)) return isOnline(facts) ? [] : prose(RULED_LINE)
   return [
     ...prose(report !== null && (facts.isConsulted ? own.consulted : '') + report.total),
     ...numbered(facts, report?.entries.map(own.entry) ?? []),
@@ -120,14 +130,14 @@ function tellersOf({ meeting: { round } }: Facts): string[] {
 }
 
 function vote(facts: Facts): TextBlock[] {
-  const { words, lang, figures, meeting } = facts
-  const own = MINUTES_WORDS[lang]
+  const { words, figures, meeting } = facts
+  const own = wordsFor(facts)
   if (meeting.round?.status === 'withdrawn') return prose(own.withdrawn(meeting.round.end?.reason ?? ''))
   const list = (name: string, people: readonly string[]): string | false =>
     people.length > 0 && field(facts, name, people.join(words.separator))
   return prose(
     own.held(facts, words.headcount(figures, facts.voters)),
-    facts.rule,
+    own.rule(facts),
     own.result(words.votes(figures)),
     ...(isNamed(facts) ? VoteChoice.options : []).map((choice) =>
       list(
@@ -141,7 +151,7 @@ function vote(facts: Facts): TextBlock[] {
 
 function decision(facts: Facts): string {
   const { round } = facts.meeting
-  const { outcomes } = MINUTES_WORDS[facts.lang]
+  const { outcomes } = wordsFor(facts)
   if (!round || round.status === 'open') return BLANK.repeat(5)
   if (round.status !== 'void') return outcomes[round.status](facts)
   return `${CORRECTION_WORDS[facts.lang].voided}\n${outcomes[resultOf(round).outcome](facts)}`
@@ -150,7 +160,7 @@ function decision(facts: Facts): string {
 export function minutes(facts: Facts): Paper {
   const { meeting } = facts
   const { round } = meeting
-  const own = MINUTES_WORDS[facts.lang]
+  const own = wordsFor(facts)
   const hasTellers = tellersOf(facts).length > 0 || (meeting.rule.secret && meeting.method !== null)
   const line = (role: string): string => own.signedBy(role) + facts.words.colon + SIGNATURE_LINE
   const signatures = [
@@ -158,14 +168,14 @@ export function minutes(facts: Facts): Paper {
     ...(hasTellers ? [flush(line(own.tellers), { before: 0.5 })] : []),
   ]
   const reopenings = facts.reopenings?.map((one) => reopeningLine(one, facts.lang, facts.locale)) ?? []
-  const [motion, ...rest] = sections(
-    facts,
+  const parts: [string, RenderedBlock[]][] = [
     [own.motion, prose(own.agenda(facts))],
     [own.discussion, discussion(facts)],
-    // The count and the decision stay on the page that is signed.
-    [own.vote, keptWithNext(vote(facts))],
+    // A tally and the decision stay on the page that is signed. Moving a list of voters there would leave a gap.
+    [own.vote, isNamed(facts) ? vote(facts) : keptWithNext(vote(facts))],
     [own.decision, keptWithNext(prose(decision(facts)))],
-  )
+  ]
+  const [motion, ...rest] = sections(facts, ...parts.filter(([, blocks]) => blocks.length > 0))
   const body = [...(motion ? [laidOut(motion, { before: 0.5 })] : []), ...rest, ...signatures]
   return {
     footer: facts.codeLine,

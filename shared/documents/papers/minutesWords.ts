@@ -27,6 +27,7 @@ export const MINUTES_WORDS = inLanguages({
   'zh-Hans': {
     title: (name: string) =>
       name.endsWith('次会议') ? [[`${name}记录`]] : chineseTitle(name, '会议', '记录'),
+    method: '方式',
     presider: '主持人',
     recorder: '记录人',
     tellers: '监票人',
@@ -48,6 +49,7 @@ export const MINUTES_WORDS = inLanguages({
     vote: '表决情况',
     held: ({ method }: Facts, headcount: string) =>
       `会议${headcount}${method ? `，以${method}方式表决` : ''}。`,
+    rule: ({ rule }: Facts) => rule,
     result: (votes: string) => `表决结果：${votes}。`,
     byTelephone: '（电话表决，主席代录）',
     withdrawn: (reason: string) => `本次表决已撤回，原因：${sentences(reason, '。')}`,
@@ -62,6 +64,7 @@ export const MINUTES_WORDS = inLanguages({
   },
   'zh-Hant': {
     title: (name) => (name.endsWith('次會議') ? [[`${name}紀錄`]] : chineseTitle(name, '會議', '紀錄')),
+    method: '方式',
     presider: '主持人',
     recorder: '記錄人',
     tellers: '監票人',
@@ -82,6 +85,7 @@ export const MINUTES_WORDS = inLanguages({
     considered: '與會人員對草案進行了審議。',
     vote: '表決情形',
     held: ({ method }, headcount) => `會議${headcount}${method ? `，以${method}方式表決` : ''}。`,
+    rule: ({ rule }) => rule,
     result: (votes) => `表決結果：${votes}。`,
     byTelephone: '（電話表決，主席代錄）',
     withdrawn: (reason) => `本次表決已撤回，原因：${sentences(reason, '。')}`,
@@ -96,6 +100,7 @@ export const MINUTES_WORDS = inLanguages({
   },
   en: {
     title: (name) => [[name], ['Minutes']],
+    method: 'Held as',
     presider: 'Chair',
     recorder: 'Secretary',
     tellers: 'Tellers',
@@ -116,6 +121,7 @@ export const MINUTES_WORDS = inLanguages({
     considered: 'The meeting considered the draft.',
     vote: 'Vote',
     held: ({ method }, headcount) => `${headcount}${method ? `, deciding by ${method}` : ''}.`,
+    rule: ({ rule }) => rule,
     result: (votes) => `Result: ${votes}.`,
     byTelephone: ' (by telephone, logged by the chair)',
     withdrawn: (reason) => `The vote was withdrawn: ${sentences(reason, '.')}`,
@@ -129,3 +135,47 @@ export const MINUTES_WORDS = inLanguages({
     signedBy: (role) => role,
   },
 })
+
+export type MinutesWords = (typeof MINUTES_WORDS)['en']
+
+/** The words that differ for an online vote for which nobody met. */
+export const ONLINE_WORDS: Record<Facts['lang'], Partial<MinutesWords>> = {
+  'zh-Hans': {
+    present: '参加人员',
+    motion: '表决事项',
+    discussion: '意见和处理情况',
+    held: ({ voters, figures }) =>
+      `应参加表决的${voters}${figures.eligible}人，实际参加${figures.present}人。`,
+    rule: ({ rule }) => rule.replaceAll(/出席|实到/gu, '参加').replaceAll('应到', '应参加'),
+    decision: '决定',
+    outcomes: {
+      ...MINUTES_WORDS['zh-Hans'].outcomes,
+      adopted: ({ plan, isAmendment }) => `表决通过${isAmendment ? '修订后的' : ''}${plan}。`,
+      'no-quorum': ({ draft }) => `参加人数未达到规定人数，${draft}未获通过。`,
+    },
+  },
+  'zh-Hant': {
+    present: '參加人員',
+    motion: '表決事項',
+    discussion: '意見和處理情形',
+    held: ({ voters, figures }) =>
+      `應參加表決的${voters}${figures.eligible}人，實際參加${figures.present}人。`,
+    rule: ({ rule }) => rule.replaceAll(/出席|實到/gu, '參加').replaceAll('應到', '應參加'),
+    decision: '決定',
+    outcomes: {
+      ...MINUTES_WORDS['zh-Hant'].outcomes,
+      adopted: ({ plan, isAmendment }) => `表決通過${isAmendment ? '修訂後的' : ''}${plan}。`,
+      'no-quorum': ({ draft }) => `參加人數未達到規定人數，${draft}未獲通過。`,
+    },
+  },
+  en: {
+    present: 'Took part',
+    discussion: 'Comments',
+    held: (_, headcount) => `${headcount}.`,
+    rule: ({ rule }) => rule.replaceAll(/\bpresent\b/gu, 'taking part'),
+    outcomes: {
+      ...MINUTES_WORDS.en.outcomes,
+      adopted: ({ plan, isAmendment }) => `${plan} was adopted${isAmendment ? ' as amended' : ''}.`,
+    },
+  },
+}

@@ -107,8 +107,11 @@ test('after a named vote, the papers tell the discussion and the result, with th
     '公示',
   ])
   expect(await text('会议记录')).toMatch(
-    /2026年1月8日.*未投票赵强.*李文就.*提出：6个太少。处理情况：不采纳。场地有限。.*应到代表4人，实到3人.*同意：王敏、李文、陈静（电话表决.*会议通过《/u,
+    /2026年1月8日.*方式在线记名投票.*参加人员.*未投票赵强.*李文就.*提出：6个太少。处理情况：不采纳。场地有限。.*应参加表决的代表4人，实际参加3人.*同意：王敏、李文、陈静（电话表决.*表决通过《/u,
   )
+  expect(await text('会议记录')).not.toMatch(/出席|列席|地点|应到/u)
+  const paragraphs = zipEntry(bytes('会议记录'), 'word/document.xml').split('</w:p>')
+  expect(paragraphs.filter((one) => one.includes('<w:keepNext/>')).join()).not.toContain('同意')
   expect(await text('决议')).toMatch(
     /同意3票.*会议决定，通过.*青杨路小学第三届教代会第二次会议2026年1月8日$/u,
   )
