@@ -168,7 +168,6 @@ test.each(JOURNEYS)(
     if (locale.startsWith('en')) await adoption.form.setCounts({ Quorum: 3 })
     await adoption.form.setUnanimous()
     const file = await adoption.form.adopt()
-    await desk.page.keyboard.press('Escape')
     expect(verifyDocx(file, TextDecoder, await adoption.code())).toMatchObject({
       answer: 'same',
       codeChecked: true,

@@ -33,7 +33,6 @@ test('a parents’ association adopts its plan with 7 for, 2 against and 5 absta
   await form.shows('This passes by 7 to 2.')
   await expectAccessible(form)
   await form.adopt()
-  await desk.page.keyboard.press('Escape')
 
   await materials.open()
   const zip = await download(materials.button('Download all'))

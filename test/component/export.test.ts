@@ -64,6 +64,7 @@ test('the task table can be grouped by owner', async () => {
     PHONE,
   )
   await materials.open()
+  await materials.expand('分组')
   await materials.text('按负责人').click()
   const [sheet] = await readExcelFile(await materials.download('任务分解表'))
   expect(sheet?.data[2]?.filter(Boolean)).toEqual(['王芳（1项）', 300])

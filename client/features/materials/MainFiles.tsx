@@ -10,6 +10,7 @@ import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isInAppBrowser } from '../../lib/saveAsFile.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
@@ -120,13 +121,14 @@ function WordRow({ session, reading, onExport }: Props) {
         />
       )}
       {isDraft && <p className="hint">{words.recoverable}</p>}
-      <LateMasthead key={round?.id} session={session} options={options} onChange={changeOptions} />
+      <LateMasthead session={session} options={options} onChange={changeOptions} />
     </FileRow>
   )
 }
 
 function TaskTableRow({ onExport }: Pick<Props, 'onExport'>) {
   const { tasks } = useMessages(exportWords)
+  const { noted } = useMessages(commonWords)
   const { formats } = useMessages(materialWords)
   const names = useMessages(MATERIAL_NAMES)
   const [group, setGroup] = useState<Grouping>('month')
@@ -145,19 +147,24 @@ function TaskTableRow({ onExport }: Pick<Props, 'onExport'>) {
       menu={menu}
       onDownload={() => download('xlsx')}
     >
-      <RadioRow label={tasks.grouping} options={tasks.groupings} value={group} onChange={setGroup} />
+      <details>
+        <summary>{noted(tasks.grouping, tasks.groupings[group])}</summary>
+        <RadioRow label={tasks.grouping} options={tasks.groupings} value={group} onChange={setGroup} />
+      </details>
     </FileRow>
   )
 }
 
 export function MainFiles(props: Props) {
-  const { reading, onExport } = props
+  const { session, reading, onExport } = props
+  const { round } = useStage(session)
   const words = useMessages(exportWords)
   return (
     <section className="materials-group">
       <h2 className="sr-only">{words.title}</h2>
       <ul className="list box divided">
-        <WordRow {...props} />
+        {/* A round changes what is printed, and which parts of the red head can be added. */}
+        <WordRow key={round?.id} {...props} />
         {!reading.front.summary && <TaskTableRow onExport={onExport} />}
       </ul>
       <details>

@@ -4,7 +4,6 @@ import type { Masthead } from '#shared/plan/masthead.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
 import type { PlanSession } from '../../../sync/planSession.ts'
-import { useStage } from '../../../sync/session/useStage.ts'
 import { watchFileUrl } from '../../../ui/files/watchFileUrl.ts'
 import { frozenSource, loadFrozenSource } from '../frozenCopy.ts'
 import { handleBrowserPrint, printPlan } from './printPlan.ts'
@@ -45,7 +44,6 @@ function printParts(session: PlanSession): PrintParts {
 /** Prints the plan from a page that does not show it, by the returned function and by Ctrl+P. */
 export function usePrint(session: PlanSession): (masthead: Masthead) => Promise<void> {
   const current = useRef<PrintParts>(null)
-  const fingerprint = useStage(session).round?.fingerprint
   useEffect(() => {
     const parts = printParts(session)
     current.current = parts
@@ -55,7 +53,7 @@ export function usePrint(session: PlanSession): (masthead: Masthead) => Promise<
       stopHandling()
       parts.release()
     }
-  }, [session, fingerprint])
+  }, [session])
   return async (masthead) => {
     await current.current?.load()
     printPlan(session.doc, masthead, frozenSource(session))
