@@ -96,6 +96,8 @@ export type Front = Masthead & {
   numbering: readonly string[]
   /** Without this setting, fields are printed exactly as they were typed. */
   fields?: FieldPlacement | undefined
+  /** Set when the page creates a plan. Without it, the annex has every column and whole sentences, as in 0.7. */
+  annexForm?: 'compact' | undefined
   /** Absent in a plan. Set only when the document is created. */
   summary?: SummaryRef | undefined
   /** Absent when there are none. */

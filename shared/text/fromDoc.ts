@@ -66,6 +66,7 @@ export function frontOfValues(values: Readonly<Record<string, unknown>>): Front 
     numbering: Numbering.parse(json(map.get('numbering'))),
     ...mastheadOf({ letterhead: map.get('letterhead'), documentNumber: map.get('documentNumber') }),
     ...(fields && { fields }),
+    ...(map.get('annexForm') === 'compact' && { annexForm: 'compact' }),
     ...(summary && { summary }),
     ...(verdicts && { verdicts }),
   }

@@ -45,7 +45,7 @@ export async function createPlan(
 ): Promise<Created> {
   const plan = PlanId.parse(newId())
   const doc = new Y.Doc()
-  writeBlocks(doc, front, blocks, nodes)
+  writeBlocks(doc, front.summary ? front : { ...front, annexForm: 'compact' }, blocks, nodes)
   writeNotes(doc, notes)
   if (draftedFrom) markDraftedFrom(doc, draftedFrom)
   const title = planName(front, blocks)

@@ -1,7 +1,9 @@
 /** The widths of an annex's columns. Most of its cells are short or empty, so the titles get most of the room. */
 import { sum, toShares } from '#shared/plan/columns.ts'
+import { isCompactAnnex } from '#shared/reading/render/annex.ts'
 import type { Table } from '#shared/reading/render/tree.ts'
 import { textOf } from '#shared/reading/render/walk.ts'
+import { TABLE_POINTS } from './annexLayout.ts'
 import { textWidth } from './characters.ts'
 
 const TITLE_COLUMN = 1
@@ -23,12 +25,14 @@ function leastWidth(text: string, line: number): number {
 }
 
 /** `available` is the width of a Chinese page in em. */
-export function annexShares({ rows, columns }: Table, available: number): number[] {
+export function annexShares(table: Table, available: number): number[] {
+  const { rows, columns } = table
   const cells = rows.flat().filter(({ columnSpan }) => columnSpan === 1)
   const texts = Array.from({ length: columns }, (_, at) =>
     cells.flatMap(({ column, blocks }) => (column === at ? textOf(blocks) : [])),
   )
-  const room = available * (isChinese(texts[0]?.[0] ?? '') ? 1 : ENGLISH_ROOM)
+  const chineseRoom = isCompactAnnex(table) ? TABLE_POINTS.usual / TABLE_POINTS.compact : 1
+  const room = available * (isChinese(texts[0]?.[0] ?? '') ? chineseRoom : ENGLISH_ROOM)
   const needs = texts.map(([heading = '', ...values], at) => {
     const line = at === columns - 1 ? LINE_EMS.notes : LINE_EMS.values
     // A heading may wrap before its currency.

@@ -5,6 +5,7 @@ import { imageLabel, printedSize } from '#shared/plan/image.ts'
 import { INDENT_EM } from '#shared/plan/layout.ts'
 import { type Masthead, mastheadOf } from '#shared/plan/masthead.ts'
 import { NOTE_INDENTS, type NoticePart } from '#shared/reading/reader/front/noticeParts.ts'
+import { isCompactAnnex } from '#shared/reading/render/annex.ts'
 import type { LaidOut } from '#shared/reading/render/layout.ts'
 import type {
   ImageBlock,
@@ -18,6 +19,7 @@ import type {
 import { runsText, sliceRuns } from '#shared/reading/render/walk.ts'
 import { LINK } from '#shared/text/schema.ts'
 import { breakTitle } from '../papers/title.ts'
+import { closingRows, TABLE_POINTS } from './annexLayout.ts'
 import { markerWidth, printable } from './characters.ts'
 import { hasCompactHead } from './compactHead.ts'
 import type { WrittenText } from './formatLoss.ts'
@@ -124,11 +126,17 @@ export const hasHeaderRow = ({ rows: [first = [], second] }: Table): boolean =>
 const MAX_NORMAL_COLUMNS = 8
 
 function writeTable(table: Table): string {
-  const rows = table.rows.map((row) => `<tr>${row.map(writeCell).join('')}</tr>`)
+  const isCompact = isCompactAnnex(table)
+  const kept = isCompact ? closingRows(table).slice(1) : []
+  const rows = table.rows.map(
+    (row) =>
+      `<tr${kept.includes(row) ? ' style="break-before:avoid"' : ''}>${row.map(writeCell).join('')}</tr>`,
+  )
   const head = hasHeaderRow(table) ? `<thead>${rows.shift() ?? ''}</thead>` : ''
   const attributes = {
     border: 1,
-    style: 'border-collapse:collapse;table-layout:fixed',
+    // An English page has smaller type, which the size in em follows.
+    style: `border-collapse:collapse;table-layout:fixed${isCompact ? `;font-size:min(${TABLE_POINTS.compact}pt,.87em)` : ''}`,
     class: table.columns > MAX_NORMAL_COLUMNS && 'wide',
   }
   const shares = columnShares(table)

@@ -7,6 +7,7 @@ import { type LaidOut, laidOut } from '#shared/reading/render/layout.ts'
 import { partsOf } from '#shared/reading/render/parts.ts'
 import type { RenderedBlock, Table, TableCell } from '#shared/reading/render/tree.ts'
 import { blockText, mayStartPage, walk } from '#shared/reading/render/walk.ts'
+import { withAnnexType } from './annexLayout.ts'
 import { annexShares } from './annexWidths.ts'
 import { textWidth } from './characters.ts'
 
@@ -58,7 +59,9 @@ export function sectionsOf(blocks: readonly LaidOut[], orientation: Orientation 
       else sections.push((section = { orientation: page, blocks: [] }))
     }
     if (block.type === 'table')
-      section.blocks.push(laidOut(block, { widths: columnShares(block, TABLE_EMS[section.orientation]) }))
+      section.blocks.push(
+        laidOut(withAnnexType(block), { widths: columnShares(block, TABLE_EMS[section.orientation]) }),
+      )
     else section.blocks.push(part === undefined ? block : laidOut(block, { part }))
   }
   return sections

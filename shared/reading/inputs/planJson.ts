@@ -36,6 +36,7 @@ export const PlanFile = z.strictObject({
     letterhead: MastheadLine,
     documentNumber: MastheadLine,
     fields: z.enum(FIELD_PLACEMENTS).optional(),
+    annexForm: z.literal('compact').optional(),
     summary: SummaryRef.optional(),
     verdicts: Verdicts.optional(),
   }),

@@ -102,6 +102,7 @@ export function renderPlan(doc: Y.Doc, placement?: FieldPlacement, read = readPl
     taskTableOf(plan, withoutStruck(blocks)),
     uncountedSums(plan).length,
     plan.budget?.stated?.amount,
+    front.annexForm === 'compact',
   )
   const body = withAnnex([...top, ...renderBody(printed, withoutNotes)], table, lang)
   return { document: { ...head, blocks: body }, plan, typed, annex: index }

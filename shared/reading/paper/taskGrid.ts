@@ -8,6 +8,8 @@ export type TaskGrid = {
   rows: readonly (readonly (string | number)[])[]
   /** The indexes of the rows that hold a sum, and of the column of money. */
   sums: { rows: readonly number[]; column: number }
+  /** Whether the last column has notes. It does by default. */
+  hasNotes?: boolean
 }
 
 function cell(column: number, text: string, align: TextBlock['align'], isBold = false): TableCell {
@@ -19,7 +21,7 @@ function cell(column: number, text: string, align: TextBlock['align'], isBold = 
 }
 
 /** A sum's name spans the columns before its figure. */
-export function taskGrid({ columns, rows, sums }: TaskGrid): Table {
+export function taskGrid({ columns, rows, sums, hasNotes = true }: TaskGrid): Table {
   const sumRows = new Set(sums.rows)
   const cells = rows.map((row, index) =>
     row.flatMap((value, column) => {
@@ -28,7 +30,7 @@ export function taskGrid({ columns, rows, sums }: TaskGrid): Table {
         return cell(column, typeof value === 'number' ? formatMoney(value) : value, 'right', isSum)
       if (isSum && column < sums.column)
         return column > 0 ? [] : { ...cell(column, String(value), 'left', true), columnSpan: sums.column }
-      const isProse = column === 1 || column === columns.length - 1
+      const isProse = column === 1 || (hasNotes && column === columns.length - 1)
       return cell(column, String(value), isProse ? 'left' : 'center')
     }),
   )

@@ -4,7 +4,7 @@
  */
 import { z } from 'zod'
 import { BlockId } from '#shared/plan/ids.ts'
-import type { RenderedBlock, RenderedDocument } from './tree.ts'
+import type { RenderedBlock, RenderedDocument, Table } from './tree.ts'
 
 export const ANNEX_COLUMNS = ['number', 'title', 'target', 'time', 'owners', 'budget', 'notes'] as const
 export type AnnexColumn = (typeof ANNEX_COLUMNS)[number]
@@ -37,6 +37,14 @@ export const uncapitalised = (title: string): string =>
 
 export const isAnnexTable = (block: RenderedBlock): boolean =>
   block.type === 'table' && block.rows[0]?.[0]?.id === annexCellId(0, 'number')
+
+/** The id of the first paragraph in a compact annex. A frozen plan without it keeps the layout that it was adopted in. */
+export const COMPACT_ANNEX_ID = BlockId.parse('annex-compact')
+
+export function isCompactAnnex({ rows }: Table): boolean {
+  const first = rows[0]?.[0]?.blocks[0]
+  return first?.type === 'paragraph' && first.id === COMPACT_ANNEX_ID
+}
 
 export const isAnnexBlock = (block: RenderedBlock): boolean =>
   'runs' in block ? Object.values(ANNEX_IDS).some((id) => id === block.id) : isAnnexTable(block)

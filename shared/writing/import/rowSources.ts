@@ -7,6 +7,7 @@ import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { uncapitalised } from '#shared/reading/render/annex.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
 import type { RowCells } from '#shared/reading/table/rowWords.ts'
+import { shortTitle } from '#shared/reading/table/shortTitle.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import type { Passage } from '../operations.ts'
 import type { ReadText } from '../workingCopy.ts'
@@ -26,13 +27,18 @@ const titleOf = ({ title = '' }: RowCells): string => bareWords(title)
 
 /** Each row with the entry that has its title. */
 function withEntries(rows: readonly RowCells[], entries: readonly TaskRow[]): RowSource[] {
-  const [listed, read] = [Map.groupBy(rows, titleOf), Map.groupBy(entries, ({ cells }) => titleOf(cells))]
+  const listed = Map.groupBy(rows, titleOf)
+  const printed = entries.map((entry) => {
+    const { cells } = entry
+    return { entry, cells: listed.has(titleOf(cells)) ? cells : { ...cells, title: shortTitle(entry) } }
+  })
+  const read = Map.groupBy(printed, ({ cells }) => titleOf(cells))
   // The text lacks the values that only the annex prints, so cells count only if a namesake is gone.
   const known = (cells: RowCells): RowCells => {
     const title = titleOf(cells)
     return listed.get(title)?.length === read.get(title)?.length ? { title } : cells
   }
-  const before = entries.map((entry) => ({ entry, cells: known(entry.cells) }))
+  const before = printed.map(({ entry, cells }) => ({ entry, cells: known(cells) }))
   const after = rows.map((own) => ({ own, cells: known(own) }))
   const matches = matchRows(before, after, 'title')
   return after.map((row) => ({ ...matches.get(row), cells: row.own }))

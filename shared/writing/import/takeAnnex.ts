@@ -38,7 +38,10 @@ function gridOf(table: readonly Cell[][]): string[][] {
 function readTable(table: readonly Cell[][], lang: Plan['lang']): Annex | null {
   const [header = [], ...grid] = gridOf(table)
   const columns = header.map((heading) => columnOf(heading, lang))
-  if (ANNEX_COLUMNS.some((column) => column !== 'target' && !columns.includes(column))) return null
+  const isFull = ANNEX_COLUMNS.every((column) => column === 'target' || columns.includes(column))
+  // A compact annex leaves out its empty columns.
+  const isCompact = columns[0] === 'number' && columns[1] === 'title' && !columns.includes(undefined)
+  if (!isFull && !isCompact) return null
   const { total, subtotal, costsInText, statedInText, separator } = PRINTED_WORDS[lang]
   const sums = [total, subtotal, costsInText, statedInText]
   const rows = grid.flatMap((cells): RowCells[] => {

@@ -38,11 +38,11 @@ function wordsOf(
     const isGoal = (match.entry?.kind ?? kindOf(match)) === 'goal'
     const { cost = null, number: _number, ...own } = printed.get(match.entry) ?? {}
     const cells = { ...own, budget: cost ? String(ceilingOf(cost)) : '' }
-    return {
-      ...match,
-      listed: rowWords(match.cells, isGoal, unit, lang),
-      read: rowWords(cells, isGoal, cost?.unit ?? unit, lang),
-    }
+    const read = rowWords(cells, isGoal, cost?.unit ?? unit, lang)
+    // A column that the annex lacks clears nothing.
+    const listed = rowWords({ ...own, ...match.cells }, isGoal, unit, lang)
+    if (match.cells.budget === undefined && !listed.budget) delete listed.budget
+    return { ...match, listed, read }
   })
 }
 

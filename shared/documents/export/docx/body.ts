@@ -2,15 +2,10 @@ import { type IParagraphOptions, Paragraph, type Table } from 'docx'
 import { INDENT_EM } from '#shared/plan/layout.ts'
 import { ANNEX_IDS, isAnnexTable } from '#shared/reading/render/annex.ts'
 import type { LaidOut } from '#shared/reading/render/layout.ts'
-import type {
-  List,
-  RenderedBlock,
-  Table as RenderedTable,
-  TableCell,
-  TextBlock,
-} from '#shared/reading/render/tree.ts'
+import type { List, RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
 import { blockText } from '#shared/reading/render/walk.ts'
 import { wrappingWidth } from '../../papers/title.ts'
+import { closingRows } from '../annexLayout.ts'
 import { markerWidth, textWidth } from '../characters.ts'
 import { splitWideTable } from '../tableGrid.ts'
 import { type ImageFiles, imageParagraph } from './image.ts'
@@ -151,13 +146,6 @@ function writeList({ ordered, start, items }: List, parent: BodyContext): (Parag
   })
 }
 
-/** The annex's last entry, its totals and any closing paragraph share a page, so that neither is alone on one. */
-function cellsKeptWithNext(table: RenderedTable): TableCell[] {
-  if (!isAnnexTable(table)) return []
-  const lastEntry = table.rows.findLastIndex(([first]) => first?.columnSpan === 1)
-  return table.rows.slice(lastEntry).flat()
-}
-
 export function writeBody(blocks: readonly LaidOut[], context: BodyContext): (Paragraph | Table)[] {
   return blocks.flatMap((block, index) => {
     const below = blocks[index + 1]
@@ -171,7 +159,7 @@ export function writeBody(blocks: readonly LaidOut[], context: BodyContext): (Pa
       case 'list':
         return writeList(block, context)
       case 'table': {
-        const kept = cellsKeptWithNext(block)
+        const kept = closingRows(block).flat()
         const end = (isAnnexTable(block) || block.layout?.slimEnd) && SLIM
         const parts = splitWideTable(block).flatMap((part) => [
           wordTable(part, context.width, context.typography, (cell, width) =>
