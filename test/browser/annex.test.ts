@@ -186,8 +186,12 @@ test.each(JOURNEYS)(
     expect(entries).toHaveLength(rows.length)
     for (const [at, [words, owner, budget]] of rows.entries()) {
       const cells = entries.find((one) => one[1]?.includes(words))
-      // The annex begins a title with a capital.
-      const onScreen = (texts[at] ?? []).map((cell) => cell.charAt(0).toUpperCase() + cell.slice(1))
+      // The annex begins a title with a capital, and leaves its budget to that column.
+      const onScreen = (texts[at] ?? []).map(
+        (cell) =>
+          cell.charAt(0).toUpperCase() +
+          cell.slice(1).replace(/，(?:经费|經費)2600元$|, with a budget of £260$/u, ''),
+      )
       expect(cells).toEqual(expect.arrayContaining([owner, ...onScreen]))
       expect(sumIn(cells), words).toBe(budget)
     }
