@@ -9,14 +9,9 @@ export function navigate(to: string, options?: { replace?: boolean; state?: Navi
   scrollTo(0, 0)
 }
 
-export const wasImported = (): boolean =>
-  (history.state as unknown) === ('imported' satisfies NavigationState)
+export const cameWith = (state: NavigationState): boolean => (history.state as unknown) === state
 
-export const cameByEndedLink = (): boolean =>
-  (history.state as unknown) === ('link-ended' satisfies NavigationState)
-
-export const useCameFor = (state: NavigationState): boolean =>
-  useLocationProperty(() => (history.state as unknown) === state)
+export const useCameWith = (state: NavigationState): boolean => useLocationProperty(() => cameWith(state))
 
 export const passedFile = (): File | null => (history.state instanceof File ? history.state : null)
 

@@ -6,7 +6,7 @@ import { serverApi } from '#shared/wire/routes/server.ts'
 import { call } from '../../api/call.ts'
 import { ApiError } from '../../api/errors.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { cameByEndedLink } from '../../lib/router.ts'
+import { cameWith } from '../../lib/router.ts'
 import { Button } from '../../ui/Button.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
@@ -130,7 +130,7 @@ function Ask({ plan, refused, onEntered, onWithdrawn }: AskProps) {
           {words[ending]}
         </p>
       ) : (
-        <p>{isObjecting ? words.objecting : cameByEndedLink() ? words.linkEnded : words.intro}</p>
+        <p>{isObjecting ? words.objecting : cameWith('link-ended') ? words.linkEnded : words.intro}</p>
       )}
       <form
         onSubmit={(event) => {

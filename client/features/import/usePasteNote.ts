@@ -7,7 +7,7 @@ import type { Stage } from '#shared/record/roles.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { writeFront } from '#shared/text/toDoc.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import { clearNavigationState, navigate, wasImported } from '../../lib/router.ts'
+import { cameWith, clearNavigationState, navigate } from '../../lib/router.ts'
 import type { PasteResult } from './PasteNote.tsx'
 
 type PasteNoteState = {
@@ -22,7 +22,7 @@ type PasteNoteState = {
 
 /** The state behind PasteNote: the result of the last paste or import, until the plan leaves this stage. */
 export function usePasteNote(session: PlanSession, stage: Stage): PasteNoteState {
-  const [note, setNote] = useState<PasteResult | null>(() => (wasImported() ? { kind: 'new' } : null))
+  const [note, setNote] = useState<PasteResult | null>(() => (cameWith('imported') ? { kind: 'new' } : null))
   const [notedStage, setNotedStage] = useState(stage)
   if (stage !== notedStage) {
     setNotedStage(stage)

@@ -19,7 +19,7 @@ import { NetworkError } from '../../api/errors.ts'
 import { browserEnglish } from '../../i18n/language.ts'
 import { today } from '../../lib/dates.ts'
 import { loadNow, prefetch } from '../../lib/prefetch.ts'
-import { clearNavigationState, useCameFor } from '../../lib/router.ts'
+import { clearNavigationState, useCameWith } from '../../lib/router.ts'
 import { isInAppBrowser, saveAsFile } from '../../lib/saveAsFile.ts'
 import { PLUGINS } from '../../plugins/index.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
@@ -157,8 +157,8 @@ export function useMaterials(session: PlanSession, reading: DocReading): Materia
 
   // The papers name who commented, so a zip that was asked for on the way here waits for the names.
   const hasNames = discussion.threads.every((thread) => discussion.byline(thread).author !== '')
-  const wantsAll = useCameFor('download') && hasNames
-  const wantsAdopted = useCameFor('adopted')
+  const wantsAll = useCameWith('download') && hasNames
+  const wantsAdopted = useCameWith('adopted')
   const isAsked = (wantsAll || wantsAdopted) && !task.isRunning
   const downloadAsked = useEffectEvent(() =>
     run(() =>
