@@ -1,6 +1,7 @@
 import { Check } from 'lucide-react'
 import { useState } from 'react'
 import { useLocation } from 'wouter'
+import { colourOf } from '#shared/wire/personColour.ts'
 import { serverApi } from '#shared/wire/routes/server.ts'
 import { call } from '../../api/call.ts'
 import { accountsOf, homeOf } from '../../sync/account/accounts.ts'
@@ -70,7 +71,9 @@ export function PersonMenu() {
       <Menu
         trigger={
           <Button variant="icon" className="person" aria-label={who} title={who}>
-            <span aria-hidden>{Array.from(me.user.name)[0]}</span>
+            <span aria-hidden style={{ backgroundColor: colourOf(me.user.id) }}>
+              {Array.from(me.user.name)[0]}
+            </span>
           </Button>
         }
       >

@@ -2,28 +2,10 @@ import * as decoding from 'lib0/decoding'
 import { z } from 'zod'
 import type { UserId } from '#shared/plan/ids.ts'
 import { MAX_AWARENESS_BYTES, MAX_AWARENESS_ENTRIES, MAX_AWARENESS_PER_SECOND } from '#shared/plan/limits.ts'
+import { colourOf } from '#shared/wire/personColour.ts'
 import { Caret } from './caret.ts'
 import { type AwarenessEntry, awarenessFrame } from './frames.ts'
 import { type PresenceEntry, RemotePresence } from './remotePresence.ts'
-
-/** Each has 4.5:1 contrast with white text. The caret extension requires six hex digits. */
-const COLOURS = [
-  '#b3261e',
-  '#1f5a96',
-  '#1e6b3a',
-  '#7a3e9d',
-  '#8a5300',
-  '#00696f',
-  '#9c2b6b',
-  '#4b5bb5',
-] as const
-
-/** A person's caret colour, the same on every device. */
-function colourOf(user: UserId): string {
-  let sum = 0
-  for (const char of user) sum = (sum * 31 + (char.codePointAt(0) ?? 0)) % 9973
-  return COLOURS[sum % COLOURS.length] ?? COLOURS[0]
-}
 
 type User = { id: UserId; name: string }
 /** A stock client may use `cursor` for something else: keep its state and drop the caret (RULES W13). */
