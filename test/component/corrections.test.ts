@@ -40,6 +40,7 @@ test('[R9] the check lists a correction whose text was rewritten, and reapplies 
   await check.button(/^再次采用/u).click()
   await expectReadings(plan, '15人次')
   await check.text('已改好').waitFor()
+  await check.text('已改好').waitFor({ state: 'detached' })
   await expect.poll(() => hasFocus(check.emptyState)).toBe(true)
   await plan.press('ControlOrMeta+z')
   await expectReadings(plan, '18人次')

@@ -115,7 +115,7 @@ test('imported plans keep their previewed names and their original text as a ver
   await app.home.openPlan('【篇2】')
   await app.table.openPanel()
   await app.table.group('目标').heading.text('3项').waitFor()
-  await app.table.button('3项没有负责人').waitFor()
+  await app.table.hasCount('3项没有负责人')
   await app.history.open()
   await app.history.shows('导入的原文')
 })

@@ -13,27 +13,26 @@ const PLAN = `2027年工会工作计划
 4、棋赛，找周敏借棋
 5、春游`
 
-const countOf = ({ table }: MountedPlan): Promise<string[]> =>
-  table.root.locator('.task-offer-count > span').allTextContents()
+const countOf = ({ table }: MountedPlan): Promise<string[]> => table.button('可填入负责人').allTextContents()
 const owned = async ({ editor }: MountedPlan): Promise<string[]> =>
   (await editor.lines()).filter((line) => line.includes('负责人')).slice(1)
 
 test('[R17] a click or Enter accepts one name, and the preview accepts the ticked ones as one undo step', async () => {
   const plan = await mountTable(PLAN)
   const { table } = plan
-  await expect.poll(() => countOf(plan)).toEqual(['3项提到了负责人'])
+  await expect.poll(() => countOf(plan)).toEqual(['3项可填入负责人'])
   expect(await violationsInBoth(table.root)).toEqual([])
   await table.row('读书会').button('填入负责人：周敏').click()
   await expect.poll(() => owned(plan)).toEqual(['读书会，请周敏准备书目（负责人：周敏）'])
   await expect.poll(() => table.focused()).toBe('读书会，请周敏准备书目 owners')
   await plan.press('ArrowDown')
   await plan.press('Enter')
-  await expect.poll(() => countOf(plan)).toEqual(['1项提到了负责人'])
+  await expect.poll(() => countOf(plan)).toEqual(['1项可填入负责人'])
   await plan.press('ControlOrMeta+z')
   await plan.press('ControlOrMeta+z')
-  await expect.poll(() => countOf(plan)).toEqual(['3项提到了负责人'])
+  await expect.poll(() => countOf(plan)).toEqual(['3项可填入负责人'])
 
-  await table.button('看一看，全部填入').click()
+  await table.button('3项可填入负责人').click()
   await table.popover.root.getByRole('checkbox', { name: /师傅/u }).uncheck()
   expect(await violationsInBoth(table.popover.root)).toEqual([])
   await table.popover.button('填入2项').click()
@@ -47,7 +46,7 @@ test('[R17] a click or Enter accepts one name, and the preview accepts the ticke
 test('a row that a colleague gives an owner during the preview keeps that owner', async () => {
   const plan = await mountTable(PLAN)
   const colleague = await plan.openAs('member')
-  await plan.table.button('看一看，全部填入').click()
+  await plan.table.button('3项可填入负责人').click()
   await colleague.table.openTab()
   await colleague.table.row('棋赛').set('owners', '何平')
   await expect.poll(() => plan.editor.content()).toContain('何平')
@@ -60,11 +59,11 @@ test('a row that a colleague gives an owner during the preview keeps that owner'
 test('in 建议模式, accepted names become suggestions', async () => {
   const plan = await mountTable(PLAN)
   await plan.suggesting.start()
-  await plan.table.button('看一看，全部填入').click()
+  await plan.table.button('3项可填入负责人').click()
   await plan.table.popover.button('填入3项').click()
   await expect.poll(() => countOf(plan)).toEqual([])
   await plan.suggesting.submit(3)
-  await expect.poll(() => countOf(plan)).toEqual(['3项提到了负责人'])
+  await expect.poll(() => countOf(plan)).toEqual(['3项可填入负责人'])
 })
 
 test('[R17] one click takes one of several names, or adds a name to the owner that was read', async () => {
@@ -72,7 +71,7 @@ test('[R17] one click takes one of several names, or adds a name to the owner th
     '2027年工会工作计划\n三月份：\n1、采风（黄山，吴静）\n2、棋赛，王芳负责，李红帮忙\n3、换床垫（后勤）',
   )
   const { table } = plan
-  await expect.poll(() => countOf(plan)).toEqual(['1项提到了负责人'])
+  await expect.poll(() => countOf(plan)).toEqual(['1项可填入负责人'])
   expect(await violationsInBoth(table.root)).toEqual([])
   await table.row('采风').button('填入负责人：吴静').click()
   await table.row('棋赛').button('填入负责人：王芳、李红').click()

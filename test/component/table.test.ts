@@ -12,9 +12,9 @@ test('the head compares the total with the stated budget, and leads to what is m
   await expect.poll(() => table.groupNames()).toEqual(['目标', '2月', '3月', '4月'])
   await expect.poll(() => table.group('3月').sum.textContent()).toBe('4,000元')
   expect(await violationsInBoth(table.root)).toEqual([])
-  await table.button('5项没有负责人').click()
+  await table.followCount('5项没有负责人')
   await expect.poll(() => table.focused()).toBe('慰问女职工 owners')
-  await table.button('1笔未计入').click()
+  await table.followCount('1笔未计入')
   await expect.poll(() => table.focused()).toBe('生日慰问 budget')
   await plan.type('1200')
   await plan.press('Enter')
@@ -28,7 +28,7 @@ test('saving a doubted sum as it is counts it, and 全年 keeps a frequency', as
     '2027年工作计划\n一、主要措施\n每季度召开一次例会。\n二、月度安排\n三月份：\n1、义卖，预计可收900元',
   )
   const { table } = plan
-  await table.button('1笔未计入').click()
+  await table.followCount('1笔未计入')
   await table.row('义卖').edit('budget')
   await plan.press('Enter')
   await expect.poll(() => table.group('3月').sum.textContent()).toBe('900元')
@@ -82,7 +82,7 @@ test('five items get one owner in at most eight clicks, and one undo takes that 
   expect(await clicks()).toBeLessThanOrEqual(8)
   expect((await editor.content()).match(/负责人：王敏/gu)).toHaveLength(5)
   await plan.press('ControlOrMeta+z')
-  await table.button('5项没有负责人').waitFor()
+  await table.hasCount('5项没有负责人')
   await expect.poll(() => editor.xml()).toBe(before)
 })
 
@@ -126,7 +126,7 @@ test('it works by keyboard alone, with a spreadsheet’s keys', async () => {
   await table.total.getByRole('button').focus()
   await plan.press('Tab')
   await expect.poll(() => table.focused()).toBe('目标 title')
-  await plan.press('ControlOrMeta+End', 'ArrowUp', 'ArrowRight', 'ArrowRight', 'ArrowRight')
+  await plan.press('ControlOrMeta+End', 'ArrowUp', 'ArrowLeft')
   await expect.poll(() => table.focused()).toBe('春游 owners')
   await plan.type('赵强')
   expect(await violations(table.root)).toEqual([])
@@ -159,7 +159,7 @@ test('it works by keyboard alone, with a spreadsheet’s keys', async () => {
 test('an input method starts in a cell that is not open, and its Enter does not save', async () => {
   const plan = await mountTable()
   const { table, editor } = plan
-  await table.button('5项没有负责人').click()
+  await table.followCount('5项没有负责人')
   await editor.compose('wang')
   await table.input.waitFor()
   await table.input.dispatchEvent('keydown', {
@@ -256,7 +256,7 @@ test('a new row takes the month, the owner or the section of its group', async (
 test('an empty plan says so, and its first row starts a schedule', async () => {
   const { table, editor } = await mountTable('2027年工作计划')
   await table.text('还没有目标和工作').waitFor()
-  await table.button('添加到3月').click()
+  await table.startRow('添加到3月')
   await table.input.press('Escape')
   await table.grid.waitFor({ state: 'detached' })
   await table.add('添加到3月', '春游')

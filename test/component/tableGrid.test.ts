@@ -66,9 +66,9 @@ test('on a desk a click selects, and the cell is edited in place without a butto
   await expect.poll(() => table.group('2月').sum.textContent()).toBe('4,000元')
   await table.row('春游').cell('budget').click()
   await plan.type('700')
-  await table.button('按负责人').click()
+  await table.groupBy('owner')
   await expect.poll(() => editor.lines()).toContain('春游（经费：700元）')
-  expect(await hasFocus(table.button('按负责人'))).toBe(true)
+  await expect.poll(() => hasFocus(table.viewButton)).toBe(true)
 })
 
 test.each([1, 2])(

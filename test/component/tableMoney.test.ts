@@ -1,7 +1,6 @@
 /** The costs and the total of 任务表. */
 import { expect, test } from 'vitest'
 import { violationsInBoth } from '../harness/axe.ts'
-import { boxOf } from '../pages/controls.ts'
 import { mountTable } from './harness/table.ts'
 
 const BOTH = `2027年工会工作计划
@@ -32,7 +31,7 @@ test('[R14] costs are rows in every grouping, and stay apart from the entries un
 
 test('[R14] an undecided sum leaves no remainder, and the head does not say that there is no budget', async () => {
   const { table } = await mountTable('2027年工作计划\n一、经费\n全年总预算20000元。\n另有上级补助5000元。')
-  await table.button('1笔未计入').waitFor()
+  await table.hasCount('1笔未计入')
   expect(await table.total.textContent()).toBe('还没有计入的经费 / 总预算20,000元 ')
 })
 
@@ -63,7 +62,7 @@ test('a cost is edited in its cells and added with ＋, and words without a sum 
   await plan.press('Enter')
   await expect.poll(() => table.total.textContent()).toBe('已安排 21,000元 / 总预算20,000元 超出1,000元')
   await table.row('器材').set('title', '乒乓球台')
-  await table.button('添加到其他经费').click()
+  await table.startRow('添加到其他经费')
   await plan.type('打印纸')
   await plan.press('Enter')
   await plan.type('20元×5箱')
@@ -80,7 +79,7 @@ test('a cost is edited in its cells and added with ＋, and words without a sum 
 test('Enter after a new cost opens the next, and the costs are added to the tasks without a question', async () => {
   const plan = await mountTable(BOTH.replace(/1、节日.*\n.*\n/u, ''))
   const { table } = plan
-  await table.button('添加到其他经费').click()
+  await table.startRow('添加到其他经费')
   for (const [title, sum] of Object.entries({ 报刊: '600', 器材: '16500' })) {
     await plan.type(title)
     await plan.press('Tab')
@@ -217,14 +216,6 @@ test('a sum that may be the budget is offered once, and the head leads to it', a
   await expect.poll(() => table.total.textContent()).toBe('已安排 3,000元 / 总预算15,000元 还剩12,000元')
 })
 
-test('the head has room for its counts in English', async () => {
-  const source = BOTH.replace('负责人：王芳；', '').replace('全年总预算20000元。', '另有上级补助5000元。')
-  const { table } = await mountTable(source, { width: 1280, language: 'en' })
-  await table.button('2 to decide').waitFor()
-  const heightOf = async (name: string) => (await boxOf(table.root.locator(name))).height
-  expect(await heightOf('.task-counts')).toBeLessThan(await heightOf('.task-head'))
-})
-
 test('in 建议模式 a cost’s new sum is marked, and the question is left to the writers', async () => {
   const { table, suggesting } = await mountTable(BOTH)
   await suggesting.start()
@@ -241,7 +232,7 @@ test('in 建议模式 a renamed cost and a new one in the same sentence are each
   const { table, suggesting } = plan
   await suggesting.start()
   await table.row('慰问品').set('title', '月饼')
-  await table.button('添加到其他经费').click()
+  await table.startRow('添加到其他经费')
   await table.paste({ text: '横幅\t80' })
   await expect
     .poll(() => table.root.locator('[data-changed], [data-deleted]').allTextContents())

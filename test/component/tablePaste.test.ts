@@ -176,7 +176,7 @@ test('a new title is not taken for a rename only because some row has its sum', 
 
 test('rows that the table has are not doubled by a paste at ＋, unless they are for its month', async () => {
   const { table } = await mountTable(PLAN)
-  await table.button('添加到9月').click()
+  await table.startRow('添加到9月')
   await table.paste({ text: '慰问女职工\t3月\t王芳\t4000\n组织春游\t\t陈静\t500' })
   await expect
     .poll(() => table.pastePreview.answers())

@@ -153,7 +153,7 @@ async function conflictingCell() {
 
 test('a cell that cannot be saved stays in view when the grouping is changed', async () => {
   const plan = await conflictingCell()
-  await plan.table.button('按负责人').click()
+  await plan.table.groupBy('owner')
   await expect.poll(() => plan.table.editor.alert().textContent()).toContain('经费：7000元')
   expect(await plan.table.input.inputValue()).toBe('5000')
   await plan.table.editor.button('保存').click()

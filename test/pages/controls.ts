@@ -70,6 +70,22 @@ export async function clipboardText(page: Page): Promise<string> {
   return paste.evaluate(({ text }) => text)
 }
 
+const CONTROLS = `button, a[href], input, select, textarea, summary, [contenteditable=true],
+  [role=button], [role=link], [role=tab], [role=checkbox], [role=combobox]`
+
+/** The names of all controls that are drawn on the screen, even in part, and are not inside `except`. */
+export const controlsOnScreen = (page: Page, except: string): Promise<string[]> =>
+  page.locator(CONTROLS).evaluateAll(
+    (all, skipped) =>
+      all
+        .filter((control) => {
+          const { top, bottom } = control.getBoundingClientRect()
+          return !control.closest(skipped) && control.checkVisibility() && bottom > 0 && top < innerHeight
+        })
+        .map((control) => control.ariaLabel ?? control.textContent),
+    except,
+  )
+
 /** Counts clicks and taps, until the returned function is called. */
 export async function countClicks(page: Page): Promise<() => Promise<number>> {
   const counter = await page.evaluateHandle(() => {

@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright-core'
+import { dismiss } from './controls.ts'
 import { Dialog } from './dialogs.ts'
 import { type Name, Region } from './region.ts'
 import { Screen } from './screen.ts'
@@ -128,7 +129,12 @@ export class TaskTable extends Screen {
   /** The list below the rows, and its heading with the answers for the ticked lines. */
   readonly leftovers = new Screen(this.root.locator('.leftovers'))
   readonly leftoversHead = new Screen(this.root.locator('.leftovers-head'))
-  readonly yearLink = this.root.getByRole('link')
+  readonly head = this.root.locator('.task-head')
+  /** Opens the groupings and 年历. */
+  readonly viewButton = this.root.locator('.task-view')
+  /** The one count in the head, and the button of the others. */
+  readonly count = this.root.locator('.task-open > .quiet')
+  readonly otherCounts = this.root.locator('.task-open > .icon')
   readonly tab = new Shell(this.page).tab(NAME)
 
   constructor(page: Page) {
@@ -151,11 +157,29 @@ export class TaskTable extends Screen {
     return new Shell(this.page).header.root.getByRole('link').first().click()
   }
 
-  groupBy(grouping: 'month' | 'owner' | 'section'): Promise<void> {
-    return this.root
-      .locator('.task-head [aria-pressed]')
-      .nth(['month', 'owner', 'section'].indexOf(grouping))
-      .click()
+  async groupBy(grouping: 'month' | 'owner' | 'section'): Promise<void> {
+    await this.viewButton.click()
+    await this.pick(this.page.getByRole('menuitemradio').nth(['month', 'owner', 'section'].indexOf(grouping)))
+  }
+
+  private async pick(item: Locator): Promise<void> {
+    await item.click()
+    await this.page.getByRole('menu').waitFor({ state: 'detached' })
+  }
+
+  /** Follows one of the counts in the head's menu. */
+  async followCount(name: string): Promise<void> {
+    await this.otherCounts.click()
+    await this.pick(this.page.getByRole('menuitem', { name }))
+  }
+
+  /** Waits for a count, in the head or in its menu. */
+  async hasCount(name: string): Promise<void> {
+    await this.button(name).or(this.otherCounts).first().waitFor()
+    if (await this.button(name).isVisible()) return
+    await this.otherCounts.click()
+    await this.page.getByRole('menuitem', { name }).waitFor()
+    await dismiss(this.page, 'menu')
   }
 
   /** The first row whose title has these words. */
@@ -193,9 +217,17 @@ export class TaskTable extends Screen {
     return this.root.locator('.task-group strong').allTextContents()
   }
 
-  /** Adds a row by the button of this name, such as 添加到4月. */
+  /** Opens a new row by a name such as 添加到4月: at its group's ＋, or from the menu of the empty groups. */
+  async startRow(name: string): Promise<void> {
+    const [plus, menu] = [this.button(name, { exact: true }), this.root.locator('.task-add')]
+    await plus.or(menu).first().waitFor()
+    if ((await plus.count()) > 0) return plus.click()
+    await menu.click()
+    await this.pick(this.page.getByRole('menuitem', { name, exact: true }))
+  }
+
   async add(button: string, title: string): Promise<void> {
-    await this.button(button, { exact: true }).click()
+    await this.startRow(button)
     await this.input.fill(title)
     await this.page.keyboard.press('Enter')
     await this.row(title).root.waitFor()

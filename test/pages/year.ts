@@ -24,7 +24,8 @@ export class YearPage extends Screen {
     }
     const table = new TaskTable(this.page)
     await table.openTab()
-    await table.yearLink.click()
+    await table.viewButton.click()
+    await this.pickFromMenu(/年历|年曆|Year view/u)
   }
 
   month(content: RegExp): Locator {

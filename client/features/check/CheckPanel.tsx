@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { useMemo, useRef, useState, useSyncExternalStore } from 'react'
+import { useMemo, useRef, useSyncExternalStore } from 'react'
 import type { Finding } from '#shared/plan/check.ts'
 import type { BlockId, UserId } from '#shared/plan/ids.ts'
 import { listPlaces, type Places, placesToCheck } from '#shared/reading/proofreading/placesToCheck.ts'
@@ -20,6 +20,7 @@ import { renumber } from './quickFixes.ts'
 import type { TableTarget } from './tableTarget.ts'
 import { Button } from '../../ui/Button.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
+import { Toast, useToast } from '../../ui/Toast.tsx'
 import { loadProofList, useProofreading } from './useProofreading.ts'
 import './check.css'
 
@@ -63,7 +64,7 @@ export function CheckPanel(props: CheckPanelProps) {
   const { overspending, decisions, findings } = places
   const count = listPlaces(places).length + conflicts.length
   const summary = useRef<HTMLParagraphElement>(null)
-  const [status, setStatus] = useState('')
+  const [status, setStatus] = useToast()
   const writableEditor = editable ? editor : null
   // A quick fix removes its own button, so keep the focus in the panel.
   const onDone = (message: string): void => {
@@ -88,9 +89,6 @@ export function CheckPanel(props: CheckPanelProps) {
           )}
         </button>
       )}
-      <p className="status-line" role="status">
-        {status}
-      </p>
       {conflicts.length > 0 && (
         <details className="check-group" open>
           <summary>
@@ -150,6 +148,9 @@ export function CheckPanel(props: CheckPanelProps) {
         />
       )}
       <BudgetSummary plan={typed.plan} decisions={decisions} onGo={onGo} />
+      <div className="check-status">
+        <Toast text={status} />
+      </div>
     </div>
   )
 }

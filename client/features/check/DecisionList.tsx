@@ -1,3 +1,5 @@
+import { useState } from 'react'
+import { useRoute } from 'wouter'
 import type { Decision } from '#shared/reading/table/decisions.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
@@ -14,9 +16,12 @@ export function DecisionList({ decisions, onGo }: Props) {
   const words = useMessages(decisionWords)
   const lang = usePlanLang()
   const { shown, moreButton } = usePaged(decisions)
+  // Beside the table it would repeat the rows' questions. A list that led there stays open for the next one.
+  const [isTableShown] = useRoute('/plan/:id/table')
+  const [startsClosed] = useState(isTableShown)
   if (decisions.length === 0) return null
   return (
-    <details className="check-group" open={decisions.length <= MAX_EXPANDED}>
+    <details className="check-group" open={!startsClosed && decisions.length <= MAX_EXPANDED}>
       <summary>{words.inTable(decisions.length)}</summary>
       <ul className="list check-list">
         {shown.map((decision, index) => (

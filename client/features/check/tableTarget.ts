@@ -3,9 +3,12 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import type { Decision } from '#shared/reading/table/decisions.ts'
 import { createObservable } from '../../lib/observable.ts'
 
-/** `top` is the first cell, `next` the next open question, and `total` the total budget in the head. */
+/**
+ * `top` is the first cell, `next` the next open question, and `sums` the first one about a sum. `total` is the total
+ * budget in the head, and `combination` the question below it.
+ */
 export type TableTarget =
-  | { kind: 'top' | 'next' | 'total' }
+  | { kind: 'top' | 'next' | 'sums' | 'total' | 'combination' }
   | { kind: 'cell'; block: BlockId; quote: string; column: 'title' | 'time' | 'owners' }
   | Decision
 

@@ -21,10 +21,10 @@ import { reportWords } from '../check/reportMessages.ts'
 import { ContradictionRows } from './ContradictionRows.tsx'
 import { FactRows } from './FactRows.tsx'
 import { lastLookWords } from './messages.ts'
-import { MoneyRows } from './MoneyRows.tsx'
 import { Preview } from './Preview.tsx'
 import { excerpt, Row } from './Row.tsx'
 import { ScriptRow } from './ScriptRow.tsx'
+import { TableRows } from './TableRows.tsx'
 import { TitleRow } from './TitleRow.tsx'
 import { useOtherWriters, useReview } from './useReview.ts'
 import './lastLook.css'
@@ -57,7 +57,7 @@ export default function LastLookList(props: LastLookProps) {
   const review = useReview(session, date)
   const { unanswered, conflicts, answered, internal, unchanged, openConsultation } = review
   const { contradictions, clutter, splits, blanks, signingDate, endedIn, frozen } = review
-  const { money } = review
+  const { money, unowned } = review
   const { document } = frozen
   const fromReports = use(ReportFindingsContext)
   const unreported = fromReports.find((one) => one.kind === 'unreported')
@@ -91,7 +91,7 @@ export default function LastLookList(props: LastLookProps) {
   const [firstClutter] = clutter
   const [firstBlank] = blanks
   const isClean =
-    !(money.overspent || money.isCombinationOpen || money.undecided > 0) &&
+    !(money.overspent || money.isCombinationOpen || money.undecided > 0 || unowned.length > 0) &&
     !(firstClutter || splits || firstBlank || signingDate || endedIn || isEnding || isUntitled) &&
     contradictions.length + facts.length + doubts.length + others.length + unchanged.length === 0
   const fine = [
@@ -102,7 +102,7 @@ export default function LastLookList(props: LastLookProps) {
   return (
     <section ref={section} className="last-look" aria-label={words.title} tabIndex={-1}>
       <ul className="list">
-        <MoneyRows money={money} onTable={() => onPanel('table')} />
+        <TableRows {...{ money, unowned }} onTable={() => onPanel('table')} />
         {unanswered > 0 && (
           <Row tone="bad" action={open(words.answer, 'comments')}>
             {words.unanswered(unanswered)}

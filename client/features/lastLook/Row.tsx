@@ -1,6 +1,7 @@
 import { Check, CircleAlert, OctagonX } from 'lucide-react'
 import { type ReactNode, useId } from 'react'
 import { useMessages } from '../../i18n/messages.ts'
+import { nestQuotes } from '../../i18n/nestQuotes.ts'
 import { Button } from '../../ui/Button.tsx'
 import { lastLookWords } from './messages.ts'
 
@@ -33,7 +34,7 @@ export function Row({ tone, action, alternative, children }: Props) {
     <li className="last-look-row" data-tone={tone}>
       <Icon size={16} role="img" aria-label={tones[tone]} />
       <span id={id} className="grow">
-        {children}
+        {typeof children === 'string' ? nestQuotes(children) : children}
       </span>
       {action && (
         <Button

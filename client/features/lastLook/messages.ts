@@ -11,6 +11,8 @@ export const lastLookWords = messages({
       `安排的经费比总预算（${stated}）${isAtLeast ? '至少' : ''}超出${by}`,
     combinationOpen: '其他经费是否包括各项工作的经费，还没有确定，所以没有合计',
     undecidedSums: (count: number) => `还有 ${count} 笔金额没有确定，合计可能不全`,
+    unowned: (count: number, titles: readonly string[]) =>
+      `有 ${count} 项没有负责人${count > titles.length ? '，如' : '：'}“${titles.join('”“')}”`,
     toTable: '去任务表',
     conflicts: (count: number) => `还有 ${count} 处“同时修改”没有确定，确定后才能定稿`,
     decide: '去确定',
@@ -80,16 +82,19 @@ export const lastLookWords = messages({
   en: {
     title: 'A last look',
     tones: { bad: 'Must be settled', warn: 'Please check', good: 'Fine' },
-    unanswered: (count) => `${plural(count, 'comment')} must be answered before locking`,
+    unanswered: (count) => `${plural(count, 'comment')} must be answered first`,
     answer: 'Answer',
     overspent: (by, stated, isAtLeast) =>
       `The plan is ${isAtLeast ? 'at least ' : ''}${by} over its budget of ${stated}`,
     combinationOpen: 'There is no total until you say whether the other costs include the goals and work',
     undecidedSums: (count) => `${plural(count, 'sum')} still undecided, so the total may be incomplete`,
+    unowned: (count, titles) =>
+      `${plural(count, 'task')} without an owner${count > titles.length ? ', such as' : ':'} “${titles.join('”, “')}”`,
     toTable: 'Open the table',
-    conflicts: (count) => `${plural(count, 'conflicting edit')} must be decided before locking`,
+    conflicts: (count) => `${plural(count, 'conflicting edit')} must be decided first`,
     decide: 'Decide',
-    internal: (count) => `Internal comments or suggestions still open: ${count}. You can lock anyway`,
+    internal: (count) =>
+      `Internal comments or suggestions still open: ${count}. They do not hold up the vote`,
     accepted: (isPartly, comment) =>
       `${isPartly ? 'Partly accepted' : 'Accepted'}${comment && ` “${comment}”`}, but `,
     unchanged: {
@@ -120,7 +125,7 @@ export const lastLookWords = messages({
     nextYear: 'New draft',
     useMeetingDate: 'Use that date',
     consultation: (until) =>
-      `The consultation is ${until === null ? 'still open' : `open until ${until}`}; locking ends it early`,
+      `The consultation is ${until === null ? 'still open' : `open until ${until}`}; the vote ends it early`,
     toCheck: (count) => `${plural(count, 'place')} to check in all`,
     show: 'Show',
     writersAway: (names) => `Not connected: ${names}. Edits that they have not synced are left out`,

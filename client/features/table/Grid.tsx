@@ -12,6 +12,7 @@ import { tableWords } from './messages.ts'
 import { firstIndex, Row, type RowProps } from './Row.tsx'
 import type { NotesByRow, RowNotes } from './rowNotes.ts'
 import type { LowerGroupKind, ShownGroup } from './rows.ts'
+import type { ThreadsByGroup } from './useGroupThreads.ts'
 import type { GridSelection } from './useSelection.ts'
 import './grid.css'
 
@@ -29,6 +30,9 @@ type GridState = {
   /** The group that has a line for a new row. */
   addingTo: string | undefined
   notes: NotesByRow
+  groupThreads: ThreadsByGroup
+  /** The months of each row's bar. There are none where the groups are the months. */
+  strip: readonly number[]
   /** False in a private copy, whose verdicts would reach nobody. */
   canJudge: boolean
   hasMenu: boolean
@@ -54,21 +58,39 @@ function rangesIn(group: ShownGroup, { lines, columns }: GridSelection): Map<str
   )
 }
 
-function Group({ group, ...state }: GridState & { group: ShownGroup }) {
+/** A group, how many of its rows are drawn, and the `aria-rowindex` of its heading and of its last line. */
+type PlacedGroup = { group: ShownGroup; limit: number; top: number; bottom: number }
+
+/** Rows that are not drawn have an index too, and so have the lines for 显示更多 and for a new row. */
+function placeGroups(
+  groups: readonly ShownGroup[],
+  limits: ReadonlyMap<string, number>,
+  addingTo: string | undefined,
+): PlacedGroup[] {
+  let bottom = 1
+  return groups.map((group) => {
+    const { key, rows } = group
+    const limit = limits.get(key) ?? GROUP_ROWS
+    const top = bottom + 1
+    bottom = top + rows.length + Number(rows.length > limit) + Number(key === addingTo)
+    return { group, limit, top, bottom }
+  })
+}
+
+type GroupProps = GridState & PlacedGroup & { onMore: () => void }
+
+function Group({ group, limit, top, bottom, onMore, ...state }: GroupProps) {
   const { table, columns, selection, notes, canJudge, hasMenu, actions } = state
   const { showMore } = useMessages(commonWords)
-  const { ticks, corner } = selection
+  const { ticks } = selection
   const cursor = selection.cursor?.group === group.key ? selection.cursor : null
   const input = state.input?.group === group.key ? state.input : null
   const isAdding = state.addingTo === group.key
-  const [limit, setLimit] = useState(GROUP_ROWS)
-  // The keyboard asks for more rows by moving past the last one.
-  if (corner?.group === group.key && group.rows[limit]?.id === corner.row) setLimit(limit + GROUP_ROWS)
-  const shown = group.rows.filter(({ id }, at) => at < limit || id === cursor?.row)
+  const shown = [...group.rows.entries()].filter(([at, { id }]) => at < limit || id === cursor?.row)
   const ranges = rangesIn(group, selection)
   const width = { 'aria-colindex': 1, 'aria-colspan': firstIndex(actions !== null) + columns.length }
   const name = nameOfGroup(group, table)
-  const term = table.term.map(({ month }) => month).join()
+  const term = state.strip.join()
   return (
     <div
       role="rowgroup"
@@ -79,15 +101,18 @@ function Group({ group, ...state }: GridState & { group: ShownGroup }) {
     >
       <GroupRow
         {...{ group, name, actions }}
+        rowIndex={top}
+        comments={state.groupThreads.get(group.key)?.length ?? 0}
         planLang={table.lang}
         selected={group.rows.filter(({ id }) => ticks.has(id)).length}
         width={columns.length}
         active={cursor?.row === '' ? cursor.column : undefined}
       />
-      {shown.map((row) => (
+      {shown.map(([at, row]) => (
         <Row
           key={row.id}
           {...{ row, term, columns, hasMenu, canJudge }}
+          rowIndex={top + 1 + at}
           editable={actions !== null}
           notes={notes.get(row.key) ?? NO_NOTES}
           isTicked={ticks.has(row.id)}
@@ -97,16 +122,16 @@ function Group({ group, ...state }: GridState & { group: ShownGroup }) {
         />
       ))}
       {group.rows.length > limit && (
-        <div role="row" className="task-last">
+        <div role="row" className="task-last" aria-rowindex={top + 1 + group.rows.length}>
           <div role="gridcell" {...width}>
-            <Button tabIndex={-1} onClick={() => setLimit(limit + GROUP_ROWS)}>
+            <Button tabIndex={-1} onClick={onMore}>
               {showMore}
             </Button>
           </div>
         </div>
       )}
       {isAdding && (
-        <div role="row" className="task-last" data-row="">
+        <div role="row" className="task-last" data-row="" aria-rowindex={bottom}>
           <div role="gridcell" data-cell="add" {...width}>
             {input?.row === null && input.element}
           </div>
@@ -122,7 +147,17 @@ type GridProps = { state: GridState; groups: readonly ShownGroup[] } & Component
 export function Grid({ state, groups, ...handlers }: GridProps) {
   const words = useMessages(tableWords)
   const names = TABLE_WORDS[useLanguage()].columns
-  const { table, columns, actions } = state
+  const { strip, columns, actions } = state
+  const [limits, setLimits] = useState<ReadonlyMap<string, number>>(new Map())
+  const placed = placeGroups(groups, limits, state.addingTo)
+  const showMore = ({ group, limit }: PlacedGroup): void =>
+    setLimits(new Map(limits).set(group.key, limit + GROUP_ROWS))
+  // The keyboard asks for more rows by moving past the last one.
+  const { corner } = state.selection
+  const passed = placed.find(
+    ({ group, limit }) => corner?.group === group.key && group.rows[limit]?.id === corner.row,
+  )
+  if (passed) showMore(passed)
   const hasTargets = columns.includes('target')
   const first = firstIndex(actions !== null)
   const header = (name: DataColumn, more?: ReactNode): ReactNode => (
@@ -138,13 +173,14 @@ export function Grid({ state, groups, ...handlers }: GridProps) {
       className="task-grid"
       aria-label={words.title}
       aria-multiselectable
+      aria-rowcount={placed.at(-1)?.bottom}
       aria-colcount={first + columns.length}
       aria-readonly={actions === null}
       data-targets={hasTargets}
       data-long={groups.flatMap(({ rows }) => rows).length > LONG_TABLE}
-      style={{ '--months': table.term.length } as CSSProperties}
+      style={{ '--months': strip.length } as CSSProperties}
     >
-      <div role="row" className="task-columns">
+      <div role="row" className="task-columns" aria-rowindex={1}>
         {actions && (
           <div role="columnheader" aria-colindex={1}>
             <span className="sr-only">{words.selectAll}</span>
@@ -155,7 +191,7 @@ export function Grid({ state, groups, ...handlers }: GridProps) {
         {header(
           'time',
           <span className="task-months" aria-hidden>
-            {table.term.map(({ month }) => (
+            {strip.map((month) => (
               <span key={month}>{month}</span>
             ))}
           </span>,
@@ -166,8 +202,8 @@ export function Grid({ state, groups, ...handlers }: GridProps) {
           <span className="sr-only">{words.actions}</span>
         </div>
       </div>
-      {groups.map((group) => (
-        <Group key={group.key} {...state} group={group} />
+      {placed.map((one) => (
+        <Group key={one.group.key} {...state} {...one} onMore={() => showMore(one)} />
       ))}
     </div>
   )

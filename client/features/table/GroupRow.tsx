@@ -8,6 +8,7 @@ import { today } from '../../lib/dates.ts'
 import { Button } from '../../ui/Button.tsx'
 import { festivalDays } from '../months/festivalDays.ts'
 import { monthWords } from '../months/messages.ts'
+import { CellButton } from './CellNotes.tsx'
 import type { Column } from './cursor.ts'
 import { tableWords } from './messages.ts'
 import { firstIndex, sumText } from './Row.tsx'
@@ -22,6 +23,9 @@ export type GroupActions = {
 type GroupRowProps = {
   group: ShownGroup
   name: string
+  rowIndex: number
+  /** The number of open comments on its heading in the text. */
+  comments: number
   planLang: Plan['lang']
   /** The number of its rows that are ticked. */
   selected: number
@@ -64,7 +68,8 @@ const button = (text: string, onClick: (anchor: HTMLElement) => void): ReactNode
 )
 
 /** A group's heading, with its count and sum. */
-export function GroupRow({ group, name, planLang, selected, width, active, actions }: GroupRowProps) {
+export function GroupRow(props: GroupRowProps) {
+  const { group, name, rowIndex, comments, planLang, selected, width, active, actions } = props
   const words = useMessages(tableWords)
   const { list } = useMessages(readingWords)
   const headings = TABLE_WORDS[useLanguage()]
@@ -72,7 +77,7 @@ export function GroupRow({ group, name, planLang, selected, width, active, actio
   const first = firstIndex(actions !== null)
   const stop = (column: Column) => ({ 'data-cell': column, tabIndex: column === active ? 0 : -1 })
   return (
-    <div role="row" className="task-group" data-row="">
+    <div role="row" className="task-group" data-row="" aria-rowindex={rowIndex}>
       {actions && (
         <div role="gridcell" className="task-select" aria-colindex={1}>
           {group.kind !== 'deleted' && (
@@ -115,6 +120,7 @@ export function GroupRow({ group, name, planLang, selected, width, active, actio
             {group.fuller.map((to) => button(words.join(to), (anchor) => actions.rename(group, anchor, to)))}
           </>
         )}
+        {comments > 0 && <CellButton action="comments">{words.comments(comments)}</CellButton>}
         {group.kind === 'month' && <MonthNotes group={group} planLang={planLang} />}
         {group.kind === 'measures' && <small className="soft">{words.measuresHint}</small>}
         {shared > 0 && <small className="soft">{headings.shared(shared)}</small>}

@@ -2,7 +2,9 @@ import { memo, type ReactNode } from 'react'
 import type { Amount } from '#shared/plan/plan.ts'
 import { isCompleteTime } from '#shared/reading/reader/values/time.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
+import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { amountWords } from '../../editor/readings/targetWords.ts'
+import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
@@ -18,7 +20,7 @@ import type { ShownRow } from './rows.ts'
 import './row.css'
 
 export type RowProps = CellNotesProps & {
-  /** The months of the strip, joined by commas. */
+  /** The months of the strip, joined by commas. Empty if there is no strip. */
   term: string
   columns: readonly DataColumn[]
   hasMenu: boolean
@@ -67,10 +69,11 @@ function edgesOf(range: RowProps['range'], column: DataColumn): string | undefin
     .join(' ')
 }
 
-function RowView(props: RowProps) {
+function CellsView(props: RowProps) {
   const { row, notes, term, columns, editable, canJudge, hasMenu, isTicked, range, active, input } = props
   const words = useMessages(tableWords)
   const reading = useMessages(readingWords)
+  const names = TABLE_WORDS[useLanguage()].columns
   const fix = useMessages(fieldFormWords)
   const { untitled } = useMessages(moneyWords)
   const { drag } = useMessages(commandWords)
@@ -78,7 +81,7 @@ function RowView(props: RowProps) {
   const { entry, cells, cost, leftOut, months } = row
   const item = entry && 'task' in entry ? entry : undefined
   const tabIndexOf = (column: Column): number => (column === active && input?.column !== column ? 0 : -1)
-  const cell = (column: DataColumn, isEmpty: boolean, content: ReactNode, name?: string): ReactNode => {
+  const cell = (column: DataColumn, isEmpty: boolean, content: ReactNode): ReactNode => {
     const canEdit = editable && isEditable(row, column)
     const edges = edgesOf(range, column)
     const Notes = CELL_NOTES[column]
@@ -88,7 +91,7 @@ function RowView(props: RowProps) {
       <div
         role={column === 'title' ? 'rowheader' : 'gridcell'}
         data-cell={column}
-        data-empty={isEmpty ? (canEdit ? name : '') : undefined}
+        data-empty={isEmpty ? (canEdit ? names[column] : '') : undefined}
         data-range={edges}
         data-changed={isChanged || undefined}
         aria-colindex={firstIndex(editable) + columns.indexOf(column)}
@@ -110,15 +113,7 @@ function RowView(props: RowProps) {
   }
   const own = (text: string): ReactNode => text !== '' && <span lang={lang}>{text}</span>
   return (
-    <div
-      role="row"
-      className="task-row"
-      data-row={row.id}
-      data-kind={row.kind}
-      data-deleted={row.isDeleted}
-      data-current={input !== null || undefined}
-      aria-selected={editable ? isTicked : undefined}
-    >
+    <>
       {editable && (
         <div role="gridcell" className="task-select" aria-colindex={1}>
           {!row.isDeleted && (
@@ -145,7 +140,7 @@ function RowView(props: RowProps) {
           {cells.title || (row.kind === 'cost' && <span className="soft">{untitled}</span>)}
         </span>,
       )}
-      {columns.includes('target') && cell('target', cells.target === '', own(cells.target), fix.figure)}
+      {columns.includes('target') && cell('target', cells.target === '', own(cells.target))}
       {cell(
         'time',
         cells.time + cells.frequency === '',
@@ -159,11 +154,10 @@ function RowView(props: RowProps) {
               months.length === 0 &&
               !isCompleteTime(entry?.words?.due) && <small className="text-warn"> {words.whichMonth}</small>}
           </span>
-          <span className="task-strip" style={{ backgroundImage: stripOf(term, months) }} />
+          {term !== '' && <span className="task-strip" style={{ backgroundImage: stripOf(term, months) }} />}
         </>,
-        row.kind === 'goal' ? fix.deadline : fix.months,
       )}
-      {cell('owners', cells.owners === '', own(cells.owners), fix.owners)}
+      {cell('owners', cells.owners === '', own(cells.owners))}
       {cell(
         'budget',
         cells.budget === '',
@@ -180,7 +174,6 @@ function RowView(props: RowProps) {
             <span className="task-sum">{sumText(cost)}</span>
           </>
         ),
-        fix.amount,
       )}
       <div role="gridcell" className="task-actions" aria-colindex={firstIndex(editable) + columns.length}>
         <button
@@ -202,7 +195,7 @@ function RowView(props: RowProps) {
           />
         )}
       </div>
-    </div>
+    </>
   )
 }
 
@@ -221,10 +214,32 @@ const isSameValue = (a: unknown, b: unknown): boolean =>
 const hasSameFields = (a: Record<string, unknown> = {}, b: Record<string, unknown> = {}): boolean =>
   a === b || Object.keys({ ...a, ...b }).every((name) => isSameValue(a[name], b[name]))
 
-/** Has no handlers: the grid listens for all its rows, so an edit or a move renders only the rows that it changed. */
-export const Row = memo(RowView, (a, b) =>
+const hasSameProps = (a: RowProps, b: RowProps): boolean =>
   (Object.keys(a) as (keyof RowProps)[]).every((name) => {
     if (name === 'row') return isSameRow(a.row, b.row)
     return name === 'notes' || name === 'range' ? hasSameFields(a[name], b[name]) : a[name] === b[name]
-  }),
-)
+  })
+
+/** A new row changes the index of all rows below it, whose cells need not render again. */
+const RowCells = memo(CellsView, hasSameProps)
+
+function RowView({ rowIndex, ...props }: RowProps & { rowIndex: number }): ReactNode {
+  const { row, input, editable, isTicked } = props
+  return (
+    <div
+      role="row"
+      className="task-row"
+      data-row={row.id}
+      data-kind={row.kind}
+      data-deleted={row.isDeleted}
+      data-current={input !== null || undefined}
+      aria-rowindex={rowIndex}
+      aria-selected={editable ? isTicked : undefined}
+    >
+      <RowCells {...props} />
+    </div>
+  )
+}
+
+/** Has no handlers: the grid listens for all its rows, so an edit or a move renders only the rows that it changed. */
+export const Row = memo(RowView, hasSameProps)

@@ -4,6 +4,7 @@ import type { Commenting } from '../../editor/comments/commenting.ts'
 import { requestFix } from '../../editor/readings/fixRequest.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
+import { isFocusFree } from './cursor.ts'
 import { tableWords } from './messages.ts'
 import { anchorOnRow } from './rowNotes.ts'
 import type { ShownRow } from './rows.ts'
@@ -35,8 +36,7 @@ export function RowMenu({ row, anchor, editor, commenting, onClose, children }: 
       dense
       anchor={anchorRef}
       aria-label={words.more(row.cells.title)}
-      // A form or a dialog that an item opened keeps the focus, and so does the row after a deleted one.
-      finalFocus={() => !document.activeElement?.closest('form, .dialog, [data-cell]') && anchor}
+      finalFocus={() => isFocusFree() && anchor}
       onOpenChange={(isOpen) => !isOpen && onClose()}
     >
       {commenting && <MenuItem onClick={comment}>{words.comment}</MenuItem>}

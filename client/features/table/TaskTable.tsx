@@ -1,7 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useMemo, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { Sum } from '#shared/plan/plan.ts'
 import { withYearBudgets } from '#shared/reading/budget/kept.ts'
 import type { Grouping } from '#shared/reading/table/groups.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
@@ -10,25 +9,22 @@ import { useTypedPlan } from '../../editor/readings/planStore.ts'
 import { typedPlanOf, type TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { UndoButtons } from '../../editor/toolbar/UndoButtons.tsx'
 import { UndoNotice } from '../../editor/toolbar/UndoNotice.tsx'
-import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { useStage } from '../../sync/session/useStage.ts'
-import { Button } from '../../ui/Button.tsx'
-import { PageLink } from '../../ui/PageLink.tsx'
 import { useMemberNames } from '../../ui/useNames.ts'
 import { useFrozenCopy } from '../export/frozenCopy.ts'
 import { useKeptBudgets } from '../export/keptBudgets.ts'
-import { TaskTableExport } from '../export/TaskTableExport.tsx'
+import { AddMenu } from './AddMenu.tsx'
 import { useCommands } from './commands/useCommands.tsx'
-import { type Column, type Cursor, dataColumns } from './cursor.ts'
-import { Grid, nameOfGroup } from './Grid.tsx'
+import { type Cursor, dataColumns } from './cursor.ts'
+import { Grid } from './Grid.tsx'
 import { chainHandlers, type GridContext } from './gridContext.ts'
 import { gridKeys, onUndoKey } from './gridKeys.ts'
-import { lineAt, linesOf } from './lines.ts'
 import { tableWords } from './messages.ts'
 import { MoneyQuestions } from './MoneyQuestions.tsx'
+import { OpenCount } from './OpenCount.tsx'
 import { useDecisions } from './review/useDecisions.tsx'
 import { type PlanText, useRowChanges } from './rowChanges.ts'
 import { useOwnerOffers } from './ownerOffers/useOwnerOffers.tsx'
@@ -39,6 +35,7 @@ import { TableTotal } from './TableTotal.tsx'
 import { useBulkEditing } from './useBulkEditing.tsx'
 import { type OpenCell, useCellEditing } from './useCellEditing.tsx'
 import { useGridMouse, useHeld } from './useGridMouse.ts'
+import { useGroupThreads } from './useGroupThreads.ts'
 import { useNotices } from './useNotices.tsx'
 import { useRowActions } from './useRowActions.tsx'
 import { useSelection } from './useSelection.ts'
@@ -51,7 +48,7 @@ export type TaskTableProps = {
   editable: boolean
   /** False for the panel beside the text. */
   isPage: boolean
-  /** Absent for a private copy, which has no comments and is not exported. */
+  /** Absent for a private copy, which has no comments. */
   comments?: { commenting: Commenting; isOpen: boolean }
   /** The text that a private copy began with. */
   base?: PlanText
@@ -68,7 +65,6 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
   const { session, editable, isPage, comments, yearPage, onGo } = props
   const editor = editable ? props.editor : null
   const words = useMessages(tableWords)
-  const { yearView } = useMessages(commonWords)
   const [last] = useState(() => lastView.get(session.journal))
   const [chosenGrouping, setGrouping] = useState(last?.grouping ?? 'month')
   const [open, setOpen] = useState<OpenCell | null>(null)
@@ -116,8 +112,16 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
     useRowNotes(typed, session, comments?.commenting),
     useContradictions(typed, members, editable),
   )
+  const groupThreads = useGroupThreads(grid, comments?.commenting)
   const commands = useCommands(grid)
-  const rowActions = useRowActions(grid, { notes, isPage, comments, onGo, menuItems: commands.menuItems })
+  const rowActions = useRowActions(grid, {
+    notes,
+    groupThreads,
+    isPage,
+    comments,
+    onGo,
+    menuItems: commands.menuItems,
+  })
   const bulk = useBulkEditing(grid, commands.barButtons)
   // The grid's event handlers. A command that comes earlier takes an event by preventing its default.
   const handlers = chainHandlers([
@@ -128,20 +132,6 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
     useGridMouse(grid, rowActions.activate, ({ column }) => column === 'title' && !isPage),
   ])
 
-  const findNext = (found: readonly { key: string }[], column: Column): void => {
-    const keys = new Set(found.map(({ key }) => key))
-    const lines = linesOf(groups)
-    const from = cursor ? (lineAt(groups, cursor)?.index ?? -1) + 1 : 0
-    const next = [...lines.slice(from), ...lines].find(({ row }) => row && keys.has(row.key))
-    if (next) selection.moveTo({ ...next.place, column })
-  }
-  /** A frozen plan has no list of the undecided sums, so its count leads to the text. */
-  const findSums = (sums: readonly Sum[]): void => {
-    if (!decisions.goToSums(sums) && sums[0]) onGo(sums[0].block)
-  }
-  const unused = all.filter(
-    (group) => !groups.includes(group) && ['goals', 'recurring', 'month', 'costs'].includes(group.kind),
-  )
   return (
     <div
       className="tasks"
@@ -150,24 +140,10 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
       onMouseDownCapture={(event) => hold(event, { typed, addingTo })}
       onClick={release}
     >
-      <TableHead
-        {...{ table, grouping }}
-        plan={typed.plan}
-        total={<TableTotal {...grid} onFindSums={decisions.goToSums} />}
-        undecided={decisions.count}
-        onFindUndecided={() => decisions.goTo({ kind: 'next' })}
-        onFindSums={findSums}
-        onGrouping={setGrouping}
-        onFind={findNext}
-        offers={offers.element}
-      >
+      <TableHead {...{ grouping, yearPage }} onGrouping={setGrouping}>
         {isPage && editor && comments && <UndoButtons editor={editor} />}
-        {yearPage !== undefined && (
-          <PageLink className="quiet" to={yearPage}>
-            {yearView}
-          </PageLink>
-        )}
-        {comments && !isEmpty && <TaskTableExport session={session} grouping={grouping} />}
+        <OpenCount {...{ grid, decisions, offers, onGo }} />
+        <TableTotal {...grid} onFindSums={decisions.goToSums} />
       </TableHead>
       <MoneyQuestions {...grid} />
       {isEmpty && (
@@ -186,6 +162,8 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
             selection,
             addingTo,
             notes,
+            groupThreads,
+            strip: grouping === 'month' ? [] : table.term.map(({ month }) => month),
             canJudge: comments !== undefined,
             input: cells.input,
             hasMenu: editor !== null || comments?.isOpen === true,
@@ -195,23 +173,10 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
         />
       )}
       {bulk.element}
-      {editor && unused.length > 0 && (
-        <div className="row gap-1 task-unused">
-          <span className="hint">{words.addElsewhere}</span>
-          {unused.map((group) => (
-            <Button
-              key={group.key}
-              small
-              aria-label={words.addTo(nameOfGroup(group, table))}
-              onClick={({ currentTarget }) => cells.add(group, currentTarget)}
-            >
-              {nameOfGroup(group, table)}
-            </Button>
-          ))}
-        </div>
-      )}
+      {editor && <AddMenu {...{ grid, all }} />}
       {decisions.element}
       {rowActions.element}
+      {offers.dialog}
       {commands.dialog}
       {isPage && editor && <UndoNotice editor={editor} />}
     </div>

@@ -61,4 +61,8 @@ export const controlsIn = (cell: HTMLElement | undefined): HTMLElement[] =>
     (control) => control.closest('.task-editor') === null,
   )
 
+/** False if a menu's item has given the focus to a cell, a question or a form, where it stays as the menu closes. */
+export const isFocusFree = (): boolean =>
+  !document.activeElement?.closest('form, .dialog, [data-cell], .task-review')
+
 export const isTouch = (): boolean => matchMedia('(pointer: coarse)').matches

@@ -50,6 +50,9 @@ type MoveOptions = {
 const SIDEWAYS: Record<string, number> = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infinity }
 const DOWN: Record<string, number> = { ArrowUp: -1, ArrowDown: 1, PageUp: -PAGE_ROWS, PageDown: PAGE_ROWS }
 
+/** Ctrl+Home and Ctrl+End go to the first and the last cell with data. */
+const CORNERS: Record<string, Column> = { Home: 'title', End: 'budget' }
+
 const stepIn = <T>(stops: readonly T[], from: number, step: number): T | undefined =>
   stops[Math.max(0, Math.min(stops.length - 1, from + step))]
 
@@ -73,7 +76,7 @@ export function destination(
         .flatMap((cell) => cursorAt(cell)?.column ?? [])
     return { ...own.place, column: stepIn(stops, stops.indexOf(from.column), distance) ?? from.column }
   }
-  const column = from.column === 'add' ? 'title' : from.column
+  const column = CORNERS[key] ?? (from.column === 'add' ? 'title' : from.column)
   const hasHeadings = !skipsHeadings && HEADING_COLUMNS.includes(column)
   const stops = linesOf(groups).filter((line) => hasHeadings || line.row !== undefined || line === own)
   return { ...(stepIn(stops, stops.indexOf(own), distance) ?? own).place, column }

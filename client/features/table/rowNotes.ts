@@ -39,7 +39,7 @@ export function mergeNotes(...sources: readonly NotesByRow[]): NotesByRow {
   return merged
 }
 
-const NO_PLACES = createObservable<ReadonlyMap<string, ResolvedAnchor>>(new Map())
+export const NO_PLACES = createObservable<ReadonlyMap<string, ResolvedAnchor>>(new Map())
 
 /** Where a quote stands in its block, or -1. A frozen plan's offsets are those of the whole text. */
 const startIn = (text: string, quote: string, start = 0): number =>

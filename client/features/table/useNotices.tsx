@@ -2,6 +2,7 @@ import { X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { nestQuotes } from '../../i18n/nestQuotes.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
 
@@ -21,8 +22,8 @@ export function useNotices(): Notices {
   const [status, showStatus] = useToast()
   return {
     show: (text, next = []) => {
-      showStatus(text)
-      setWarnings(next)
+      showStatus(nestQuotes(text))
+      setWarnings(next.map(nestQuotes))
     },
     element: (
       <>

@@ -18,7 +18,7 @@ import { listPlaces, type PlaceToCheck, placesToCheck } from '#shared/reading/pr
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
-import { excessOf, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
+import { excessOf, type TaskRow, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { unanswered, withoutInternal } from '#shared/record/consultation/progress.ts'
@@ -41,6 +41,8 @@ export type TextReview = {
     /** The number of sums that are neither counted nor dismissed, and of totals that do not add up. */
     undecided: number
   }
+  /** The rows of the task table that have no owner. */
+  unowned: readonly TaskRow[]
   /** The warnings of a polished version that nobody has settled, each with a block to go to. */
   unsettled: readonly Pick<Place, 'block' | 'text'>[]
   clutter: readonly Place[]
@@ -127,8 +129,10 @@ export function reviewText(doc: Y.Doc, meetingDate: string, members: readonly st
   )
   const { to } = plan.period
   const isElsewhere = ({ block }: Pick<Place, 'block'>): boolean => block !== signingDate?.block
+  const table = front.summary ? null : taskTableOf(plan, withoutStruck(blocks))
   return {
-    money: front.summary ? NO_MONEY : reviewMoney(taskTableOf(plan, withoutStruck(blocks))),
+    money: table ? reviewMoney(table) : NO_MONEY,
+    unowned: table?.rows.filter(({ entry }) => entry.owners.length === 0) ?? [],
     unsettled: openWarnings(doc).flatMap((warning) => placeOfWarning(warning, blocks) ?? []),
     clutter: placesOf('clutter'),
     splits: proofs.find(({ kind }) => kind === 'split-sentence'),

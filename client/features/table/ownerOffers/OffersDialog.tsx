@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
@@ -26,15 +26,22 @@ export function OffersDialog({ offers, onAccept, onClose }: OffersDialogProps) {
     if (!next.delete(offer)) next.add(offer)
     setUnticked(next)
   }
+  const isAccepted = useRef(false)
+  const accept = (): void => {
+    isAccepted.current = true
+    onAccept(ticked)
+  }
   return (
     <Dialog
       title={words.title}
       description={words.hint}
       action={
-        <Button variant="primary" disabled={ticked.length === 0} onClick={() => onAccept(ticked)}>
+        <Button variant="primary" disabled={ticked.length === 0} onClick={accept}>
           {words.fill(ticked.length)}
         </Button>
       }
+      // The first row that was filled in takes the focus.
+      finalFocus={() => !isAccepted.current}
       onClose={onClose}
     >
       <div className="task-offers" lang={lang}>

@@ -3,8 +3,7 @@ import { plural } from '../../../i18n/readings.ts'
 
 export const offerWords = messages({
   'zh-Hans': {
-    count: (count: number) => `${count}项提到了负责人`,
-    review: '看一看，全部填入',
+    count: (count: number) => `${count}项可填入负责人`,
     accept: (names: string) => `填入负责人：${names}`,
     title: '填入负责人',
     hint: '这些名字出现在各项的原文里。不是负责人的，去掉勾选。原句不会改动。',
@@ -12,8 +11,7 @@ export const offerWords = messages({
     changed: (count: number) => `有${count}项刚被修改，没有填入。`,
   },
   en: {
-    count: (count: number) => `${plural(count, 'row')} ${count === 1 ? 'names' : 'name'} a possible owner`,
-    review: 'Review and fill in',
+    count: (count: number) => `${plural(count, 'owner')} to confirm`,
     accept: (names: string) => `Make ${names} the owner`,
     title: 'Fill in owners',
     hint: 'These names stand in the words of their rows. Untick any that is not the owner. The sentences stay as they are.',

@@ -7,7 +7,6 @@ import { planStoreOf } from '../../../editor/readings/planStore.ts'
 import { typedPlanOf, type TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { isImeKey } from '../../../lib/ime.ts'
-import { Button } from '../../../ui/Button.tsx'
 import { cursorAt } from '../cursor.ts'
 import type { GridContext, GridHandlers } from '../gridContext.ts'
 import { lineAt } from '../lines.ts'
@@ -16,8 +15,14 @@ import { tableOf } from '../rows.ts'
 import { offerWords } from './messages.ts'
 import { type Offer, OffersDialog } from './OffersDialog.tsx'
 
-/** `element` is the count in the table's head, with its dialog. */
-type OwnerOffers = { notes: NotesByRow; handlers: GridHandlers; element: ReactNode }
+export type OwnerOffers = {
+  notes: NotesByRow
+  handlers: GridHandlers
+  /** The number of rows with a likely owner. `preview` lists them in `dialog`. */
+  count: number
+  preview: () => void
+  dialog: ReactNode
+}
 
 /** The likely names are offered together with the row's owners, and then each name alone. */
 function notesOf({ likely, others }: OwnerOffer, owners: readonly string[]): RowNotes {
@@ -51,10 +56,10 @@ export function useOwnerOffers({
   groups,
   selection,
   latest,
+  notices,
 }: GridContext): OwnerOffers {
   const words = useMessages(offerWords)
   const [previewed, setPreviewed] = useState<readonly Offer[] | null>(null)
-  const [skipped, setSkipped] = useState(0)
   if (previewed !== null && editor === null) setPreviewed(null)
   const notes = useMemo(
     (): NotesByRow => (editor === null ? new Map() : offersIn(typed, members)),
@@ -74,7 +79,8 @@ export function useOwnerOffers({
     })
     const refused = operations.length === 0 ? 0 : runOperations(editor, operations).size
     planStoreOf(editor).flush()
-    setSkipped(offers.length - operations.length + refused)
+    const skipped = offers.length - operations.length + refused
+    notices.show('', skipped > 0 ? [words.changed(skipped)] : [])
     setPreviewed(null)
   }
 
@@ -117,25 +123,8 @@ export function useOwnerOffers({
     if (first && group) selection.moveTo({ group: group.key, row: first.id, column: 'owners' })
   }
   const count = [...notes.values()].filter(({ likelyOwner }) => likelyOwner !== undefined).length
-  const element = (
-    <>
-      {count > 0 && (
-        <span className="row gap-2 task-offer-count">
-          <span className="text-warn">{words.count(count)}</span>
-          <Button small onClick={preview}>
-            {words.review}
-          </Button>
-        </span>
-      )}
-      {skipped > 0 && (
-        <span className="text-warn" role="alert">
-          {words.changed(skipped)}
-        </span>
-      )}
-      {previewed && (
-        <OffersDialog offers={previewed} onAccept={acceptPreviewed} onClose={() => setPreviewed(null)} />
-      )}
-    </>
+  const dialog = previewed && (
+    <OffersDialog offers={previewed} onAccept={acceptPreviewed} onClose={() => setPreviewed(null)} />
   )
-  return { notes, handlers, element }
+  return { notes, handlers, count, preview, dialog }
 }

@@ -1,6 +1,7 @@
 import { type ReactNode, useDeferredValue, useEffect, useRef, useSyncExternalStore } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
+import type { Decision } from '#shared/reading/table/decisions.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { type TableTarget, tableTarget } from '../../check/tableTarget.ts'
 import type { Column } from '../cursor.ts'
@@ -14,7 +15,8 @@ import { questionNotes } from './rowQuestions.ts'
 export type Decisions = {
   /** The rows' questions, for those who can edit. */
   notes: NotesByRow
-  count: number
+  /** Null until the plan has been searched for the first time. */
+  count: number | null
   goTo: (target: TableTarget) => void
   /** Goes to the first of these sums in the list. False if none is listed. */
   goToSums: (sums: readonly Sum[]) => boolean
@@ -24,6 +26,7 @@ export type Decisions = {
 
 const NO_NOTES: NotesByRow = new Map()
 const MONEY_ANSWER = '.task-money.tone-warn button'
+const ABOUT_SUMS = new Set<Decision['kind']>(['budget', 'sum', 'price', 'overall', 'wrong-total', 'unread'])
 
 /** What the table asks, and the ways to it. A frozen plan asks nothing. */
 export function useDecisions(
@@ -42,6 +45,8 @@ export function useDecisions(
   const focusHead = (selector: string): boolean => {
     const button = selection.grid.current?.closest('.tasks')?.querySelector<HTMLElement>(selector)
     button?.focus()
+    // The browser does not scroll to a question that lies under the sticky head.
+    button?.closest('.task-money')?.scrollIntoView({ block: 'center' })
     return button != null
   }
   const focusRow = (line: Line | undefined, column: Column = 'title'): boolean => {
@@ -74,6 +79,8 @@ export function useDecisions(
       const own = linesOf(groups).filter(({ row }) => row?.block === target.block)
       return focusRow(own.find(({ row }) => row?.entry?.quote === target.quote) ?? own[0], target.column)
     }
+    if (target.kind === 'sums')
+      return focusTarget(decisions.find(({ kind }) => ABOUT_SUMS.has(kind)) ?? { kind: 'next' })
     if (target.kind === 'combination') return focusHead(MONEY_ANSWER)
     return target.kind === 'total' ? focusHead('.task-total button') : target.kind === 'next' && focusNext()
   }
@@ -89,7 +96,7 @@ export function useDecisions(
   })
   return {
     notes: editor ? questionNotes(typed) : NO_NOTES,
-    count: decisions.length,
+    count: drawn && decisions.length,
     goTo,
     goToSums: (sums) => focusListed(leftovers.findIndex((line) => 'sum' in line && sums.includes(line.sum))),
     element: listed && <Leftovers {...{ grid, root, onGo }} typed={listed} />,

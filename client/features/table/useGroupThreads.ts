@@ -1,0 +1,44 @@
+import { useMemo, useSyncExternalStore } from 'react'
+import type { BlockId, EventId } from '#shared/plan/ids.ts'
+import type { Commenting } from '../../editor/comments/commenting.ts'
+import type { GridContext } from './gridContext.ts'
+import { NO_PLACES } from './rowNotes.ts'
+import { type ShownGroup, tableOf } from './rows.ts'
+
+/** By group key. */
+export type ThreadsByGroup = ReadonlyMap<string, readonly EventId[]>
+
+/** The open comments on the headings of the text, under the groups that stand for those headings. */
+export function useGroupThreads(
+  { journal, typed, groups }: GridContext,
+  commenting: Commenting | undefined,
+): ThreadsByGroup {
+  const { subscribe, get } = commenting?.places ?? NO_PLACES
+  const places = useSyncExternalStore(subscribe, get)
+  const threads = useSyncExternalStore(journal.threads.subscribe, journal.threads.get)
+  return useMemo(() => {
+    const found = new Map<string, EventId[]>()
+    if (places.size === 0) return found
+    const months = new Map(typed.blocks.map((block) => [block.id, block.months]))
+    const sections = Map.groupBy(tableOf(typed).rows, ({ section }) => section?.block)
+    const ofMonth = (firstItem: BlockId): ShownGroup[] =>
+      groups.filter((group) => group.kind === 'month' && months.get(firstItem)?.includes(group.month))
+    // A group stands for a section if it has all of its rows, as 目标 does for 一、工作目标.
+    const ofSection = (heading: BlockId): ShownGroup[] => {
+      const size = sections.get(heading)?.length
+      if (size === undefined) return []
+      return groups.filter(
+        ({ kind, rows }) =>
+          ['section', 'goals', 'month'].includes(kind) &&
+          rows.filter(({ section }) => section?.block === heading).length === size,
+      )
+    }
+    for (const { id, resolved } of threads) {
+      const place = places.get(id)
+      if (resolved || place === undefined || place.kind === 'orphan') continue
+      for (const { key } of (place.kind === 'month' ? ofMonth : ofSection)(place.block))
+        found.set(key, [...(found.get(key) ?? []), id])
+    }
+    return found
+  }, [typed, groups, places, threads])
+}
