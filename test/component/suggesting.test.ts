@@ -9,6 +9,7 @@ import { expectAccessible } from '../harness/axe.ts'
 import { COSTLY_EVENTS, storeEvents } from '../harness/costlyEvents.ts'
 import { importDoc } from '../harness/exporting.ts'
 import { Keyboard } from '../pages/keyboard.ts'
+import { commentOn } from './harness/commentOn.ts'
 import { backend, mount, PHONE } from './harness/mount.ts'
 import { asChair, storedText } from './harness/setup.ts'
 
@@ -33,6 +34,21 @@ function planWithList(): Y.Doc {
   writeTree(doc, { ...tree, body })
   return doc
 }
+
+test('全部采纳 takes all of one author’s suggestions, whichever way they were made', async () => {
+  const chair = await mount(importDoc(PLAN))
+  const member = await chair.openAs('member')
+  await member.suggesting.start()
+  await member.replace('', '8000', '9000')
+  await member.suggesting.submit(1)
+  await commentOn(chair.id, '办好', '', '建好')
+  await commentOn(chair.id, '走访', '', '慰问')
+  await commentOn(chair.id, '关爱', '再写细一些')
+  await chair.comments.open()
+  await chair.shows('李老师提交了 3 条修改建议')
+  await chair.click('全部采纳')
+  await expect.poll(() => storedText(chair.id)).toMatch(/慰问困难.*建好职工.*9000/su)
+})
 
 test('a member’s changes in a list and a cell stay private, arrive as internal suggestions and are accepted singly', async () => {
   const plan = await mount(planWithList(), { role: 'member' })

@@ -115,7 +115,6 @@ test('a group counts the open comments on its month or section, and opens them',
   await comments.sectionButton('四月份').click()
   await comments.post('安排太满')
   await commentOn(plan.id, '工作目标', '再加一条')
-  await plan.shell.closePanel()
   await table.openTab()
   await table.group('目标').heading.button('1条意见').waitFor()
   expect(await table.button('条意见').count()).toBe(2)

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { BlockId } from '#shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { REVIEW } from '../fixtures/review.ts'
 import { adopt, post } from '../harness/adoption.ts'
@@ -34,7 +35,7 @@ test.skipIf(!hasWebKit)(
     const deadline = { date: new Date(closesAt).toISOString().slice(0, 10), closesAt }
     await post(chair, plan, { kind: 'consultation-opened', deadline })
     for (const [quote, text] of REVIEW) {
-      const anchor = { block: 'unknown', from: '', to: '', quote, before: '', after: '' }
+      const anchor = { block: BlockId.parse('unknown'), from: '', to: '', quote, before: '', after: '' }
       await post(chair, plan, { kind: 'comment', anchor, text })
     }
     const window = await join(await startWebKit(), (await chair.invite('member', plan)).link)

@@ -30,9 +30,11 @@ export function notesOf(plan: Plan, block: Block): Notes {
   return notes
 }
 
-export const hasEntries = ({ plan }: TypedPlanState): boolean => entriesOf(plan).size > 0
+type ReadBlocks = Pick<TypedPlanState, 'plan' | 'blocks'>
 
-export const hasAnnexFields = memoizeWeak(({ plan, blocks }: TypedPlanState): boolean =>
+export const hasEntries = ({ plan }: ReadBlocks): boolean => entriesOf(plan).size > 0
+
+export const hasAnnexFields = memoizeWeak(({ plan, blocks }: ReadBlocks): boolean =>
   blocks.some((block) => notesOf(plan, block).length > 0),
 )
 

@@ -3,7 +3,6 @@ import { useEffect } from 'react'
 import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Toast, useToast } from '../../ui/Toast.tsx'
-import './toolbar.css'
 
 const NAMED_ROWS = 3
 
@@ -17,5 +16,5 @@ export function UndoNotice({ editor }: { editor: Editor }) {
     editor.on('undoSkipped', show)
     return () => void editor.off('undoSkipped', show)
   }, [editor, words, setText])
-  return <Toast urgent className="undo-notice" text={text} />
+  return <Toast urgent className="toast-top" text={text} />
 }

@@ -12,7 +12,7 @@ import { revisionWords } from './revisionMessages.ts'
 
 type Props = { threads: readonly Thread[]; commenting: Commenting; editable: boolean }
 
-/** Settles the open ones of `threads` together. `author` names who submitted them in 建议模式. */
+/** Settles the open ones of `threads` together. `author` names who suggested them. */
 function GroupBar({ threads, commenting, editable, author }: Props & { author?: string }) {
   const words = useMessages(revisionWords)
   const task = useTask()
@@ -74,11 +74,11 @@ function GroupBar({ threads, commenting, editable, author }: Props & { author?: 
   )
 }
 
-/** One bar for the suggestions of a pasted revision or a new draft, and one for each person's from 建议模式. */
+/** One bar for the suggestions of a pasted revision or a new draft, and one for each person's or assistant's own. */
 export function RevisionBar({ threads, ...props }: Props) {
   const names = useNames(props.commenting.journal, threads)
   const submitted = Map.groupBy(
-    threads.filter(({ fromDraft }) => fromDraft && props.editable),
+    threads.filter((one) => props.editable && !one.word && (one.suggestion ?? one.patch) !== undefined),
     ({ author }) => author,
   )
   return (

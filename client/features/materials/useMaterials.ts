@@ -125,6 +125,7 @@ export function useMaterials(session: PlanSession, reading: DocReading): Materia
       without,
       with: showsTasks ? ['tasks'] : [],
       annexNumbers: true,
+      onlineMinutes: true,
       letterhead,
       documentNumber,
       today: today(),

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import { hasDraft } from '../../sync/record/draftStore.ts'
+import { hasDraft } from '../../sync/record/privateCopyStore.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { suggestingWords } from './messages.ts'

@@ -9,7 +9,7 @@ import { BODY, FRONT } from '#shared/text/schema.ts'
 import { newId } from '../../lib/newId.ts'
 import { createObservable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import { DraftStore, type StoredDraft } from '../../sync/record/draftStore.ts'
+import { PrivateCopyStore, type StoredDraft } from '../../sync/record/privateCopyStore.ts'
 import { contains, docOf } from '../../sync/yjs/updates.ts'
 
 const warn = (cause: unknown): null => {
@@ -28,9 +28,9 @@ export class PrivateCopy implements SuggestingDraft {
   readonly session: PlanSession
   /** The last edit could not be stored. */
   readonly isVolatile = createObservable(false)
-  private readonly store: DraftStore
+  private readonly store: PrivateCopyStore
 
-  constructor(session: PlanSession, store: DraftStore, stored: StoredDraft) {
+  constructor(session: PlanSession, store: PrivateCopyStore, stored: StoredDraft) {
     const doc = docOf(stored.base)
     this.id = stored.id
     this.base = readTree(doc).body
@@ -75,7 +75,7 @@ export class PrivateCopy implements SuggestingDraft {
 
 /** Continues the user's unsubmitted copy, or else copies the plan as it is now. */
 export async function openPrivateCopy(user: UserId, session: PlanSession): Promise<PrivateCopy> {
-  const store = new DraftStore(user, session.plan)
+  const store = new PrivateCopyStore(user, session.plan)
   const stored = await store.load().catch(warn)
   const fresh = (): StoredDraft => ({ id: newId(), base: Y.encodeStateAsUpdate(session.doc), edits: [] })
   return new PrivateCopy(session, store, stored ?? fresh())

@@ -15,7 +15,7 @@ export const tableWords = messages({
     emptyHint: '在下面选一个月份添加工作，或在正文里写上“三月份：”和每项工作。',
     groups: { recurring: '全年或定期', costs: '其他经费', measures: '未写时间和负责人', deleted: '已删除' },
     measuresHint:
-      '正文里的工作，通过后也会跟踪。写上负责人或时间，就列入上表；不必跟踪的，勾选后点“保留原文，不再计入”',
+      '正文里的工作，通过后仍可填报。写上负责人或时间，就列入上表；不需要的，勾选后点“保留原文，不再计入”',
     outside: '计划期外',
     thisMonth: '本月',
     addElsewhere: '添加到…',
@@ -68,7 +68,7 @@ export const tableWords = messages({
       deleted: 'Deleted',
     },
     measuresHint:
-      'Work in the text, tracked after adoption too. An owner or a time puts it in the table above. Tick rows to stop counting them',
+      'Other work in the text, which can still be reported on. An owner or a time puts it in the table above. Tick rows to stop counting them',
     outside: 'outside the plan’s period',
     thisMonth: 'this month',
     addElsewhere: 'Add to…',

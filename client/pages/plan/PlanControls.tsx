@@ -1,6 +1,7 @@
 /** Everything around the text. It loads after the editor, as one chunk. */
 import { useEffect } from 'react'
 import { mayComment } from '#shared/record/permissions.ts'
+import { stepsOf } from '#shared/record/standing.ts'
 import { beginOnSection, useCommentShortcut } from '../../editor/comments/beginComment.ts'
 import { CommentBubble, CommentButton } from '../../editor/comments/CommentButton.tsx'
 import { BlockHandle } from '../../editor/handle/BlockHandle.tsx'
@@ -12,6 +13,7 @@ import { Toolbar } from '../../editor/toolbar/Toolbar.tsx'
 import { UndoNotice } from '../../editor/toolbar/UndoNotice.tsx'
 import { WritingTools } from '../../editor/toolbar/WritingTools.tsx'
 import { RoundLine } from '../../features/adoption/ballot/RoundLine.tsx'
+import { OutboxNotes } from '../../features/adoption/OutboxNotes.tsx'
 import { PlacementLine } from '../../features/annex/PlacementLine.tsx'
 import { RefusedComments } from '../../features/comments/RefusedComments.tsx'
 import { SectionButtons } from '../../features/comments/SectionButtons.tsx'
@@ -63,6 +65,10 @@ function Stage({ screen, plan }: { screen: PlanScreen; plan: PlanStanding }) {
       )}
       <div className="plan-notices">
         <JoinRequests fold={requests} />
+        {/* An adoption leads to 文件, where the chair must learn if the server refuses it. */}
+        {screen.tab === 'materials' && standing !== null && (
+          <OutboxNotes session={screen.session} available={stepsOf(standing)} onStep={start} />
+        )}
         {/* These two tabs offer the drafts of the year's record, which may be an earlier version's. */}
         {screen.tab !== 'progress' && screen.tab !== 'year' && <DraftsNote of={screen.session.journal} />}
         {screen.panel === 'comments' && hasEditor(screen.tab) ? null : (

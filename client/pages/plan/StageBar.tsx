@@ -68,8 +68,7 @@ export function StageBar({ screen, standing, original, onStep }: Props) {
           </Button>
         ))}
         {next !== null && next !== tab && (
-          // 材料 has a primary button of its own.
-          <Button variant={tab === 'materials' ? 'secondary' : 'primary'} onClick={() => onStep(next)}>
+          <Button variant="primary" onClick={() => onStep(next)}>
             {label(next)}
           </Button>
         )}

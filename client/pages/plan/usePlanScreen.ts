@@ -61,7 +61,7 @@ export const MARGIN_BESIDE_PANEL = '(min-width: 1700px)'
 /** The panels that open beside the table too. */
 const TABLE_PANELS: readonly Panel[] = ['comments', 'check']
 
-export type PlanDialog = 'erase' | 'share' | 'tokens' | 'import' | 'export' | 'copyToPolish' | 'pasteRevision'
+export type PlanDialog = 'erase' | 'share' | 'tokens' | 'import' | 'copyToPolish' | 'pasteRevision'
 
 /** What the shell knows before the record has loaded. */
 export type ShellState = {

@@ -57,7 +57,7 @@ const english = (year: number): Script => ({
 
 /** Gives the goals their budgets, as the table would, and prints the table after the text. */
 function withBudgets({ front, blocks }: PlanContent, budgets: readonly string[]): PlanContent {
-  const text = { front: { ...front, fields: 'annex' as const }, blocks }
+  const text = { front: { ...front, fields: 'annex' as const, annexForm: 'compact' as const }, blocks }
   const reading = makeReader()(text.front, blocks)
   const operations = reading.plan.goals.map(({ block }, index): Operation => ({
     type: 'set',

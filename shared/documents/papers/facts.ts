@@ -33,6 +33,8 @@ export type PaperSource = Pick<RenderedDocument, 'lang' | 'title'> & {
 
 /** The same as it is printed, with a blank for each unknown. */
 export type Facts = PaperSource & {
+  /** As in `MaterialsRequest`. */
+  onlineMinutes?: boolean | undefined
   words: (typeof WORDS)['en']
   /** The plan's title in quotation marks, as adopted and as put to the meeting. */
   plan: string

@@ -55,6 +55,12 @@ export const MaterialsRequest = ExportOptions.pick({
     .describe('Added to the zip, which has the task table only on request.'),
   round: EventId.optional(),
   body: MeetingBody.optional().describe('The kind of meeting, while the plan’s record names none.'),
+  onlineMinutes: z
+    .boolean()
+    .optional()
+    .describe(
+      'Words the minutes of a named vote without a place as those of an online vote. By default they describe a meeting.',
+    ),
   /** Of the report and the task table; Word by default. */
   format: ReportFormat.optional(),
   /** Of the binder: only its outline, for a client that puts in the images itself. */

@@ -43,7 +43,8 @@ const isNamed = ({ meeting }: Facts): boolean =>
   meeting.method === 'named' && Boolean(meeting.round?.end?.date)
 
 /** A named vote with a place was taken in a room, on the voters' phones. */
-const isOnline = (facts: Facts): boolean => isNamed(facts) && facts.meeting.place === ''
+const isOnline = (facts: Facts): boolean =>
+  facts.onlineMinutes === true && isNamed(facts) && facts.meeting.place === ''
 
 const wordsFor = (facts: Facts): MinutesWords => ({
   ...MINUTES_WORDS[facts.lang],

@@ -118,7 +118,13 @@ export async function writeMaterials(
         )
       )
     }
-    const paper = paperOf(material, facts, source, text, request.today)
+    const paper = paperOf(
+      material,
+      { ...facts, onlineMinutes: request.onlineMinutes },
+      source,
+      text,
+      request.today,
+    )
     if (paper === undefined) return null
     const { blocks, ...options } = paper
     return entry(

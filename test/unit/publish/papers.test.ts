@@ -95,7 +95,11 @@ test('after a named vote, the papers tell the discussion and the result, with th
   await closeBallot(chair, ballot)
   await post(chair, plan, { ...PUBLISH, contact: '李文 5550123' })
 
-  const { names, text, bytes } = await pack(chair, plan)
+  // Programs keep the wording of a meeting.
+  expect(await (await pack(chair, plan)).text('会议记录')).toMatch(
+    /地点.*出席.*应到代表4人，实到3人.*会议通过《/u,
+  )
+  const { names, text, bytes } = await pack(chair, plan, { onlineMinutes: true })
   expect(names).toEqual([
     '会议通知',
     '采纳情况表',

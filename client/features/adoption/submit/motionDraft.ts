@@ -113,7 +113,8 @@ export function eventOfDraft(
   const voters = rollOf(draft, members)
   const eligible = eligibleOf(draft, members)
   const roster = voters.length === eligible ? voters : []
-  const motion = { fingerprint, meeting, body, rule: ruleFor(draft, method), eligible, roster }
+  const rule = ruleFor(draft, method)
+  const motion = { fingerprint, meeting, body, rule, eligible, roster, tracksTable: true }
   if (method === 'held')
     return { kind: 'meeting-recorded', ...motion, tally: tallyOfDraft(draft.tally, draft) }
   const isNamed = method === 'named'

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { applyChange } from '#shared/writing/change.ts'
+import { applyToText } from '#shared/writing/change.ts'
 import { isInRunningText, readText, write } from '#shared/writing/write.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { newBlockId } from '../../../editor/schema/ids.ts'
@@ -46,7 +46,7 @@ function lostWith(typed: TypedPlanState, rows: readonly ShownRow[]): string[] {
   )
   if (others.size === 0) return []
   const operations = rows.map((row) => ({ type: 'delete' as const, entry: refOf(row) }))
-  const after = readText(applyChange(typed, write(typed, operations, newBlockId).change))
+  const after = readText(applyToText(typed, write(typed, operations, newBlockId).change))
   const left = Map.groupBy(withCosts(tableOf(after)), ({ block }) => block)
   return [...Map.groupBy(others, ({ block, kind }) => `${block} ${kind}`).values()].flatMap((alike) => {
     const now = alike
