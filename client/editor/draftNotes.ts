@@ -6,7 +6,7 @@ import { dismissNote, readNotes, type StoredNote } from '#shared/text/draftNotes
 import { FRONT } from '#shared/text/roots.ts'
 import { blockMarkers, type Marker, markerButton } from './blockMarkers.ts'
 import { forEachTextBlock, inlineText, replaceText } from './commands/replaceText.ts'
-import { positionOf } from './navigation/goToBlock.ts'
+import { positionOf } from './navigation/findBlock.ts'
 import { bindingOf } from './yjs/binding.ts'
 import './draftNotes.css'
 

@@ -96,7 +96,10 @@ export const chunkGroups = (): Group[] => [
   importedBy('home', HOME),
   importedBy('pages', PAGES),
   importedBy('merge', ['sync/merge/engine.ts']),
-  importedBy('comments', ['features/comments/CommentsPanel.tsx']),
+  importedBy('comments', [
+    'features/comments/CommentsPanel.tsx',
+    'features/comments/beside/CommentsBeside.tsx',
+  ]),
   importedBy('proofreading', ['features/check/ProofList.tsx']),
   { name: 'dialogs', test: (id) => id.startsWith(CLIENT) && isApp(id) && !DOCUMENTS.test(id) },
   { name: 'documents', test: isApp },

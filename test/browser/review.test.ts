@@ -4,22 +4,23 @@ import { REVIEW } from '../fixtures/review.ts'
 import { type Device, PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { wordText } from '../pages/adoption.ts'
-import { countClicks, hasFocus, isReachable } from '../pages/controls.ts'
+import { boxOf, countClicks, hasFocus, isReachable } from '../pages/controls.ts'
 
 const { chair, member, open, visit, leave } = await fullStack()
 const second = await chair.bring('member', '赵老师')
+
+const write = async (author: Device, turn: number): Promise<void> => {
+  for (const [quote, text] of REVIEW.filter((_, at) => at % 3 === turn)) {
+    await author.comments.add(quote, text)
+    await author.comments.activeThread.shows(text)
+  }
+}
 
 /** Two members, one of them offline, and a guest write four comments each. */
 async function consult(device: Device): Promise<void> {
   const link = await device.consultation.start()
   await device.dialog.click('复制')
   await device.dialog.closed()
-  const write = async (author: Device, turn: number): Promise<void> => {
-    for (const [quote, text] of REVIEW.filter((_, at) => at % 3 === turn)) {
-      await author.comments.add(quote, text)
-      await author.comments.activeThread.shows(text)
-    }
-  }
   const offline = await open(second, device.id)
   await offline.shell.phase.filter({ hasText: '征求意见' }).waitFor()
   await offline.goOffline()
@@ -40,9 +41,8 @@ async function adoptAndReport(device: Device): Promise<void> {
   expect(await wordText(await device.adoption.recordMeeting(5))).toContain('教工书画展')
   await device.consultation.openReport()
   const report = await wordText(await device.consultation.downloadReport())
-  expect(report).toMatch(
-    new RegExp(REVIEW.map(([quote, text]) => `(?=.*${text}\\s*不采纳\\s*${quote}照旧)`).join(''), 'su'),
-  )
+  for (const [quote, text] of REVIEW)
+    expect(report).toMatch(new RegExp(`${text}.{0,20}不采纳\\s*${quote}照旧`, 'su'))
 }
 
 test('the chair reads twelve comments beside their passages by scrolling, answers them by keyboard, and adopts', async () => {
@@ -79,7 +79,15 @@ test('on a phone she goes through them with Next, each below its passage', async
   for (const [at, [quote, text]] of REVIEW.entries()) {
     await beside.stepper.shows(`${at + 1} / 12`)
     await beside.chosen.shows(text)
-    await expect.poll(() => isReachable(comments.activeMarks.filter({ hasText: quote }))).toBe(true)
+    await expect
+      .poll(async () => {
+        const [view, words] = [
+          await boxOf(phone.scroller),
+          await boxOf(comments.activeMarks.filter({ hasText: quote })),
+        ]
+        return view.y <= words.y && words.bottom <= (await boxOf(beside.root)).y
+      })
+      .toBe(true)
     expect(await hasFocus(phone.editor.root)).toBe(false)
     await beside.next.tap()
   }

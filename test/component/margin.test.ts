@@ -168,6 +168,18 @@ test('after a merge, a conflict is decided beside its passage, and comments are 
   await expect.poll(() => colleague.editor.lines()).toContain('新建工会组织25家。')
 })
 
+test('a short card counts as read once all of it has been on screen', async () => {
+  const { beside, id } = await mount(PLAN, LAPTOP)
+  await commentOn(id, '工会组织', FILLER)
+  await beside.card('认真听取').getByLabel('未读').waitFor()
+  await commentOn(id, '技能培训', '改到九月')
+  await beside.card('改到九月').waitFor()
+  await beside.card('改到九月').getByLabel('未读').waitFor({ state: 'detached' })
+  expect(await beside.field('未读').count()).toBe(1)
+  await beside.card('认真听取').click()
+  await beside.field('未读').waitFor({ state: 'detached' })
+})
+
 test('[J11] a delegate’s margin has no internal thread', async () => {
   const chair = await mount(PLAN)
   await chair.comments.add('技能培训', '私房话')

@@ -58,22 +58,22 @@ test.each(LANGUAGES)(
   },
 )
 
-test.each([
-  ['check', 'the table’s rows', '.task-grid [role=row]'],
-  ['comments', 'the table’s rows and the list of threads', '.task-grid [role=row], .threads > li'],
-] as const)('with the panel %s, the screen shows at most 30 controls outside %s', async (name, _, except) => {
-  const plan = await mountTable(OWN_WORDS, LAPTOP)
-  for (const quote of ['植树', '春游', '运动会', '重阳登高']) await commentOn(plan.id, quote, '请提前通知')
-  await plan.table.row('重阳登高').button('1条意见').waitFor()
-  await plan[name].open()
-  await plan.panel
-    .text(name === 'check' ? '所列经费' : '重阳登高')
-    .first()
-    .waitFor()
-  const controls = await controlsOnScreen(plan.page, except)
-  expect(controls).toEqual(expect.arrayContaining(['正文', '按月份']))
-  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(30)
-})
+test.each(['check', 'comments'] as const)(
+  'with the panel %s, the screen shows at most 30 controls outside the table’s rows',
+  async (name) => {
+    const plan = await mountTable(OWN_WORDS, LAPTOP)
+    for (const quote of ['植树', '春游', '运动会', '重阳登高']) await commentOn(plan.id, quote, '请提前通知')
+    await plan.table.row('重阳登高').button('1条意见').waitFor()
+    await plan[name].open()
+    await plan.panel
+      .text(name === 'check' ? '所列经费' : '重阳登高')
+      .first()
+      .waitFor()
+    const controls = await controlsOnScreen(plan.page, '.task-grid [role=row]')
+    expect(controls).toEqual(expect.arrayContaining(['正文', '按月份']))
+    expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(30)
+  },
+)
 
 test('the counts in the menu lead to a sum below the rows, and to the likely owners', async () => {
   const { table } = await mountTable(OWN_WORDS, LAPTOP)

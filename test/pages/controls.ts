@@ -71,7 +71,7 @@ export async function clipboardText(page: Page): Promise<string> {
 }
 
 const CONTROLS = `button, a[href], input, select, textarea, summary, [contenteditable=true],
-  [role=button], [role=link], [role=tab], [role=checkbox], [role=combobox]`
+  [role=button], [role=link], [role=tab], [role=checkbox], [role=combobox], [data-short=true]`
 
 /** The names of all controls that are drawn on the screen, even in part, and are not inside `except`. */
 export const controlsOnScreen = (page: Page, except: string): Promise<string[]> =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { arrangeCards, MAX_DRIFT, MORE_HEIGHT } from '../../client/features/comments/beside/arrangeCards.ts'
 
@@ -27,29 +27,29 @@ test('thirty comments on one line are folded, so that the next paragraph’s car
   ])
 })
 
+const check = (sizes: { level: number; shortHeight: number }[], pick: number): void => {
+  const cards = sizes.map((size, at) => ({
+    ...size,
+    id: String(at),
+    isOpen: at === pick,
+    height: at === pick ? 400 : size.shortHeight,
+  }))
+  const shown = arrangeCards(cards, String(pick))
+  expect(shown.flatMap(({ id, folded }) => [id, ...folded]).toSorted()).toEqual(
+    cards.map(({ id }) => id).toSorted(),
+  )
+  const overlapping = shown.filter(
+    ({ top, height, folded }, at) =>
+      top + height + (folded.length > 0 ? MORE_HEIGHT : 0) > (shown[at + 1]?.top ?? Infinity),
+  )
+  expect(overlapping).toEqual([])
+  expect(shown.find(({ id }) => id === String(pick))?.top).toBe(cards[pick]?.level)
+  const drifts = pick < cards.length ? [] : shown.map(({ id, top }) => top - (cards[Number(id)]?.level ?? 0))
+  expect(drifts.filter((drift) => drift < 0 || drift > MAX_DRIFT)).toEqual([])
+}
+
 test('every card is shown or counted, none overlaps, and none is far from its passage', () => {
   const card = fc.record({ level: fc.nat(2_000), shortHeight: fc.integer({ min: 50, max: 260 }) })
-  const check = (sizes: { level: number; shortHeight: number }[], pick: number): void => {
-    const cards = sizes.map((size, at) => ({
-      ...size,
-      id: String(at),
-      isOpen: at === pick,
-      height: at === pick ? 400 : size.shortHeight,
-    }))
-    const shown = arrangeCards(cards, String(pick))
-    expect(shown.flatMap(({ id, folded }) => [id, ...folded]).toSorted()).toEqual(
-      cards.map(({ id }) => id).toSorted(),
-    )
-    const overlapping = shown.filter(
-      ({ top, height, folded }, at) =>
-        top + height + (folded.length > 0 ? MORE_HEIGHT : 0) > (shown[at + 1]?.top ?? Infinity),
-    )
-    expect(overlapping).toEqual([])
-    expect(shown.find(({ id }) => id === String(pick))?.top).toBe(cards[pick]?.level)
-    const drifts =
-      pick < cards.length ? [] : shown.map(({ id, top }) => top - (cards[Number(id)]?.level ?? 0))
-    expect(drifts.filter((drift) => drift < 0 || drift > MAX_DRIFT)).toEqual([])
-  }
   fc.assert(fc.property(fc.array(card, { maxLength: 60, size: 'max' }), fc.nat(60), check), {
     seed: 1,
     numRuns: 500,

@@ -10,11 +10,12 @@ import { join } from './member.ts'
 
 /** Where the card with this text is, seen from its passage. Runs in the page. */
 function relation([quote, text]: readonly [string, string]): string {
-  const boxOf = (selector: string, words: string) =>
-    [...document.querySelectorAll(selector)]
-      .find((one) => one.textContent.includes(words))
-      ?.getBoundingClientRect()
-  const [view, mark, card] = [boxOf('main', ''), boxOf('.comment-mark', quote), boxOf('[data-card]', text)]
+  const [view, mark, card] = Object.entries({ main: '', '.comment-mark': quote, '[data-card]': text }).map(
+    ([selector, words]) =>
+      [...document.querySelectorAll(selector)]
+        .find((one) => one.textContent.includes(words))
+        ?.getBoundingClientRect(),
+  )
   if (!view || !mark || !card) return 'missing'
   if (mark.top < view.top || mark.bottom > view.bottom || card.bottom > innerHeight + 1) return 'out of view'
   if (card.top >= view.bottom) return 'below'

@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { useEffect } from 'react'
 import { BlockId } from '#shared/plan/ids.ts'
 import { useFragment } from '../../lib/router.ts'
-import { highlightRange, positionOf } from './goToBlock.ts'
+import { highlightRange, positionOf } from './findBlock.ts'
 
 /** Highlights `text` in a block, or else the whole block. Returns false if the block is missing. */
 function reveal(editor: Editor, block: BlockId, text: string | null): boolean {

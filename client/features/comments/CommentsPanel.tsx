@@ -19,8 +19,13 @@ import { useFocusAfterResolve } from './useFocusAfterResolve.ts'
 import { type CommentsProps, useThreadCards } from './useThreadCards.tsx'
 import { useSortedThreads, useWriting } from './useWriting.ts'
 
+type Props = CommentsProps & {
+  /** Beside the table, which has many controls of its own, cards are short until chosen. */
+  isCompact: boolean
+}
+
 /** 意见: the user's rejected comments, then the threads by section in text order, then those whose text was deleted. */
-export function CommentsPanel(props: CommentsProps) {
+export function CommentsPanel({ isCompact, ...props }: Props) {
   const { commenting, session, editable, typed, onGo } = props
   const words = useMessages(commentWords)
   const { journal } = commenting
@@ -80,7 +85,8 @@ export function CommentsPanel(props: CommentsProps) {
   const card = (thread: Thread) => (
     <ThreadCard
       {...propsOf(thread)}
-      form="listed"
+      isListed
+      isShort={isCompact && thread.id !== active && !writing.unsent.includes(thread)}
       isUnread={filtered.unread.has(thread)}
       onResolved={moveFocus}
     />
@@ -112,19 +118,27 @@ export function CommentsPanel(props: CommentsProps) {
   const listProps = {
     active: active ?? NEW,
     focusRequest: places.has(active ?? NEW) ? focusRequest : -1,
-    onGo,
+    onGo: isCompact ? undefined : onGo,
+  }
+  const choose = (target: EventTarget): void => {
+    const thread = isCompact ? threadAt(target) : null
+    if (thread !== null) commenting.active.set(thread)
   }
   return (
     <div
       className="panel stack compact comments"
       ref={panel}
       onClick={({ target }) => clearLabel(threadAt(target))}
-      onFocus={writing.onFocus}
+      onClickCapture={({ target }) => choose(target)}
+      onFocus={(event) => {
+        writing.onFocus(event)
+        if (event.target.matches(':focus-visible')) choose(event.target)
+      }}
     >
       {warnings}
       {!isProjected && <RefusedList journal={journal} refused={refusals} />}
       <CommentsTools
-        {...{ session, commenting, rights, filter }}
+        {...{ session, commenting, rights, filter, isCompact }}
         counts={{ open: filtered.open.size, unread: filtered.unread.size, all: threads.length }}
         hasInternal={[...filtered.open].some(({ internal }) => internal)}
         onFilter={setFilter}

@@ -24,6 +24,8 @@ type Props = {
   onFilter: (filter: Filter) => void
   onMarkAllRead: () => void
   mayBegin: boolean
+  /** Puts the filters and 提意见 into the menu. */
+  isCompact: boolean
 }
 
 /** The panel's one row of tools: which threads to show, 提意见, and a menu of the rest. */
@@ -37,9 +39,11 @@ export function CommentsTools(props: Props) {
     all: words.all(counts.all),
   }
   const filters: Filter[] = filter === 'unread' ? ['open', 'unread', 'all'] : ['open', 'all']
+  const isFolded = props.isCompact && counts.all > 0
   return (
     <div className="row between gap-1 comments-tools">
-      {counts.all > 0 && (
+      {isFolded && <span className="soft">{labels[filter]}</span>}
+      {counts.all > 0 && !isFolded && (
         <div className="row nowrap grow gap-1 comments-filter" role="group" aria-label={words.show}>
           {filters.map((one) => (
             <Button
@@ -54,7 +58,7 @@ export function CommentsTools(props: Props) {
           ))}
         </div>
       )}
-      {props.mayBegin && (
+      {props.mayBegin && !isFolded && (
         <Button
           variant={counts.all > 0 ? 'quiet' : 'secondary'}
           small
@@ -71,9 +75,14 @@ export function CommentsTools(props: Props) {
             </Button>
           }
         >
+          {isFolded && props.mayBegin && (
+            <MenuItem onClick={() => beginComment(commenting)}>{words.begin}</MenuItem>
+          )}
           {counts.open > 1 && rights.isConsulted && mayWrite(rights.role, rights.stage) && (
             <MenuItem onClick={() => setAnswering(true)}>{words.answerMany}</MenuItem>
           )}
+          {isFolded && <MenuItem onClick={() => onFilter('open')}>{labels.open}</MenuItem>}
+          {isFolded && <MenuItem onClick={() => onFilter('all')}>{labels.all}</MenuItem>}
           <MenuItem onClick={() => onFilter('unread')}>{labels.unread}</MenuItem>
           {counts.unread > 0 && <MenuItem onClick={props.onMarkAllRead}>{words.markAllRead}</MenuItem>}
         </Menu>

@@ -28,8 +28,10 @@ const MAX_QUOTE_LENGTH = 2_000
 
 export type ThreadCardProps = {
   thread: Thread
-  /** Only the list quotes the passage. A short card has no replies and no buttons. */
-  form: 'listed' | 'beside' | 'short'
+  /** Only the list quotes the passage. */
+  isListed: boolean
+  /** A short card has no replies and no buttons. */
+  isShort: boolean
   place: ResolvedAnchor | undefined
   /** For a comment on a whole section, which has no quote: the heading that it is listed under. */
   heading: string | null
@@ -49,6 +51,7 @@ export type ThreadCardProps = {
 /** One thread: its quote, remarks and actions. */
 export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const { thread, place, heading, commenting, names, rights, now, isActive, isUnread, isWaiting } = props
+  const { isListed, isShort } = props
   const { journal } = commenting
   const words = useMessages(commentWords)
   const lang = usePlanLang()
@@ -79,7 +82,6 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const needsAnswer = rights.isConsulted && isOpinion(thread)
   const isSuggestion = suggestedText(thread) !== null
   const closeLabel = !isSuggestion ? words.resolve : rights.edit ? words.decline : words.withdraw
-  const isShort = props.form === 'short'
   useMarkRead(card, commenting, thread, isShort)
   // An empty reply would otherwise take the focus when the card is chosen again.
   if (isShort && reply !== 'closed') setReply('closed')
@@ -208,7 +210,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   return (
     <article
       ref={card}
-      tabIndex={props.form === 'listed' ? -1 : 0}
+      tabIndex={isListed && !isShort ? -1 : 0}
       data-short={isShort}
       className="box padded thread"
       data-thread={thread.id}
@@ -216,6 +218,9 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
       data-resolved={thread.resolved}
       aria-label={words.thread(name, quote)}
     >
+      {isUnread && (
+        <span className="thread-unread" role="img" aria-label={words.unread} title={words.unread} />
+      )}
       {isOrphaned && thread.anchor !== null && (
         <>
           <p className="soft">{words.gone}</p>
@@ -224,7 +229,12 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
           </blockquote>
         </>
       )}
-      {props.form === 'listed' && !isOrphaned && thread.anchor !== null && heading === null && (
+      {isListed && isShort && !isOrphaned && heading === null && (
+        <blockquote className="truncate thread-quote" lang={lang}>
+          {quote}
+        </blockquote>
+      )}
+      {isListed && !isShort && !isOrphaned && thread.anchor !== null && heading === null && (
         <Button
           variant="bare"
           className="clamp thread-quote"
@@ -235,9 +245,6 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
         </Button>
       )}
       <div className="row gap-1">
-        {isUnread && (
-          <span className="thread-unread" role="img" aria-label={words.unread} title={words.unread} />
-        )}
         {thread.internal && <InternalMark />}
         {mentionsMe && <span className="panel-chip">{words.mentionsMe}</span>}
         {thread.resolved && !(rights.isConsulted && decision) && (

@@ -21,18 +21,25 @@ type ThreadListProps = {
   active: string | null
   /** The active row is brought into view when this changes. */
   focusRequest: number
-  onGo: (block: BlockId) => void
+  /** Without it, the headings are plain text. */
+  onGo: ((block: BlockId) => void) | undefined
 }
 
 function GroupHeading({ group, onGo }: { group: Group } & Pick<ThreadListProps, 'onGo'>) {
   const words = useMessages(commentWords)
   const lang = usePlanLang()
   const { kind, block, heading } = group
+  const name =
+    kind === 'section' || kind === 'month' ? <span lang={lang}>{heading || '…'}</span> : words[kind]
   return (
     <h3 className="thread-group">
-      <Button variant="bare" className="clamp" onClick={() => onGo(block)}>
-        {kind === 'section' || kind === 'month' ? <span lang={lang}>{heading || '…'}</span> : words[kind]}
-      </Button>
+      {onGo ? (
+        <Button variant="bare" className="clamp" onClick={() => onGo(block)}>
+          {name}
+        </Button>
+      ) : (
+        name
+      )}
     </h3>
   )
 }

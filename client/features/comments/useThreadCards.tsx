@@ -22,7 +22,7 @@ export type CommentsProps = Pick<ThreadCardProps, 'onGo'> & {
 
 type ThreadCards = {
   rights: Rights
-  propsOf: (thread: Thread) => Omit<ThreadCardProps, 'form' | 'isUnread' | 'onResolved'>
+  propsOf: (thread: Thread) => Omit<ThreadCardProps, 'isListed' | 'isShort' | 'isUnread' | 'onResolved'>
   /** What somebody who reads or writes comments must know about their storage. */
   warnings: ReactNode
 }

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { type FixRequest, isFixTrigger } from '../../editor/readings/fixRequest.ts'
-import { positionOf } from '../../editor/navigation/goToBlock.ts'
+import { positionOf } from '../../editor/navigation/findBlock.ts'
 
 /** Where the form was opened. Saving may re-render that area and remove the anchor. */
 export type Origin = 'text' | 'table'

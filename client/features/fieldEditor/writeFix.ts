@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import type { Fix } from '#shared/plan/fix.ts'
 import { fixIn } from '#shared/plan/fixAttributes.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { positionOf } from '../../editor/navigation/goToBlock.ts'
+import { positionOf } from '../../editor/navigation/findBlock.ts'
 import { setFix } from '../../editor/readings/setFix.ts'
 
 /** A block's current corrections, or null if the block was deleted. */

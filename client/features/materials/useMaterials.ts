@@ -104,7 +104,7 @@ export function useMaterials(session: PlanSession, reading: DocReading): Materia
     if (choice.kind === 'binder' && loadBinder) {
       const writer = await loadNow(loadBinder)
       if (writer === null) throw new NetworkError()
-      const materials = { ...choice, today: today() }
+      const materials = { ...choice, today: today(), onlineMinutes: true }
       const saved = { file: await writer.describeBinder(session), request: { materials } }
       if (isInAppBrowser()) return withLink(saved)
       const { blob, losses } = await writer

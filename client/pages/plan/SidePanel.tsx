@@ -80,7 +80,15 @@ function PanelBody({ screen, panel, isVisible }: { screen: PlanScreen; panel: Sh
     case 'check':
       return <Check screen={screen} typed={typed} />
     case 'comments':
-      return isVisible && <CommentsPanel {...{ session, commenting, typed, editable }} onGo={goTo} />
+      return (
+        isVisible && (
+          <CommentsPanel
+            {...{ session, commenting, typed, editable }}
+            isCompact={screen.tab === 'table'}
+            onGo={goTo}
+          />
+        )
+      )
     case 'table':
       return isVisible && <Table screen={screen} />
     case 'history':

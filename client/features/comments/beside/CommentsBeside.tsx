@@ -86,7 +86,8 @@ export default function CommentsBeside({ editor, view, onList, ...props }: Props
     return (
       <ThreadCard
         {...propsOf(thread)}
-        form={isOpen ? 'beside' : 'short'}
+        isListed={false}
+        isShort={!isOpen}
         isUnread={commenting.isUnread(thread, marks)}
         onResolved={isOpen ? onResolved : undefined}
       />
