@@ -118,6 +118,7 @@ test.each(LANGUAGES)(
     const word = await chair.request('GET', `/plans/${id}/export/docx`)
     expect(wordsOf(new Uint8Array(await word.arrayBuffer()))).toContain(printed)
 
+    await desk.materials.groupTasksByOwner()
     const [sheet] = await readExcelFile(await desk.materials.downloadTasks('Excel'))
     const rowWith = (words: string) => sheet?.data.find((row) => row.join().includes(words))
     for (const [at, title] of titles.entries())

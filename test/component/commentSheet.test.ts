@@ -54,6 +54,16 @@ test('somebody who is typing reads a comment with one tap, and can then edit its
   await expect.poll(() => editor.lines()).toContain('走访第一冲压车间。')
 })
 
+test('a tap on a commented figure shows its thread, and not the form that corrects it', async () => {
+  const plan = await mount('工会2027年工作计划\n一、工作目标\n1.新建工会组织20家。', PHONE)
+  await commentOn(plan.id, '20家', '关于20家')
+  await plan.comments.marks.tap()
+  await expectReading(plan, '20家')
+  await plan.beside.chosen.replyToggle.tap()
+  await plan.beside.chosen.replyBox.waitFor()
+  expect(await plan.correction.root.count()).toBe(0)
+})
+
 test.for(['shrinks the page', 'covers the page'])(
   'the passage and the reply stay in view above a keyboard that %s',
   async (kind) => {

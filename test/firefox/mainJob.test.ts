@@ -76,7 +76,7 @@ test.skipIf(!hasBrowser('Firefox'))(
     await member.click('发表')
     await chair.page.locator('.comment-mark').click()
     await chair.shows('.thread', '是否包括退休教师？')
-    await chair.shows('.thread-quote', '教职工')
+    await chair.shows('.comment-active', '教职工')
     await member.quit()
 
     await chair.click('提交表决')

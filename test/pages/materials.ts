@@ -47,6 +47,16 @@ export class MaterialsPage extends Region {
     return download(this.page.getByRole('menuitem', { name: format }))
   }
 
+  async groupTasksByOwner(): Promise<void> {
+    await this.open()
+    await this.root
+      .getByRole('listitem')
+      .filter({ hasText: /任[务務]分解表|Task table/u })
+      .locator('summary')
+      .click()
+    await this.root.getByRole('radio', { name: /负责人|負責人|owner/iu }).check()
+  }
+
   row(name: string): Locator {
     return this.root
       .getByRole('listitem')

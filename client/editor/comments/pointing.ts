@@ -1,7 +1,7 @@
 /** Clicks and taps on commented words. */
 import type { EditorProps, EditorView } from '@tiptap/pm/view'
 import type { EventId } from '#shared/plan/ids.ts'
-import { hasScreenKeyboard } from '../navigation/goToBlock.ts'
+import { hasScreenKeyboard } from '../../lib/screenKeyboard.ts'
 import { threadAt } from './commentDecorations.ts'
 import type { Commenting } from './commenting.ts'
 import { passagesOfEditor, positionOfSpot } from './passages.ts'

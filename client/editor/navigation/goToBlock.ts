@@ -1,10 +1,8 @@
 import type { Editor } from '@tiptap/core'
 import type { BlockId } from '#shared/plan/ids.ts'
+import { hasScreenKeyboard } from '../../lib/screenKeyboard.ts'
 import { isLong } from '../layout/longText.ts'
 import { positionOf } from './findBlock.ts'
-
-/** Whether a cursor in the text opens a keyboard over it. */
-export const hasScreenKeyboard = (): boolean => matchMedia('(pointer: coarse)').matches
 
 /** Scrolls to a block and flashes it. With `isEditing`, it gets the cursor. Returns false if it was deleted. */
 export function goToBlock(editor: Editor, block: BlockId, isEditing = !hasScreenKeyboard()): boolean {

@@ -10,6 +10,7 @@ import { type Chip, goalChips, itemChips } from './chips.ts'
 import { refOf } from './entryRefs.ts'
 import { type EntryRef, FIX_FIELDS, LABELLED_AS, markFixTrigger, requestFix } from './fixRequest.ts'
 import { isCorrected } from './targetWords.ts'
+import { hasScreenKeyboard } from '../../lib/screenKeyboard.ts'
 
 type EntryChip = Chip & { entry: EntryRef }
 
@@ -132,9 +133,9 @@ export function decorateReadings(
   return DecorationSet.create(node, decorations)
 }
 
+/** Commented words open their thread instead. */
 const markOf = (view: EditorView, { target }: Event): HTMLElement | null =>
-  view.editable && target instanceof Element ? target.closest('.reading') : null
-const isTouch = (): boolean => matchMedia('(pointer: coarse)').matches
+  view.editable && target instanceof Element ? target.closest('.reading:not(.comment-mark)') : null
 
 /**
  * A click on marked words opens their correction and leaves the cursor in them, so they can still be retyped. A phone
@@ -142,18 +143,20 @@ const isTouch = (): boolean => matchMedia('(pointer: coarse)').matches
  */
 export const readingEvents = {
   mousedown(view: EditorView, event: MouseEvent): boolean {
-    if (markOf(view, event) === null || !isTouch() || view.hasFocus()) return false
+    if (markOf(view, event) === null || !hasScreenKeyboard() || view.hasFocus()) return false
     event.preventDefault()
     return true
   },
   click(view: EditorView, event: MouseEvent): boolean {
     const mark = markOf(view, event)
-    if (mark === null || (isTouch() ? view.hasFocus() : getSelection()?.isCollapsed !== true)) return false
+    if (mark === null || (hasScreenKeyboard() ? view.hasFocus() : getSelection()?.isCollapsed !== true))
+      return false
     const { fixBlock, fixField, fixKind, fixIndex } = mark.dataset
     const block = BlockId.safeParse(fixBlock).data
     const field = FIX_FIELDS.find((name) => name === fixField) ?? null
     const kind = fixKind === 'goal' ? 'goal' : 'monthlyItem'
-    if (block !== undefined) requestFix(mark, { block, kind, index: Number(fixIndex) }, field, !isTouch())
+    if (block !== undefined)
+      requestFix(mark, { block, kind, index: Number(fixIndex) }, field, !hasScreenKeyboard())
     return false
   },
 }

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { type RefObject, useEffect } from 'react'
-import { NearBlocks } from '../../editor/layout/nearBlocks.ts'
+import { NearBlocks } from './nearBlocks.ts'
 import { monthKey } from './threadGroups.ts'
 
 const HEADINGS = ':scope > :is(h1, h2, h3, h4, h5, .month-heading)'

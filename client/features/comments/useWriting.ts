@@ -1,4 +1,4 @@
-import { type FocusEvent, useMemo, useState, useSyncExternalStore } from 'react'
+import { useMemo, useState, useSyncExternalStore } from 'react'
 import type { EventId } from '#shared/plan/ids.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
@@ -13,7 +13,7 @@ export type Writing = {
   /** The thread in which the user is writing. Its card does not move. */
   current: EventId | null
   /** For the panel's element. */
-  onFocus: (event: FocusEvent) => void
+  onFocus: (event: { target: EventTarget }) => void
 }
 
 /** Where the user has a reply, an edit or a reason that is not sent yet. */

@@ -6,7 +6,7 @@ import { mayComment } from '#shared/record/permissions.ts'
 import { beginOnSection } from '../../../editor/comments/beginComment.ts'
 import { NEW } from '../../../editor/comments/commenting.ts'
 import { startOf } from '../../../editor/comments/placeOnScreen.ts'
-import { hasScreenKeyboard } from '../../../editor/navigation/goToBlock.ts'
+import { hasScreenKeyboard } from '../../../lib/screenKeyboard.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { isImeKey } from '../../../lib/ime.ts'
 import { useObservable } from '../../../lib/useObservable.ts'
@@ -111,7 +111,14 @@ export default function CommentsBeside({ editor, view, onList, ...props }: Props
   const paper = editor.isDestroyed ? null : editor.view.dom.closest('.sheet')
   const section = rights.comment && chosen?.id !== NEW ? groupAt(typed, chosen?.place) : undefined
   return (
-    <div className="comments-host" onFocus={onFocus} onKeyDown={onKeyDown}>
+    <div
+      className="comments-host"
+      data-locked={!showsThreads}
+      onFocus={onFocus}
+      // An empty reply does not keep its card open once she is back in the text.
+      onBlur={({ relatedTarget: target }) => target && writing.onFocus({ target })}
+      onKeyDown={onKeyDown}
+    >
       {view === 'margin' && paper !== null && cards.length > 0 && (
         <>
           <Stepper {...steps} />

@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { blockOf, topOf } from '../../../editor/comments/placeOnScreen.ts'
 import { isLong } from '../../../editor/layout/longText.ts'
-import { NearBlocks } from '../../../editor/layout/nearBlocks.ts'
+import { NearBlocks } from '../nearBlocks.ts'
 import { arrangeCards, type CardSize } from './arrangeCards.ts'
 import type { Card } from './useCards.ts'
 

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import type { Transaction } from '@tiptap/pm/state'
-import { typedBlock } from '../readings/typedPlan.ts'
+import { typedBlock } from '../../editor/readings/typedPlan.ts'
 
 /** A block is near within one screen. That is checked again after scrolling this share of a screen. */
 const SURVEY_SHARE = 0.7
