@@ -54,7 +54,6 @@ test(
     await offline.replace('兴趣小组', '6', '8')
     await offline.replace('不少于', '12', '15')
 
-    await phone.shell.closePanel()
     await phone.click('投票')
     const ballot = phone.adoption.form
     await ballot.frozenText.waitFor()

@@ -36,10 +36,13 @@ async function consult(device: Device): Promise<void> {
   for (const author of [offline, online, guest]) await leave(author)
 }
 
-async function adoptAndReport(device: Device): Promise<void> {
-  await device.adoption.openForm()
-  expect(await wordText(await device.adoption.recordMeeting(5))).toContain('教工书画展')
-  await device.consultation.openReport()
+async function adoptAndReport(device: Device, isPhone = false): Promise<void> {
+  const { form } = device.adoption
+  await device.adoption.openRecordForm()
+  await form.setCounts({ 应到: 5 })
+  await form.setUnanimous()
+  if (isPhone) await form.click('下一步：定稿前检查')
+  expect(await wordText(await form.adopt())).toContain('教工书画展')
   const report = await wordText(await device.consultation.downloadReport())
   for (const [quote, text] of REVIEW)
     expect(report).toMatch(new RegExp(`${text}.{0,20}不采纳\\s*${quote}照旧`, 'su'))
@@ -97,5 +100,5 @@ test('on a phone she goes through them with Next, each below its passage', async
   }
   await beside.stepper.shows('都处理完了')
   await beside.close()
-  await adoptAndReport(phone)
+  await adoptAndReport(phone, true)
 })

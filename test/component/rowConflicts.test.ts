@@ -178,6 +178,7 @@ test('a suggestion whose row was deleted names that row, says that it is gone, a
   await removeWords(chair.table, '高温慰问')
   await chair.comments.open()
   const thread = chair.comments.thread('开展高温慰问，经费')
+  await thread.root.click()
   await thread.decide('采纳')
   await expect.poll(() => thread.alert().innerText()).toBe('原文已删除，正文没有改动。')
   expect(await chair.editor.lines()).toContain('4月组织春季健步走。')

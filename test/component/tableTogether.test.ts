@@ -107,6 +107,7 @@ test('in 建议模式, edits in the table become suggestions and leave the text 
   await expect.poll(() => table.total.textContent()).toContain('11,300元')
   await suggesting.submit(1)
   await expect.poll(() => table.total.textContent()).toContain('10,500元')
+  await comments.thread().root.click()
   await comments.thread().decide('采纳')
   await expect.poll(() => table.row('春游').cell('budget').textContent()).toBe('800元')
 })

@@ -223,7 +223,7 @@ test('on a phone, in English, every selection tool is reachable and Comment come
   await expect.poll(() => tools.first().innerText()).toBe('Comment')
   for (const tool of await tools.all()) await expect.poll(() => isReachable(tool)).toBe(true)
   await tools.first().tap()
-  await plan.panel.root.getByRole('textbox').waitFor()
+  await plan.beside.root.getByRole('textbox').waitFor()
 })
 
 test('[T5] the undo and redo buttons keep the cursor in the text', async () => {

@@ -52,6 +52,8 @@ test('four buttons, by keyboard, record that five agreed and download the adopte
   await plan.materials.text(await sealedCode(plan)).waitFor()
   await expect.poll(() => hasFocus(adoption.nextStep)).toBe(true)
   await expect.poll(() => adoption.primaryActions.allInnerTexts()).toEqual(['公示'])
+  // Until the end of the list, its sticky footer lies over some row.
+  await plan.scroller.evaluate((main) => main.scrollTo(0, main.scrollHeight))
   await expectAccessible(plan)
   await plan.materials.backToText()
   await expect.poll(() => plan.text('校验码').count()).toBe(0)
