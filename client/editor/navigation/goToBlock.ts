@@ -4,14 +4,17 @@ import { hasScreenKeyboard } from '../../lib/screenKeyboard.ts'
 import { isLong } from '../layout/longText.ts'
 import { positionOf } from './findBlock.ts'
 
-/** Scrolls to a block and flashes it. With `isEditing`, it gets the cursor. Returns false if it was deleted. */
-export function goToBlock(editor: Editor, block: BlockId, isEditing = !hasScreenKeyboard()): boolean {
+/**
+ * Scrolls to a block, flashes it and gives it the cursor. Without `isEditing`, a phone's keyboard stays closed.
+ * Returns false if the block was deleted.
+ */
+export function goToBlock(editor: Editor, block: BlockId, isEditing = true): boolean {
   const position = positionOf(editor, block)
   const element = position === null ? null : editor.view.nodeDOM(position)
   if (position === null || !(element instanceof HTMLElement)) return false
   if (editor.isEditable) editor.commands.setTextSelection(position + 1)
   // On a phone, TipTap's `focus()` scrolls back to the earlier cursor.
-  if (editor.isEditable && isEditing) editor.view.focus()
+  if (editor.isEditable && (isEditing || !hasScreenKeyboard())) editor.view.focus()
   // Off-screen heights of a long text are estimates, so smooth scrolling would miss.
   const isInstant =
     isLong(editor.state.doc.childCount) || matchMedia('(prefers-reduced-motion: reduce)').matches

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { isAdoptionEvent } from '#shared/record/adoption/events.ts'
 import { mayComment } from '#shared/record/permissions.ts'
 import { ProgressEvent } from '#shared/record/progress/events.ts'
@@ -118,7 +119,7 @@ export function CommentsPanel({ isCompact, ...props }: Props) {
   const listProps = {
     active: active ?? NEW,
     focusRequest: places.has(active ?? NEW) ? focusRequest : -1,
-    onGo: isCompact ? undefined : onGo,
+    onGo: isCompact ? undefined : (block: BlockId) => onGo(block, false),
   }
   const choose = (target: EventTarget): void => {
     const thread = isCompact ? threadAt(target) : null

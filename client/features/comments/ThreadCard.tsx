@@ -100,7 +100,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
     place?.kind === 'range' &&
     !place.changed &&
     mayWrite(rights.role, rights.stage)
-  const onGo = (isEditing?: boolean): void => {
+  const onGo = (isEditing: boolean): void => {
     commenting.active.set(thread.id)
     commenting.isSheetOpen.set(true)
     if (place !== undefined && place.kind !== 'orphan') props.onGo(place.block, isEditing)
@@ -239,7 +239,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
           variant="bare"
           className="clamp thread-quote"
           aria-label={words.goTo(quote)}
-          onClick={() => onGo()}
+          onClick={() => onGo(false)}
         >
           <span lang={lang}>{quote}</span>
         </Button>

@@ -90,7 +90,7 @@ function CopyEditor({
         </Button>
       </section>
       <div className="plan-outline">
-        <Outline editor={editor} onGo={(block) => editor && goToBlock(editor, block)} />
+        <Outline editor={editor} onGo={(block) => editor && goToBlock(editor, block, false)} />
       </div>
       <main className="plan-main suggesting-text">
         <PlanEditor

@@ -143,7 +143,7 @@ export function AboveText({ screen: { session, editor, editable, round, goTo } }
         )}
       </div>
       <div className="plan-outline">
-        <Outline editor={editor} onGo={goTo} />
+        <Outline editor={editor} onGo={(block) => goTo(block, false)} />
       </div>
     </>
   )

@@ -26,7 +26,7 @@ export function StepDialogs({ screen, original }: { screen: PlanScreen; original
     editor: screen.editor,
     onGo(block, thread) {
       setStep(null)
-      screen.goTo(block)
+      screen.goTo(block, thread === undefined)
       if (thread !== undefined) screen.commenting.open(thread, 'scroll')
     },
     onPanel(panel) {
