@@ -2,20 +2,50 @@
 import { existsSync } from 'node:fs'
 import { source } from '../harness/programs.ts'
 
-/** Between them: import, co-writing, offline work, the table, merging, comments, adoption and every download. */
-export const MAIN_JOURNEYS = ['mainJob', 'comments', 'editing', 'merging', 'offline', 'rightRow'].map(
-  (name) => `test/browser/${name}.test.ts`,
-)
+const filesIn = (folders: Record<string, string[]>): string[] =>
+  Object.entries(folders).flatMap(([folder, names]) => names.map((name) => `test/${folder}/${name}.test.ts`))
 
-/** The protocol's basics, against a server process. */
-const MAIN_RELAY = ['relay', 'stockClient', 'convergence'].map((name) => `test/relay/${name}.test.ts`)
+/** Between them: import, co-writing, offline work, the table, merging, comments, adoption and every download. */
+export const MAIN_JOURNEYS = filesIn({
+  browser: ['mainJob', 'comments', 'editing', 'merging', 'offline', 'rightRow'],
+})
+
+/** What `npm test` takes from the levels that it otherwise leaves out. */
+const SAMPLES = filesIn({
+  browser: ['mainJob'],
+  relay: ['stockClient', 'convergence'],
+  property: ['amounts', 'anchors', 'mergeOrder', 'record', 'relayValidEdits'],
+})
+
+/** Unit tests that take seconds, mostly because they walk every route, format or variant. */
+const SLOW_UNITS = filesIn({
+  unit: ['longBodies', 'routeTable'],
+  'unit/adoption': ['corrections', 'votesCast'],
+  'unit/archive': ['archive'],
+  'unit/comments': ['internal', 'journal'],
+  'unit/committees': ['documentedAccess', 'isolation'],
+  'unit/editor': ['typedLines', 'undoTableEdits'],
+  'unit/export': ['annex', 'docx', 'download', 'edition'],
+  'unit/files': ['formats'],
+  'unit/inputs': ['annex', 'clutter'],
+  'unit/limits': ['recordQuota'],
+  'unit/merge': ['lateChanges', 'longText', 'merge', 'rowVariants', 'sumDecisions', 'typedProse', 'wording'],
+  'unit/people': ['consultationLink', 'sharing'],
+  'unit/publish': ['papers', 'statements'],
+  'unit/reading': ['rereading'],
+  'unit/recovery': ['recover'],
+  'unit/review': ['annex', 'laterText', 'libreoffice'],
+  'unit/store': ['dailyBackups', 'migrations', 'unverifiedBackups'],
+  'unit/sync': ['afterRestore', 'compaction', 'importWork'],
+  'unit/writing': ['balance', 'entries'],
+})
 
 const isFast = (file: string): boolean => /^test\/(plugins\/\w+\/)?(unit|property|contract)\//u.test(file)
 
 /** Without the unit tests of commands and workers, which mostly wait for other processes and threads. */
 const isMain = (file: string): boolean =>
-  [...MAIN_JOURNEYS, ...MAIN_RELAY].includes(file) ||
-  /^test\/(unit|property|simulation)\/(?!cli\/|workers\/)/u.test(file)
+  SAMPLES.includes(file) ||
+  (/^test\/(unit|simulation\/scripts)\/(?!cli\/|workers\/)/u.test(file) && !SLOW_UNITS.includes(file))
 
 /** These need Wine, Firefox or fcitx5, or repeat a story in WebKit. Only `npm run soak` runs them. */
 export const SOAK_PROJECTS: readonly string[] = ['wine', 'webkit-faults', 'firefox']
@@ -32,4 +62,4 @@ export const SETS = {
 
 /** The listed files that do not exist. */
 export const staleNames = (): string[] =>
-  [...MAIN_JOURNEYS, ...MAIN_RELAY].filter((file) => !existsSync(source(file)))
+  [...MAIN_JOURNEYS, ...SAMPLES, ...SLOW_UNITS].filter((file) => !existsSync(source(file)))

@@ -1,12 +1,23 @@
 import { globSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { expect, test } from 'vitest'
 import { source } from '../harness/programs.ts'
 import { programsUsedBy } from '../runner/programs.ts'
 import { SETS } from '../runner/sets.ts'
 
+const files = globSync('test/**/*.test.ts', { cwd: source('.') }).map((file) => file.replaceAll('\\', '/'))
+
 test('`npm test` installs only Chromium, as the README says', () => {
-  const files = globSync('test/**/*.test.ts', { cwd: source('.') }).map((file) => file.replaceAll('\\', '/'))
   expect(programsUsedBy(files.filter(SETS.main).map(source))).toEqual(['chromium'])
+})
+
+test('`npm test` has a unit test of each part that runs in the test’s process', () => {
+  const parts = Map.groupBy(
+    files.filter((file) => file.startsWith('test/unit/')),
+    (file) => dirname(file),
+  )
+  const untested = [...parts].filter(([, tests]) => !tests.some(SETS.main)).map(([part]) => part)
+  expect(untested.toSorted()).toEqual(['test/unit/cli', 'test/unit/workers'])
 })
 
 test.for([
