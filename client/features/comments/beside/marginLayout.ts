@@ -9,7 +9,7 @@ import type { Card } from './useCards.ts'
 /** Of more cards than this, only those near the screen are drawn. */
 const MAX_DRAWN = 100
 /** For a card that has not been drawn yet, in pixels. */
-const ESTIMATED_HEIGHT = 76
+const ESTIMATED_HEIGHT = 60
 /** A card's padding, so that its first line meets the passage's. */
 const RAISE = 6
 
@@ -174,7 +174,7 @@ export class MarginLayout {
       chosen.level += this.offset
     }
     const positions = arrangeCards(sizes, this.chosen)
-    for (const { id, top } of positions) this.elements.get(id)?.style.setProperty('top', `${top}px`)
+    for (const { id, top } of positions) this.elements.get(id)?.style.setProperty('margin-top', `${top}px`)
     const key = positions.map(({ id, folded }) => [id, folded[0], folded.length]).join()
     if (key === this.drawnKey) return
     this.drawnKey = key
