@@ -6,6 +6,22 @@ import { docOfNodes, node } from '../fixtures/formattedPlan.ts'
 import { violations } from '../harness/axe.ts'
 import { zipEntry } from '../harness/exporting.ts'
 import { mount, mountPath, PHONE } from './harness/mount.ts'
+import { storedText } from './harness/setup.ts'
+
+test('an edit can be undone after a download, but not while the text is out of sight', async () => {
+  const plan = await mount('工作计划\n现将全年工作安排如下')
+  const { editor, materials, shell, page } = plan
+  await editor.clickEnd('现将全年')
+  await plan.type('，请审议')
+  await materials.open()
+  await editor.root.waitFor({ state: 'hidden' })
+  await shell.tab('文件').press('ControlOrMeta+z')
+  expect((await materials.downloadFormat('md')).toString()).toContain('请审议')
+  await shell.tab('正文').click()
+  await editor.clickEnd('请审议')
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect.poll(() => storedText(plan.id)).not.toContain('请审议')
+})
 
 test('a large sheet exports under the content security policy', async () => {
   const items = Array.from({ length: 90 }, (_, index) => `${index + 1}、走访职工`)

@@ -50,11 +50,12 @@ type TextTabProps = Partial<Loaded> & {
   lang: string | undefined
   editable: boolean
   showsTable: boolean
+  isHidden: boolean
   onEditor: (editor: Editor | null) => void
 }
 
 /** The editor keeps its place in the tree while the record and the controls arrive, so typing is not interrupted. */
-function TextTab({ text, title, screen, controls, showsTable, ...editing }: TextTabProps) {
+function TextTab({ text, title, screen, controls, showsTable, isHidden, ...editing }: TextTabProps) {
   const { user } = useMe()
   useTabTitle(title)
   if (screen?.isSuggesting)
@@ -68,8 +69,10 @@ function TextTab({ text, title, screen, controls, showsTable, ...editing }: Text
     )
   return (
     <>
-      {!showsTable && (screen && controls ? <controls.AboveText screen={screen} /> : TEXT_PLACEHOLDER)}
-      <main className="plan-main" tabIndex={screen?.round && !showsTable ? 0 : undefined}>
+      {!showsTable &&
+        !isHidden &&
+        (screen && controls ? <controls.AboveText screen={screen} /> : TEXT_PLACEHOLDER)}
+      <main className="plan-main" hidden={isHidden} tabIndex={screen?.round && !showsTable ? 0 : undefined}>
         {screen && controls && <controls.Notes screen={screen} />}
         <PlanEditor {...editing} session={text} name={user.name} extensions={screen?.extensions}>
           {screen && controls && !showsTable && <controls.TextTools screen={screen} />}
@@ -103,16 +106,26 @@ function PlanShell({ plan, tab, text, files }: Place & { text: PlanText; files: 
   const isGone = useRefused(text) === 'not-found'
   // The relay's word covers a frozen plan too. The record adds only a freeze that this device has yet to send.
   const editable = !isGone && !screen?.round && (access?.mayWrite ?? mayWrite(role, 'draft'))
+  const shownTab = screen?.tab ?? tab
+  const isHidden = !hasEditor(shownTab)
+  // The undo history lives in the editor, and must outlast a download.
+  const isKept = shownTab === 'materials' && editable && editor?.isDestroyed === false && editor.can().undo()
   return (
     <PlanLang value={lang}>
-      {record && <record.PlanRecord {...{ text, tab, editor, editable, isGone }} onChange={setLoaded} />}
+      {record && (
+        <record.PlanRecord
+          {...{ text, tab, editable, isGone }}
+          editor={isHidden ? null : editor}
+          onChange={setLoaded}
+        />
+      )}
       <OpenIssues screen={screen} Counter={record?.IssueCounter}>
         <div
           className="plan-parts"
           data-panel={screen?.panel ?? undefined}
           data-suggesting={screen?.isSuggesting}
           onKeyDown={({ nativeEvent: event, currentTarget, defaultPrevented }) => {
-            if (editor !== null && editable && isUndoOutside(event)) {
+            if (editor !== null && editable && !isHidden && isUndoOutside(event)) {
               event.preventDefault()
               editor.commands.undo()
             }
@@ -129,9 +142,10 @@ function PlanShell({ plan, tab, text, files }: Place & { text: PlanText; files: 
               <SaveBadge facts={text.facts} access={text.access} />
             </ShellPlaceholder>
           )}
-          {hasEditor(screen?.tab ?? tab) && (
+          {(!isHidden || isKept) && (
             <TextTab
-              {...{ screen, controls, title, lang, editable }}
+              {...{ screen, title, lang, editable, isHidden }}
+              controls={isHidden ? undefined : controls}
               showsTable={tab === 'table'}
               text={{ ...text, files }}
               onEditor={setEditor}
