@@ -52,8 +52,9 @@ export function unchangedPassages(
   }
   return threads.flatMap(({ id, anchor, text, suggestion, patch, accepted }): UnchangedPassage[] => {
     const decision = answers.get(id)?.decision ?? 'rejected'
-    // An applied patch may add blocks beside its passage.
-    if (decision === 'rejected' || anchor === null || (patch && accepted)) return []
+    if (decision === 'rejected' || anchor === null) return []
+    // An applied suggestion may only add blocks or words beside its passage.
+    if (accepted && (patch || suggestion?.includes(anchor.quote))) return []
     const place = placeOfMonth(anchor) ?? resolveAnchor(search, anchor, heldSpan(doc, source, anchor))
     const comment = text || suggestion || ''
     if (place.kind === 'orphan' || !isUnchanged(place, anchor, comment)) return []

@@ -122,6 +122,7 @@ describe('an answered comment', () => {
     text: string,
     decision: Decision,
     edit: (paragraph: Y.XmlText) => void = () => undefined,
+    more = {},
   ): boolean {
     const doc = docOfFile(PLAN)
     const source = passagesOfDoc(doc)
@@ -131,7 +132,7 @@ describe('an answered comment', () => {
     })
     for (const [paragraph, { passage }] of source.pieces) if (passage === PASSAGE) edit(paragraph)
     const [id, author] = [EventId.parse(ID), UserId.parse(ID)]
-    const thread = { id, author, at: 0, text, anchor, replies: [], resolved: true }
+    const thread = { id, author, at: 0, text, anchor, replies: [], resolved: true, ...more }
     const answers = new Map([[id, { decision, text: '', author, at: 0 }]])
     return unchangedPassages(doc, [thread], answers).length === 1
   }
@@ -149,6 +150,17 @@ describe('an answered comment', () => {
         paragraph.applyDelta([{ retain: 7 }, { delete: 1 }, { insert: '2' }]),
       ),
     ).toBe(false)
+  })
+
+  test.each([
+    ['约45000', 6, '约'],
+    ['45000余', 11, '余'],
+  ])('is settled by applying %s, which only adds to its words', (suggestion, at, added) => {
+    const accepted = { author: ID, at: 0 }
+    expect(
+      isListed('', 'accepted', (paragraph) => paragraph.insert(at, added), { suggestion, accepted }),
+    ).toBe(false)
+    expect(isListed('', 'partly-accepted', undefined, { suggestion })).toBe(true)
   })
 
   test('is not settled by an edit beside them', () => {
