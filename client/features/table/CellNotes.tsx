@@ -90,7 +90,7 @@ function TitleNotes(props: CellNotesProps) {
       )}
       {threads && <CellButton action="comments">{words.comments(threads.length)}</CellButton>}
       {hasConflict && (
-        <CellButton action="conflict" className="panel-chip tone-bad">
+        <CellButton action="conflict" className="panel-chip tone-warn">
           {words.conflict}
         </CellButton>
       )}
