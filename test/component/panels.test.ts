@@ -112,7 +112,7 @@ test('the check groups findings of one kind, and a missing title links to the to
 
 test('on a phone, 检查 shows the number of findings, and a recurring item how often it is due', async () => {
   const { check, table, panel, shell } = await mount(
-    '云河小学工会2026年工作计划\n一、月程安排\n三月份：\n1、每周开展一次健身活动\n2、春游（待定）\n二、制度\n每月召开一次委员例会。',
+    '云河小学工会2026年工作计划\n一、月程安排\n三月份：\n1、每周开展一次健身活动\n2、春游（待定）\n二、制度\n每月召开一次委员例会。\n每天开放阅览室。',
     NARROW,
   )
   await panel.open(/^检查\s*\d$/u)
@@ -121,6 +121,7 @@ test('on a phone, 检查 shows the number of findings, and a recurring item how 
   await table.openTab()
   await expect.poll(() => table.row('委员例会').cell('time').textContent()).toContain('每月 共12次')
   await expect.poll(() => table.row('健身活动').cell('time').textContent()).toContain('每周 共4次')
+  expect(await table.row('阅览室').cell('time').textContent()).toBe('每天')
 })
 
 test('quick fixes move an item to the month it names, and make the first line the title', async () => {

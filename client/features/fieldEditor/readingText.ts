@@ -47,7 +47,7 @@ export function readingText({ opened, reading: entry }: Draft, name: FieldName, 
     return cost ? `= ${amountWords(cost.total, exactWords())}` : words.rate(sum)
   }
   if (recurrence) {
-    if (entry === undefined || !('expected' in entry)) return ''
+    if (entry === undefined || !('expected' in entry) || recurrence.every === 'day') return ''
     return entry.expected === null ? words.uncounted : words.times(entry.expected)
   }
   if (name === 'target')

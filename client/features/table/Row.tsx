@@ -147,7 +147,10 @@ function CellsView(props: RowProps) {
         <>
           <span className="task-when">
             {own(wordsIn(cells, 'time'))}
-            {item?.expected != null && <small className="soft"> {fix.times(item.expected)}</small>}
+            {/* A daily count assumes weekdays, which the words may not mean. */}
+            {item?.expected != null && item.recurrence?.every !== 'day' && (
+              <small className="soft"> {fix.times(item.expected)}</small>
+            )}
             {editable &&
               cells.time !== '' &&
               cells.frequency === '' &&
