@@ -133,6 +133,14 @@ test('a reply stays still while a colleague types above it, replies, and deletes
   expect(await chosen.replyBox.inputValue()).toBe('我看可以')
 })
 
+test('a form low on the screen keeps its buttons in view when it becomes a suggestion', async () => {
+  const { comments, beside } = await mount(PLAN, LAPTOP)
+  await comments.start('第一车间')
+  await beside.field('建议修改文字').check()
+  await beside.field('改为').waitFor()
+  await expect.poll(() => isReachable(beside.button('发表'))).toBe(true)
+})
+
 test('thirty comments on one paragraph are folded, and each can be reached', async () => {
   const plan = await mount(PLAN, LAPTOP)
   const { beside } = plan

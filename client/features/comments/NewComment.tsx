@@ -171,7 +171,11 @@ export function NewComment({ commenting, text, rights, focus }: NewCommentProps)
             <SuggestionField
               anchor={anchor}
               value={draft.suggestion}
-              onChange={(wording) => journal.keepDraft({ ...draft, suggestion: wording })}
+              onChange={(wording) => {
+                journal.keepDraft({ ...draft, suggestion: wording })
+                // The second field may push the buttons off the screen.
+                if (draft.suggestion === undefined) commenting.reveal.set('scroll')
+              }}
             />
           )}
         </CommentForm>

@@ -1,4 +1,5 @@
 import { messages } from '../../i18n/messages.ts'
+import { plural } from '../../i18n/readings.ts'
 
 /** The suggestions of a pasted revision, a new draft or 建议模式, taken together. */
 export const revisionWords = messages({
@@ -37,7 +38,7 @@ export const revisionWords = messages({
     accepted: (count: number) => `Accepted ${count}. `,
     skipped: (count: number) => `Skipped ${count} with a changed figure, date, name or honour: check each. `,
     stale: (count: number) => `Left ${count} whose text has been edited since.`,
-    submitted: (name: string, count: number) => `Suggestions from ${name}: ${count}. `,
+    submitted: (name: string, count: number) => `${plural(count, 'suggestion')} from ${name}. `,
     submittedTitle: (name: string) => `Suggestions from ${name}`,
     contested: 'Someone else edited this before it was submitted',
     months: (months: string[]) => `Scheduled for ${months.join(', ')}`,
