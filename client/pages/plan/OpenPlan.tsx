@@ -144,7 +144,9 @@ function PlanShell({ plan, tab, text, files }: Place & { text: PlanText; files: 
           )}
           {(!isHidden || isKept) && (
             <TextTab
-              {...{ screen, title, lang, editable, isHidden }}
+              {...{ screen, title, lang, isHidden }}
+              // The browser's own undo would reach a hidden text.
+              editable={editable && !isHidden}
               controls={isHidden ? undefined : controls}
               showsTable={tab === 'table'}
               text={{ ...text, files }}
