@@ -26,7 +26,7 @@ test('the main story works without the built-ins that any of the oldest supporte
 
   await importDialog.open()
   await importDialog.chooseFile(WORD_FILE)
-  await importDialog.text('识别到 6 节、2 个目标、6 项月度工作').waitFor()
+  await importDialog.text('识别到 6 节、2 个目标、6 项工作').waitFor()
   await importDialog.submit()
 
   await old.editor.clickEnd('工作目标')

@@ -15,7 +15,7 @@ test('imported text is structured, reaches a colleague, and is undone in one ste
   const a = await mount('')
   const b = await a.openAs('member')
   await a.importDialog.importText(SCHOOL_YEAR)
-  await a.pasteNote.text(/识别到 7 节、\d+ 个目标、\d+ 项月度工作/u).waitFor()
+  await a.pasteNote.text(/识别到 7 节、\d+ 个目标、\d+ 项工作/u).waitFor()
   expect(await a.convergedWith(b)).toContain('庆祝“三八”妇女节活动')
   await expect.poll(() => b.editor.titles()).toEqual(['青杨路小学工会2026年工作计划'])
   await b.editor.monthHeadings('三月份').waitFor()
@@ -28,18 +28,18 @@ test('a .doc lists what it loses, and a workbook keeps the chosen columns while 
   const { editor, importDialog: dialog } = plan
   await dialog.open()
   await dialog.chooseFile(join(import.meta.dirname, '../fixtures/inputs/libreoffice.doc'))
-  await dialog.text(/识别到.*6 项月度工作/u).waitFor()
+  await dialog.text(/识别到.*6 项工作/u).waitFor()
   await dialog.omissions.text('自动编号').waitFor()
   expect(await violations(dialog.root)).toEqual([])
 
   await dialog.chooseFile(join(import.meta.dirname, '../fixtures/inputs/schedule.xls'))
-  await dialog.text(/识别到.*4 项月度工作/u).waitFor()
+  await dialog.text(/识别到.*4 项工作/u).waitFor()
 
   const rows = [['云岭中学工会工作计划'], ['何时', '做啥'], ['4月', '棋艺'], ['12月', '书屋']]
   await dialog.chooseFile({ name: '计划.xlsx', buffer: Buffer.from(await writeExcelFile(rows).toBuffer()) })
   await choose(dialog.column('做啥'), '其他')
   await choose(dialog.column('做啥'), '工作内容')
-  await dialog.text('识别到 2 项月度工作').waitFor()
+  await dialog.text('识别到 2 项工作').waitFor()
   await dialog.submit()
   await plan.ready()
   await editor.find('th', '做啥').click()
@@ -76,9 +76,9 @@ test('columns can be chosen for one of several plans', async () => {
   )
   await dialog.open()
   await dialog.textbox.fill(plans.join('\n'))
-  await dialog.plans('2 项月度工作').first().uncheck()
+  await dialog.plans('2 项工作').first().uncheck()
   await choose(dialog.column('事项').last(), '其他')
-  await expect.poll(() => dialog.plans('2 项月度工作').count()).toBe(1)
+  await expect.poll(() => dialog.plans('2 项工作').count()).toBe(1)
   await dialog.text('已选 1 份').waitFor()
 })
 

@@ -52,7 +52,7 @@ test('an import inside a plan can become a new plan, whose note is shown once an
 test('[P7] unsupported files are refused with a reason, and a Word file keeps its numbers and its table', async () => {
   const app = await mountPath('/')
   const { importDialog, editor } = app
-  const summary = '识别到 6 节、2 个目标、6 项月度工作'
+  const summary = '识别到 6 节、2 个目标、6 项工作'
   await importDialog.open()
   await importDialog.chooseFile({ name: '计划.docx', buffer: Buffer.from('%PDF-1.7\n') })
   await importDialog.text('这是 PDF，不能直接导入').waitFor()

@@ -16,7 +16,7 @@ test('[T10] a pasted plan is structured, reaches a colleague, and is undone in o
   const a = await mountEmpty()
   const { editor } = await a.openAs('member')
   await a.editor.pasteWithKeys({ text: SCHOOL_YEAR })
-  await a.pasteNote.text(/识别到 7 节、\d+ 个目标、\d+ 项月度工作/u).waitFor()
+  await a.pasteNote.text(/识别到 7 节、\d+ 个目标、\d+ 项工作/u).waitFor()
   await editor.monthHeadings('三月份').waitFor()
   await editor.goals('慰问困难教职工').waitFor()
   await expect.poll(() => editor.titles()).toEqual(['青杨路小学工会2026年工作计划'])
@@ -107,7 +107,7 @@ test('[T10] a paste from Word keeps its tables in place and structures the text 
   const plan = await mountEmpty()
   const { editor } = plan
   await editor.pasteWithKeys({ text: '一、工作目标\n二、工作安排', html: WORD })
-  await plan.pasteNote.text(/识别到 2 节、1 个目标、2 项月度工作/u).waitFor()
+  await plan.pasteNote.text(/识别到 2 节、1 个目标、2 项工作/u).waitFor()
   await plan.table.openPanel()
   await editor.root.focus()
   const row = plan.table.group('3月').row('庆祝三八妇女节')

@@ -90,7 +90,7 @@ export const importWords = messages({
     columns: (table: number) => `表格 ${table}：请核对各列的内容`,
     column: (column: number) => `第 ${column} 列`,
     selectAll: (count: number, all: number) => `全选（共 ${all} 份，已选 ${count} 份）`,
-    leftOut: (count: number) => `${count} 份未勾选：其中没有章节、目标或月度工作，可能只是前言。`,
+    leftOut: (count: number) => `${count} 份未勾选：其中没有章节、目标或工作，可能只是前言。`,
     several: '这里面不止一份计划。请选择要导入的；每份单独成为一个计划。',
     importSeveral: (count: number) => `导入 ${count} 份`,
     clutterRemoved: (count: number) => `已去掉 ${count} 处网页内容`,
@@ -99,7 +99,7 @@ export const importWords = messages({
     removeClutter: '去掉',
     outline: '识别出的大纲',
     counts: (goals: number, items: number) =>
-      joinPresent([goals > 0 ? `${goals} 个目标` : null, items > 0 ? `${items} 项月度工作` : null], '，'),
+      joinPresent([goals > 0 ? `${goals} 个目标` : null, items > 0 ? `${items} 项工作` : null], '，'),
     beforeFirst: '（标题之前的文字）',
     untitled: '未命名计划',
     import: '导入',
@@ -108,17 +108,17 @@ export const importWords = messages({
     problem: (why: ImportProblem) => hansProblems[why],
     summary: (sections: number, goals: number, items: number) =>
       sections + goals + items === 0
-        ? '没有识别出小节、目标或月度工作，文字会原样保留。'
+        ? '没有识别出小节、目标或工作，文字会原样保留。'
         : `识别到 ${joinPresent(
             [
               sections > 0 ? `${sections} 节` : null,
               goals > 0 ? `${goals} 个目标` : null,
-              items > 0 ? `${items} 项月度工作` : null,
+              items > 0 ? `${items} 项工作` : null,
             ],
             '、',
           )}`,
     undo: '撤销',
-    unread: '粘贴的文字还没有分出小节、目标和月度工作。',
+    unread: '粘贴的文字还没有分出小节、目标和工作。',
     readStructure: '识别结构',
   },
   'zh-Hant': {
@@ -133,17 +133,17 @@ export const importWords = messages({
     clutterRemoved: (count) => `已移除 ${count} 處網頁內容`,
     removeClutter: '移除',
     counts: (goals, items) =>
-      joinPresent([goals > 0 ? `${goals} 項目標` : null, items > 0 ? `${items} 項月度工作` : null], '，'),
+      joinPresent([goals > 0 ? `${goals} 項目標` : null, items > 0 ? `${items} 項工作` : null], '，'),
     places: { cursor: '加在游標處' },
     problem: (why) => hantProblems[why],
     summary: (sections, goals, items) =>
       sections + goals + items === 0
-        ? '沒有辨識出小節、目標或月度工作，文字會原樣保留。'
+        ? '沒有辨識出小節、目標或工作，文字會原樣保留。'
         : `辨識到 ${joinPresent(
             [
               sections > 0 ? `${sections} 節` : null,
               goals > 0 ? `${goals} 項目標` : null,
-              items > 0 ? `${items} 項月度工作` : null,
+              items > 0 ? `${items} 項工作` : null,
             ],
             '、',
           )}`,
@@ -168,7 +168,7 @@ export const importWords = messages({
     columns: (table) => `Table ${table}: check what each column holds`,
     column: (column) => `Column ${column}`,
     selectAll: (count: number, all: number) => `Select all (${count} of ${all} selected)`,
-    leftOut: (count: number) => `${count} not selected: no sections, goals or monthly items were found.`,
+    leftOut: (count: number) => `${count} not selected: no sections, goals or tasks were found.`,
     several: 'There is more than one plan in this. Choose those to import; each becomes a plan of its own.',
     importSeveral: (count) => `Import ${count} plans`,
     clutterRemoved: (count) => `Removed ${plural(count, 'line')} of the web page`,
@@ -177,10 +177,7 @@ export const importWords = messages({
     removeClutter: 'Remove',
     outline: 'Outline that was recognised',
     counts: (goals, items) =>
-      joinPresent(
-        [goals > 0 ? plural(goals, 'goal') : null, items > 0 ? plural(items, 'monthly item') : null],
-        ', ',
-      ),
+      joinPresent([goals > 0 ? plural(goals, 'goal') : null, items > 0 ? plural(items, 'task') : null], ', '),
     beforeFirst: '(text before the first heading)',
     untitled: 'Untitled plan',
     import: 'Import',
@@ -193,14 +190,14 @@ export const importWords = messages({
     problem: (why) => enProblems[why],
     summary: (sections, goals, items) =>
       sections + goals + items === 0
-        ? 'No sections, goals or monthly items were recognised; the text is kept as it is.'
+        ? 'No sections, goals or tasks were recognised; the text is kept as it is.'
         : `Recognised ${englishList.format([
             ...(sections > 0 ? [plural(sections, 'section')] : []),
             ...(goals > 0 ? [plural(goals, 'goal')] : []),
-            ...(items > 0 ? [plural(items, 'monthly item')] : []),
+            ...(items > 0 ? [plural(items, 'task')] : []),
           ])}`,
     undo: 'Undo',
-    unread: 'The pasted text has no sections, goals or monthly items yet.',
+    unread: 'The pasted text has no sections, goals or tasks yet.',
     readStructure: 'Find its structure',
   },
 })

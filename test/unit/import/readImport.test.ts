@@ -43,7 +43,7 @@ it('reports progress, and ends the worker when stopped', async () => {
 })
 
 it('the summary omits zero counts', () => {
-  expect(importWords['zh-Hans'].summary(10, 0, 17)).toBe('识别到 10 节、17 项月度工作')
+  expect(importWords['zh-Hans'].summary(10, 0, 17)).toBe('识别到 10 节、17 项工作')
   expect(importWords['zh-Hant'].summary(0, 15, 0)).toBe('辨識到 15 項目標')
-  expect(importWords.en.summary(3, 1, 2)).toBe('Recognised 3 sections, 1 goal and 2 monthly items')
+  expect(importWords.en.summary(3, 1, 2)).toBe('Recognised 3 sections, 1 goal and 2 tasks')
 })
