@@ -102,6 +102,7 @@ function Rail({ screen: { tab, panel, panels, showPanel, closePanel } }: { scree
             onClick={() => (panel === name ? closePanel() : showPanel(name))}
           >
             {words[name]}
+            <wbr />
             <Count of={counts[name]} hasUnread={name === 'comments' && hasUnread} />
           </button>
         ))}
