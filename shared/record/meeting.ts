@@ -101,3 +101,10 @@ export function meetingOf(
   // Later typing cannot change what the round fixed.
   return { ...typed, ...earlier, ...detailsOfTerms(round), method: methodOf(round), date, round }
 }
+
+/** A named vote that has ended. */
+export const hasNamedVotes = ({ method, round }: Meeting): boolean =>
+  method === 'named' && Boolean(round?.end?.date)
+
+/** A named vote with a place was taken in a room, on the voters' phones. */
+export const wasOnline = (meeting: Meeting): boolean => hasNamedVotes(meeting) && meeting.place === ''

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { MATERIAL_GROUPS, type MaterialsState } from '#shared/documents/papers/materials.ts'
 import { formatDate } from '#shared/plan/formatDate.ts'
 import { meetingName } from '#shared/record/adoption/bodies.ts'
-import { meetingOf } from '#shared/record/meeting.ts'
+import { meetingOf, wasOnline } from '#shared/record/meeting.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import { browserEnglish, useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -31,6 +31,7 @@ function MeetingSummary({ session, state }: { session: PlanSession; state: Mater
   const meeting = meetingOf(state)
   const values = {
     ...meeting,
+    place: wasOnline(meeting) ? words.online : meeting.place,
     time: `${meeting.date ? formatDate(meeting.date, lang, browserEnglish()) : ''} ${meeting.time}`.trim(),
   }
   const details = ['time', 'place', 'presider', 'recorder', 'contact'] as const

@@ -17,6 +17,7 @@ export const materialWords = messages({
     edit: '修改',
     details: { time: '时间', place: '地点', presider: '主持人', recorder: '记录人', contact: '联系人' },
     blank: '留空手写',
+    online: '在线（如在会场表决，请填地点）',
     groups: { before: '会前', after: '会后', archive: '存档' },
     hints: {
       notice: '含议程',
@@ -71,6 +72,7 @@ export const materialWords = messages({
     edit: 'Edit',
     details: { time: 'Time', place: 'Place', presider: 'Chair', recorder: 'Secretary', contact: 'Contact' },
     blank: 'left blank',
+    online: 'online (enter a place if you met)',
     groups: { before: 'Before the meeting', after: 'After the meeting', archive: 'For the archive' },
     hints: {
       notice: 'With the agenda',

@@ -9,7 +9,7 @@ import { explainMajority, explainQuorum, explainUncounted } from '#shared/record
 import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
 import { countOf } from '#shared/record/adoption/rounds.ts'
 import { hasOnlyShares } from '#shared/record/adoption/rule.ts'
-import type { Meeting } from '#shared/record/meeting.ts'
+import { type Meeting, wasOnline } from '#shared/record/meeting.ts'
 import { codeLine } from '../export/adoption.ts'
 import type { Report } from '../export/discussion.ts'
 import { BLANK, type Figures, SHORT_BLANK, WORDS } from './words.ts'
@@ -127,3 +127,6 @@ export function factsOf(source: PaperSource): Facts {
     corrections: correctionLines(meeting.round ?? {}, lang, locale),
   }
 }
+
+export const isOnline = ({ onlineMinutes, meeting }: Facts): boolean =>
+  onlineMinutes === true && wasOnline(meeting)

@@ -59,7 +59,7 @@ export const MaterialsRequest = ExportOptions.pick({
     .boolean()
     .optional()
     .describe(
-      'Words the minutes of a named vote without a place as those of an online vote. By default they describe a meeting.',
+      'Words the minutes and the resolution of a named vote without a place as those of an online vote. By default they describe a meeting.',
     ),
   /** Of the report and the task table; Word by default. */
   format: ReportFormat.optional(),

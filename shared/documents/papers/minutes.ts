@@ -4,6 +4,7 @@ import type { RenderedBlock, Table, TextBlock } from '#shared/reading/render/tre
 import { VoteChoice } from '#shared/record/adoption/events.ts'
 import { CORRECTION_WORDS, reopeningLine } from '#shared/record/adoption/explainCorrections.ts'
 import { resultOf } from '#shared/record/adoption/rounds.ts'
+import { hasNamedVotes } from '#shared/record/meeting.ts'
 import { closingNotes } from '../export/adoption.ts'
 import {
   cell,
@@ -19,7 +20,7 @@ import {
   sections,
   title,
 } from './blocks.ts'
-import type { Facts } from './facts.ts'
+import { type Facts, isOnline } from './facts.ts'
 import { MINUTES_WORDS, type MinutesWords, ONLINE_WORDS } from './minutesWords.ts'
 import { BLANK } from './words.ts'
 
@@ -38,13 +39,6 @@ function namesBy(
     return matches(vote?.choice) ? name + (vote?.byTelephone ? mark : '') : []
   })
 }
-
-const isNamed = ({ meeting }: Facts): boolean =>
-  meeting.method === 'named' && Boolean(meeting.round?.end?.date)
-
-/** A named vote with a place was taken in a room, on the voters' phones. */
-const isOnline = (facts: Facts): boolean =>
-  facts.onlineMinutes === true && isNamed(facts) && facts.meeting.place === ''
 
 const wordsFor = (facts: Facts): MinutesWords => ({
   ...MINUTES_WORDS[facts.lang],
@@ -67,7 +61,7 @@ function presence(facts: Facts): { present: string; absent: string } {
   const { words, figures, roll } = facts
   const own = wordsFor(facts)
   const list = (names: readonly string[]): string => names.join(words.separator) || own.nobody
-  if (isNamed(facts)) {
+  if (hasNamedVotes(facts.meeting)) {
     const unlisted = facts.meeting.round?.unlisted
     return {
       present: list(withOfficers(facts, namesBy(facts, Boolean))),
@@ -101,7 +95,7 @@ function details(facts: Facts): Table {
         cell(meeting.recorder, 'left'),
       ],
       wide(own.present, present),
-      wide(isNamed(facts) ? own.notVoted : own.absent, absent),
+      wide(hasNamedVotes(facts.meeting) ? own.notVoted : own.absent, absent),
       ...(isOnline(facts) && meeting.observers.length === 0
         ? []
         : [wide(words.observers, meeting.observers.join(words.separator))]),
@@ -116,7 +110,7 @@ function discussion(facts: Facts): RenderedBlock[] {
   const end = meeting.round?.end
   const said = end?.date
     ? // Votes in the app do not tell that anyone met to discuss.
-      [!isNamed(facts) && own.considered, end.reason]
+      [!hasNamedVotes(facts.meeting) && own.considered, end.reason]
     : Array<string>(end ? 0 : DISCUSSION_LINES).fill(RULED_LINE)
   if (report === null && !said.some(Boolean)) return isOnline(facts) ? [] : prose(RULED_LINE)
   return [
@@ -140,7 +134,7 @@ function vote(facts: Facts): TextBlock[] {
     own.held(facts, words.headcount(figures, facts.voters)),
     own.rule(facts),
     own.result(words.votes(figures)),
-    ...(isNamed(facts) ? VoteChoice.options : []).map((choice) =>
+    ...(hasNamedVotes(facts.meeting) ? VoteChoice.options : []).map((choice) =>
       list(
         words.choices[choice],
         namesBy(facts, (one) => one === choice, own.byTelephone),
@@ -173,7 +167,7 @@ export function minutes(facts: Facts): Paper {
     [own.motion, prose(own.agenda(facts))],
     [own.discussion, discussion(facts)],
     // A tally and the decision stay on the page that is signed. Moving a list of voters there would leave a gap.
-    [own.vote, isNamed(facts) ? vote(facts) : keptWithNext(vote(facts))],
+    [own.vote, hasNamedVotes(facts.meeting) ? vote(facts) : keptWithNext(vote(facts))],
     [own.decision, keptWithNext(prose(decision(facts)))],
   ]
   const [motion, ...rest] = sections(facts, ...parts.filter(([, blocks]) => blocks.length > 0))

@@ -4,7 +4,7 @@ import { laidOut } from '#shared/reading/render/layout.ts'
 import { isCommittee, theMeeting } from '#shared/record/adoption/bodies.ts'
 import { closingNotes } from '../export/adoption.ts'
 import { type Paper, POINTS, prose, signed, title } from './blocks.ts'
-import type { Facts } from './facts.ts'
+import { type Facts, isOnline } from './facts.ts'
 import { breakTitle } from './title.ts'
 import { inLanguages } from './words.ts'
 
@@ -17,6 +17,8 @@ const WORDS = inLanguages({
     note: ({ date, name }: Facts) => [`（${date}`, `${name}通过）`],
     met: ({ name, date, meeting: { place } }: Facts, headcount: string) =>
       `${name}于${date}${place && `在${place}`}召开，${headcount}。`,
+    metOnline: ({ name, date, voters, figures }: Facts, _headcount: string) =>
+      `${name}于${date}在线表决，应参加的${voters}${figures.eligible}人，实际参加${figures.present}人。`,
     considered: (facts: Facts) =>
       `会议审议了${isCommittee(facts.meeting.body) ? '' : `${facts.committee}提交的`}${facts.draft}。`,
     voted: ({ method }: Facts, votes: string) => `经${method ?? ''}表决，${votes}。`,
@@ -27,6 +29,8 @@ const WORDS = inLanguages({
     note: ({ date, name }) => [`（${date}`, `${name}通過）`],
     met: ({ name, date, meeting: { place } }, headcount) =>
       `${name}於${date}${place && `在${place}`}召開，${headcount}。`,
+    metOnline: ({ name, date, voters, figures }) =>
+      `${name}於${date}線上表決，應參加的${voters}${figures.eligible}人，實際參加${figures.present}人。`,
     considered: (facts) =>
       `會議審議了${isCommittee(facts.meeting.body) ? '' : `${facts.committee}提交的`}${facts.draft}。`,
     voted: ({ method }, votes) => `經${method ?? ''}表決，${votes}。`,
@@ -37,6 +41,8 @@ const WORDS = inLanguages({
     note: ({ date }) => [`(Adopted on ${date})`],
     met: ({ name, date, meeting: { place } }, headcount) =>
       `${theMeeting(name).replace('t', 'T')} was held on ${date}${place && ` at ${place}`}; ${headcount}.`,
+    metOnline: ({ name, date }, headcount) =>
+      `${theMeeting(name).replace('t', 'T')} voted online on ${date}; ${headcount}.`,
     considered: ({ draft }) => `It considered ${draft}. `,
     voted: ({ method }, votes) => `The result was ${votes}${method ? `, by ${method}` : ''}.`,
     decided: ({ plan, isAmendment }) =>
@@ -55,7 +61,7 @@ export function resolution(facts: Facts): Paper {
       laidOut(title(own.title(facts)), { after: 0.3 }),
       laidOut(paragraph(note, 'center'), { points: POINTS.small, after: 1 }),
       ...prose(
-        own.met(facts, words.headcount(figures, facts.voters)),
+        (isOnline(facts) ? own.metOnline : own.met)(facts, words.headcount(figures, facts.voters)),
         own.considered(facts) + own.voted(facts, words.votes(figures)),
         facts.ownRule,
         own.decided(facts),

@@ -99,7 +99,9 @@ test('after a named vote, the papers tell the discussion and the result, with th
   expect(await (await pack(chair, plan)).text('会议记录')).toMatch(
     /地点.*出席.*应到代表4人，实到3人.*会议通过《/u,
   )
+  expect(await (await pack(chair, plan)).text('决议')).toContain('召开，应到代表4人，实到3人')
   const { names, text, bytes } = await pack(chair, plan, { onlineMinutes: true })
+  expect(await text('决议')).toContain('在线表决，应参加的代表4人，实际参加3人')
   expect(names).toEqual([
     '会议通知',
     '采纳情况表',
