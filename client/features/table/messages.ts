@@ -13,7 +13,7 @@ export const tableWords = messages({
     alsoOpen: '还缺什么',
     empty: '还没有目标和工作。',
     emptyHint: '在下面选一个月份添加工作，或在正文里写上“三月份：”和每项工作。',
-    groups: { recurring: '全年或定期', costs: '其他经费', measures: '未写时间和负责人', deleted: '已删除' },
+    groups: { costs: '其他经费', measures: '未写时间和负责人', deleted: '已删除' },
     measuresHint:
       '正文里的工作，通过后仍可填报。写上负责人或时间，就列入上表；不需要的，勾选后点“保留原文，不再计入”',
     outside: '计划期外',
@@ -62,7 +62,6 @@ export const tableWords = messages({
     empty: 'There are no goals or items yet.',
     emptyHint: 'Pick a month below to add an item, or write “March:” and the work below it in the text.',
     groups: {
-      recurring: 'All year or recurring',
       costs: 'Other costs',
       measures: 'No time or owner yet',
       deleted: 'Deleted',

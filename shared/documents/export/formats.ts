@@ -99,7 +99,7 @@ export const ExportOptions = z.object({
     .union([z.boolean(), z.stringbool()])
     .optional()
     .describe(
-      'The task table: whether its rows keep their numbers in the plan’s annex, if it has one. By default they are counted from the top.',
+      'The task table: whether its rows keep their numbers in the plan’s annex, if it has one; the groups are then named as on the screen. By default rows are counted from the top.',
     ),
 })
 export type ExportOptions = z.infer<typeof ExportOptions>

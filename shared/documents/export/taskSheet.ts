@@ -68,7 +68,12 @@ function groupLines(table: TaskTable, grouping: Grouping, annex?: AnnexIndex): L
     if (counted.size + joined.length === 0) return []
     const lines = group.counted.flatMap((row) => lineOf.get(row) ?? [])
     const numbers = joined.map((row) => Number(lineOf.get(row)?.number)).sort((a, b) => a - b)
-    const name = withCount(groupName(group, table, lang), counted.size, lang)
+    const isAllYear = annex !== undefined && group.kind === 'recurring'
+    const name = withCount(
+      isAllYear ? TABLE_WORDS[lang].allYear : groupName(group, table, lang),
+      counted.size,
+      lang,
+    )
     const heading = numbers.length > 0 ? TASK_WORDS[lang].joins(name, numbers) : name
     return [...sumLines(heading, group.sums, lines, table), ...lines]
   })
@@ -111,7 +116,7 @@ export type TaskSheet = Required<Omit<SheetTable, 'title' | 'summary'>> & {
   portraitWidths: number[]
 }
 
-/** Given `annex`, the rows keep its numbers. */
+/** Given `annex`, the rows keep its numbers, and the groups are named as on the screen. */
 export function taskSheet(
   plan: Plan,
   document: RenderedDocument,

@@ -9,7 +9,9 @@ type Lang = Plan['lang']
 const SIMPLIFIED = {
   columns: { title: '内容', target: '目标值', time: '时间', owners: '负责人', budget: '经费' },
   goals: '目标',
+  /** Programs keep this released name of `allYear`. */
   recurring: '常规工作',
+  allYear: '全年或定期',
   undated: '未定月份',
   unowned: '没有负责人',
   noSection: '正文开头',
@@ -39,6 +41,7 @@ export const TABLE_WORDS: Record<Lang, typeof SIMPLIFIED> = {
     columns: { title: 'What', target: 'Target', time: 'When', owners: 'Owner', budget: 'Budget' },
     goals: 'Goals',
     recurring: 'Recurring',
+    allYear: 'All year or recurring',
     undated: 'No month yet',
     unowned: 'No owner',
     noSection: 'Before the first heading',

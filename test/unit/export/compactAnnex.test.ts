@@ -4,12 +4,13 @@ import * as Y from 'yjs'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { textOf } from '#shared/reading/render/walk.ts'
+import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import { FRONT } from '#shared/text/roots.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { annexDoc, CHINESE, ENGLISH, exportDraft } from '../../fixtures/review/annexPlan.ts'
 import { adoptedDocx } from '../../harness/adoptedDocx.ts'
 import { inTurn, setCell, storedText, TITLE } from '../../harness/annexFile.ts'
-import { exportDoc, zipEntry } from '../../harness/exporting.ts'
+import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
 import { importOf } from '../../harness/importing.ts'
 import { editPart, ReviewedPlan } from '../../harness/wordReview.ts'
 
@@ -101,3 +102,18 @@ test.each([
     expect(sheet?.data.find((row) => row.includes('孙莉'))?.[0]).toBe(number)
   },
 )
+
+test.for([
+  [undefined, '常规工作'],
+  [true, '全年或定期'],
+] as const)('with annexNumbers %s, repeated work is under %s', async ([annexNumbers, name]) => {
+  const doc = annexDoc(`${PLAN}\n三、制度\n每月召开一次委员例会。`)
+  const { bytes } = await exportDoc(doc, 'xlsx', { report: 'tasks', annexNumbers })
+  const [sheet] = await readExcelFile(Buffer.from(bytes))
+  expect(sheet?.data.flat()).toContain(`${name}（1项）`)
+  expect(
+    frozenPlanOf(importDoc(bytes))
+      .plan.monthly.map(({ task }) => task)
+      .join(),
+  ).not.toContain(name)
+})

@@ -22,7 +22,7 @@ test('rows are ticked together with what was typed, in their planned months, and
   await walk.field('参加人数').fill('80')
   await walk.field('获得的荣誉').fill('区优秀组织奖')
   await expectAccessible(progress, { inBothSchemes: true })
-  await progress.checkbox('全选：月度工作').check()
+  await progress.checkbox('全选：各月工作').check()
   await progress.click('记为按计划完成')
   await progress.card('3 / 4 项').waitFor()
   await walk.shows('举办女职工健步走，环湖一周，80人参加，获区优秀组织奖。')

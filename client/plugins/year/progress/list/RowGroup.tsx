@@ -77,7 +77,7 @@ export function RowGroup({ progress, kind, rows, ticks, canReport, onAction }: P
   const { terms } = useWords()
   const list = useMessages(listWords)
   const { shown, moreButton } = usePaged(rows, PAGE_SIZE)
-  const name = terms.kind[kind]
+  const name = { ...terms.kind, ...list.kinds }[kind]
   return (
     <section>
       <div className="soft tracked-heading">

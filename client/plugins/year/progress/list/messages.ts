@@ -3,6 +3,8 @@ import { messages } from '../../../../i18n/messages.ts'
 /** The tracking list and its dialogs. */
 export const listWords = messages({
   'zh-Hans': {
+    /** In the task table's words. Files keep their released names. */
+    kinds: { monthly: '各月工作', standing: '全年或定期', measure: '其余工作' },
     filter: '筛选',
     mine: '我的',
     all: '全部',
@@ -73,6 +75,7 @@ export const listWords = messages({
     goalExample: '如：新建興趣小組',
   },
   en: {
+    kinds: { monthly: 'Work by month', standing: 'All year or recurring', measure: 'Other tasks' },
     filter: 'Filter',
     mine: 'Mine',
     all: 'All',
