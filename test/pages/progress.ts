@@ -36,7 +36,7 @@ export class ProgressPage extends Screen {
 
   /** From the plan. */
   open(): Promise<void> {
-    return new Shell(this.page).tab('执行').click()
+    return new Shell(this.page).tab(/执行|Progress/u).click()
   }
 
   backToPlan(): Promise<void> {

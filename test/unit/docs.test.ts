@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import MarkdownIt from 'markdown-it'
 import { expect, test } from 'vitest'
 import { planOf } from '../harness/reading.ts'
+import { fileOf, FOLDER, LANGUAGES, NAMES } from '../pictures/names.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 const read = (file: string) => readFileSync(join(ROOT, file), 'utf8')
@@ -58,6 +59,19 @@ test('every relative link and anchor in the docs resolves', () => {
     links.filter((link) => !/^\w+:/u.test(link) && !resolves(file, link)).map((link) => `${file}: ${link}`),
   )
   expect(broken).toEqual([])
+})
+
+test('the docs show and keep exactly the pictures that `npm run pictures` takes', () => {
+  const taken = new Set(
+    LANGUAGES.flatMap((language) => NAMES.map((name) => join(FOLDER, fileOf(name, language)))),
+  )
+  const shown = pages.flatMap(({ file, links }) =>
+    links
+      .filter((link) => /\.(png|jpe?g|gif|webp|svg)$/u.test(link))
+      .map((link) => join(dirname(file), link)),
+  )
+  expect(new Set(globSync(`${FOLDER}/*`, { cwd: ROOT }))).toEqual(taken)
+  expect(new Set(shown)).toEqual(taken)
 })
 
 test('every source path in the docs exists', () => {
