@@ -4,7 +4,7 @@ export const ASSOCIATION_TEMPLATES = {
     label: 'Parents’ association plan',
     text: `Parents' association plan {year}
 
-Guiding idea
+Guiding principles
 We bring families together and pay for the extras that the school's budget cannot cover.
 
 Goals
@@ -32,7 +32,7 @@ Winter craft afternoon (Owner: Events lead; Budget: £200)
     label: 'Residents’ association plan',
     text: `Residents' association plan {year}
 
-Guiding idea
+Guiding principles
 We speak for the people who live here, and look after the places that we share.
 
 Goals
@@ -61,7 +61,7 @@ Tree planting (Owner: Vice-chair; Budget: £350)
     label: 'Union branch plan',
     text: `Union branch plan {year}
 
-Guiding idea
+Guiding principles
 We stand together for fair pay and safe work, and no member faces a problem alone.
 
 Goals

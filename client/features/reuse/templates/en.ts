@@ -5,68 +5,68 @@ export const english: TemplateTexts = {
   blank: commonWords.en.blankTitle('{year}'),
   school: `School union work plan {year}
 
-Guiding idea
-Serve the staff, strengthen their voice, and make the union a home for everyone.
+Guiding principles
+We speak up for all staff, and support any colleague who needs help.
 
 Goals
-1. Visit at least 10 colleagues who are ill or in need.
-2. Hold 4 meetings with the school's management.
+1. Recruit at least 10 new members.
+2. Hold 4 meetings with the head teacher.
 
-Measures
-Hold the staff congress and publish what it decides.
+Priorities
+Raise workload with the governors and report back to members.
 
 Schedule
 February:
-1. Write the plan for the semester
-2. Visit retired colleagues
+1. Write the plan for the term
+2. Survey members on workload
 March:
-1. Women's Day
-2. Staff congress
+1. Workplace safety inspection
+2. Annual general meeting
 April:
 Spring walk
 May:
 Talk on health at work
 June:
-Review of the semester
+Review of the term
 `,
-  company: `Company union work plan {year}
+  company: `Workplace union plan {year}
 
-Guiding idea
-Protect the members' rights and keep relations at work fair.
+Guiding principles
+We protect members' rights and press for fair treatment at work.
 
 Goals
 1. Recruit 20 new members by December.
-2. Hold 2 skills contests.
+2. Hold 2 training days.
 
-Measures
-Sign the collective agreement, run skills contests and collect suggestions.
+Priorities
+Negotiate the pay agreement, offer training and listen to members.
 
 Schedule
 January:
-Visit members on duty over New Year
+Survey members on pay and conditions
 March:
-1. Members' congress
-2. Health checks
+1. Annual general meeting
+2. Submit the pay claim
 May:
-Thank the best teams on Labour Day
+Ballot members on the pay offer
 July:
-Bring cold drinks to those who work in the heat
+Workplace safety inspection
 September:
-Skills contest
+Training day for representatives
 December:
 Review of the year
 `,
-  house: `Workers' home plan {year}
+  house: `Staff room plan {year}
 
-Guiding idea
-Make the union a place that members like to come to.
+Guiding principles
+Everyone should have a comfortable place to take a break.
 
 Goals
-1. Recruit 10 volunteers who look after the room.
-2. Hold at least 12 evenings for members.
+1. Recruit 10 volunteers to look after the room.
+2. Hold at least 12 social events.
 
-Measures
-Furnish one activity room, buy books, agree on opening hours and on who is responsible.
+Priorities
+Furnish the room, and agree on opening hours and a cleaning rota.
 
 Schedule
 March:
@@ -76,101 +76,101 @@ Furnish the room, buy books and equipment
 July:
 Open the room
 October:
-Look back with the members and mend what is missing
+Ask members what could be better
 `,
-  street: `Neighbourhood union work plan {year}
+  street: `Local organising plan {year}
 
-Guiding idea
+Guiding principles
 Go to where people work: small firms, couriers, cleaners, guards. Make the union easy to find and to join.
 
 Goals
 1. Recruit 80 new members by December.
-2. Visit at least 30 firms.
-3. Hold 4 service days.
+2. Visit at least 30 workplaces.
+3. Hold 4 advice sessions.
 
-Measures
-Reach more people: list the firms of the neighbourhood and who speaks for their staff.
-Services: hold a service day every quarter with legal advice and health checks.
+Priorities
+Recruitment: map local workplaces and find a contact in each.
+Advice: hold a drop-in session every quarter on pay and contracts.
 
 Schedule
 January:
-1. Visit members on duty over New Year
+1. Survey members on pay and conditions
 2. Write the plan for the year
 March:
-1. Women's Day
-2. List the firms of the neighbourhood
+1. Annual general meeting
+2. Map local workplaces
 May:
-1. Labour Day
-2. Talk on labour law
+1. Recruitment stall in the high street
+2. Talk on rights at work
 July:
-Bring cold drinks to those who work outdoors
+Campaign on working safely in the heat
 September:
-Neighbourhood sports day
+Family fun day
 November:
 Skills training (to be decided)
 December:
 Review of the year
 `,
-  congress: `Staff congress work plan {year}
+  congress: `Staff conference plan {year}
 
-Guiding idea
+Guiding principles
 Ask the staff before deciding what affects them, let their delegates vote on it, and follow up every resolution.
 
 Goals
-1. Collect at least 20 proposals by February.
+1. Collect at least 20 motions by February.
 2. Hold 2 training sessions for delegates.
 
-Measures
+Priorities
 Before: fill vacant seats and send delegates the agenda and papers.
-During: hear the management's report and vote on the collective agreement by secret ballot.
-After: publish the resolutions and answer every proposal.
+During: hear the annual report and vote on the collective agreement by secret ballot.
+After: publish the resolutions and reply to every motion.
 
 Schedule
 January:
 1. Agree on the agenda
 2. Elect delegates to vacant seats
 February:
-1. Collect and review proposals
+1. Collect and review motions
 2. Train the delegates
 March:
-Staff congress
+Staff conference
 April:
-Publish the resolutions and report to the federation
+Publish the resolutions and report to the regional office
 June:
-Answer the proposals in writing
+Reply to the motions in writing
 September:
 1. Check progress on the resolutions
-2. Training on writing proposals
+2. Training on writing motions
 December:
 Delegates report to their colleagues
 `,
   sample: `Example school union work plan {year}
 
-Guiding idea
-Serve the staff, make their voice count, and bring people together.
+Guiding principles
+We speak up for all staff, and bring colleagues together.
 
 Goals
-1. Visit at least 10 colleagues who are ill or in need.
-2. Hold 4 meetings with the school's management.
+1. Recruit at least 10 new members.
+2. Hold 4 meetings with the head teacher.
 
-Measures
-Democratic management: hold the staff congress each semester and publish what it decides.
-Care: keep a list of colleagues who need help.
+Priorities
+Workload: raise it with the governors and report back to members.
+Wellbeing: stay in touch with colleagues on sick leave.
 
 Schedule
 January:
-1. Visit retired colleagues
+1. Survey members on workload
 2. Write the plan for the year
 March:
-Staff congress
+Annual general meeting
 April:
-Spring sports day
+Spring walk
 June:
 Talk on health at work
 September:
-Teachers' Day
+Welcome lunch for new staff
 November:
-Badminton tournament
+Quiz night
 December:
 Review of the year
 `,
