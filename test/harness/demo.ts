@@ -41,7 +41,7 @@ export async function expectDemoToRun(command: string[], env: NodeJS.ProcessEnv)
     const frame = /<iframe[^>]+src="([^"]+)"/u.exec(await textAt(url))?.[1] ?? ''
     expect(await textAt(frame)).toContain('/demo.js')
     expect(await textAt(new URL('/api/me', frame).href)).toContain('林晓岚')
-    expect(await textAt(`${url}/state`)).toContain('健步走')
+    expect(await textAt(`${url}/state`)).toContain('"hasGoal":false')
   } finally {
     // A signal would end only the download's shell script.
     await fetch(`${url}/end`, { method: 'POST', headers: { origin: url } })

@@ -1,18 +1,25 @@
-import type { Locator, Page } from 'playwright-core'
+import type { Page } from 'playwright-core'
+import { boxOf } from './controls.ts'
 import { Screen } from './screen.ts'
 
-/** One member's half of the demo. */
+/** One member's screen in the demo. */
 class DemoDevice extends Screen {
   readonly offline = this.root.getByRole('switch')
   readonly app = new Screen(this.root.frameLocator('iframe').locator('body'))
   readonly editor = new Screen(this.app.root.locator('.tiptap'))
-  readonly panel = new Screen(this.app.root.locator('.plan-panel'))
-  readonly total = new Screen(this.app.root.locator('.task-total'))
-  readonly conflict = new Screen(this.app.root.locator('.review-card'))
+  readonly margin = new Screen(this.app.root.locator('.comment-margin'))
+  readonly sheet = new Screen(this.app.root.locator('.comment-sheet'))
 
-  /** The budget of the task table's row with these words. */
-  budgetCell(text: string): Locator {
-    return this.app.root.locator('.task-row', { hasText: text }).locator('[data-cell="budget"]')
+  /** The task table's row with these words. */
+  row(text: string): Screen {
+    return new Screen(this.app.root.locator('.task-row', { hasText: text }))
+  }
+
+  /** Clicks behind the last word of the paragraph with this text. */
+  async clickAtEnd(text: string): Promise<void> {
+    const paragraph = this.editor.root.locator('[data-id]', { hasText: text })
+    const { width, height } = await boxOf(paragraph)
+    await paragraph.click({ position: { x: width - 4, y: height - 8 } })
   }
 
   /** Replaces a goal's figure from the keyboard. `reading` is its underlined words up to the figure's end. */
@@ -32,11 +39,18 @@ class DemoDevice extends Screen {
 
 export class DemoPage extends Screen {
   readonly prompt = new Screen(this.root.getByRole('status'))
-  readonly left = new DemoDevice(this.root.locator('.demo-device').first())
-  readonly right = new DemoDevice(this.root.locator('.demo-device').nth(1))
-  readonly paper = new Screen(this.root.locator('#paper'))
+  readonly chair = new DemoDevice(this.root.locator('.demo-device').first())
+  readonly member = new DemoDevice(this.root.locator('.demo-device').nth(1))
+  readonly paper = new Screen(this.root.frameLocator('#paper').locator('body'))
+  readonly ticks = this.root.locator('.demo-steps').getByRole('img')
 
   constructor(page: Page) {
     super(page.locator('body'))
+  }
+
+  /** Waits for the instruction with these words, and returns what it sets in bold: labels, and what to type. */
+  async instruction(words: string): Promise<string[]> {
+    await this.prompt.shows(words)
+    return this.prompt.root.locator('b').allInnerTexts()
   }
 }

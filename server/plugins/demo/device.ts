@@ -8,7 +8,7 @@ import type { Socket } from 'node:net'
 import type { Listener } from '../../http/listener.ts'
 import { cookieName } from '../../http/routes/auth.ts'
 import type { AppFetch, RunningServer } from '../../startServer.ts'
-import { FRAME_STYLE, frameScript } from './frameScript.ts'
+import { frameScript } from './frameScript.ts'
 import type { Language } from './words.ts'
 
 const SCRIPT_PATH = '/demo.js'
@@ -84,7 +84,7 @@ export class Device {
     if (!isPage || headers.has('content-encoding') || headers.has('content-disposition'))
       return new Response(response.body, { status, headers })
     headers.delete('content-length')
-    const added = `<script src="${SCRIPT_PATH}"></script><style>${FRAME_STYLE}</style>`
+    const added = `<script src="${SCRIPT_PATH}"></script>`
     return new Response((await response.text()).replace('<title>', `${added}<title>`), { status, headers })
   }
 }

@@ -1,17 +1,17 @@
 /** What the demo adds to the app's page in each frame. */
 
-/** `comments` is the text with that panel open. */
-export type View = 'text' | 'comments' | 'table'
-/** From the demo's page to a frame. */
-export type FrameCommand =
-  | { isOnline: boolean }
-  | { view: View }
-  | { budget: string }
+/** The goal in the text or in the table, or its section's heading. */
+export type View = 'text' | 'table' | 'heading'
+/** What a visitor would do. `press` is a selector, `label` the control's text, and `unless` its text when it needs no press. */
+export type Action =
+  | { press: string; label?: string; unless?: string }
+  | { goal: string }
+  | { comment: string }
   | { figure: string }
-  | 'review'
-  | 'end'
-/** From a frame to the demo's page: the figure that this member sees, and the view that was last arranged. */
-export type FrameReport = { figure: string; view: View | undefined }
+/** From the demo's page to a frame. */
+export type FrameCommand = { isOnline: boolean } | { view: View } | { actions: Action[] } | 'end'
+/** From a frame to the demo's page. `figure` is the goal's as this member sees it, and `view` the last that was asked for. */
+export type FrameReport = { figure: string; hasConflict: boolean; view: View | undefined }
 
 type Settings = { page: string; language: string; block: string }
 type TextBlock = { attrs: { id?: string }; textContent: string }
@@ -19,22 +19,11 @@ type TextBlock = { attrs: { id?: string }; textContent: string }
 type Editor = {
   state: {
     doc: { descendants: (visit: (node: TextBlock, position: number) => void) => void }
-    tr: { insertText: (text: string, from: number, to: number) => unknown }
+    tr: { insertText: (text: string, from?: number, to?: number) => unknown }
   }
-  view: { dispatch: (transaction: unknown) => void }
+  commands: { setTextSelection: (position: number) => void }
+  view: { dom: HTMLElement; dispatch: (transaction: unknown) => void }
 }
-
-/** In half a screen a panel would cover the text, so it goes below it. */
-export const FRAME_STYLE = `@media (768px <= width < 1200px) {
-  #root .plan-panel { grid-area: 6 / 1 / 7 / -1; width: 100%; height: 36dvh; border: 0; border-top: var(--border); box-shadow: none }
-  #root .plan-panel :is(.task-head, .task-columns) { position: static }
-}
-/* An open cell scrolls the table, and the total must stay in view as it does on a wide screen. */
-#root .task-head { position: sticky; top: -1px; z-index: 3; background: var(--desk) }
-/* Above the paper there is room only for the text. */
-@media (height < 400px) {
-  #root :is(.plan-stage, .plan-tools) { display: none }
-}`
 
 /** Runs in the browser before the app. It is sent as its own source, so it may use nothing outside itself. */
 export function frameScript({ page, language, block }: Settings): void {
@@ -63,72 +52,95 @@ export function frameScript({ page, language, block }: Settings): void {
   }
   addEventListener('pagehide', erase)
 
-  const findFigure = (): { editor: Editor; figure: string; from: number } | undefined => {
-    const editor = document.querySelector<Element & { editor?: Editor }>('.tiptap')?.editor
-    let found: ReturnType<typeof findFigure>
-    editor?.state.doc.descendants((node, position) => {
-      const match = node.attrs.id === block ? /\d+/u.exec(node.textContent) : null
-      if (match !== null) found = { editor, figure: match[0], from: position + 1 + match.index }
+  const root = document.documentElement
+  const find = (selector: string, label?: string): (HTMLElement & { editor?: Editor }) | undefined =>
+    [...root.querySelectorAll<HTMLElement>(selector)].find(
+      ({ textContent }) => label === undefined || textContent === label,
+    )
+
+  const findGoal = (): { editor: Editor; figure: string; from: number; end: number } | undefined => {
+    const editor = find('.tiptap')?.editor
+    let found: ReturnType<typeof findGoal>
+    editor?.state.doc.descendants(({ attrs, textContent }, position) => {
+      // The later clauses have a date and a budget.
+      const match = attrs.id === block ? /(?<!(?:，| by ).*)\d+/u.exec(textContent) : null
+      const start = position + 1
+      if (match !== null)
+        found = { editor, figure: match[0], from: start + match.index, end: start + textContent.length }
     })
     return found
   }
 
-  const root = document.documentElement
-  const find = (selector: string): HTMLElement | null => root.querySelector(selector)
-
-  /** Types into the goal's budget cell, and leaves time to see that before it saves. */
-  const typeBudget = async (budget: string): Promise<void> => {
-    const TYPING_PAUSE_MS = 500
-    const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, TYPING_PAUSE_MS))
-    if (find('.task-editor[data-open="true"]') === null)
-      find(`[data-row^="${block} "] [data-cell="budget"]`)?.click()
-    await pause()
-    const input = find(`[data-row^="${block} "] [data-cell="budget"] .task-editor > input`)
-    if (!(input instanceof HTMLInputElement)) return
-    input.setRangeText(budget, 0, input.value.length)
-    input.dispatchEvent(new Event('input', { bubbles: true }))
-    await pause()
-    if (input.isConnected) input.form?.requestSubmit()
+  /** Returns false while the action's control is not there. */
+  const perform = (action: Action): boolean => {
+    if ('press' in action) {
+      if (action.unless !== undefined && find(action.press, action.unless)) return true
+      const control = find(`:is(${action.press}):not(:disabled)`, action.label)
+      control?.scrollIntoView({ block: 'nearest' })
+      control?.click()
+      return control !== undefined
+    }
+    if ('comment' in action) {
+      const field = find('.comments-new textarea')
+      if (!(field instanceof HTMLTextAreaElement)) return false
+      field.setRangeText(action.comment, 0, field.value.length)
+      return field.dispatchEvent(new Event('input', { bubbles: true }))
+    }
+    const goal = findGoal()
+    if (goal === undefined) return false
+    const { editor, figure, from, end } = goal
+    if ('figure' in action)
+      editor.view.dispatch(editor.state.tr.insertText(action.figure, from, from + figure.length))
+    else {
+      editor.commands.setTextSelection(end)
+      editor.view.dom.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }))
+      editor.view.dispatch(editor.state.tr.insertText(action.goal))
+    }
+    return true
   }
 
-  let wanted: View | undefined
+  /** Takes one step towards a view, and says whether that is shown. Tabs load after they are opened. */
+  const arrange = (view: View): boolean => {
+    const path = location.pathname.split('/').slice(0, 3).join('/') + (view === 'table' ? '/table' : '')
+    const goal = find(view === 'table' ? `[data-row^="${block} "]` : `[data-id="${block}"]`)
+    const closeSheet = find('.comment-sheet-head > button:last-child')
+    if (location.pathname !== path) find(`a[href="${path}"]`)?.click()
+    else if (closeSheet !== undefined) closeSheet.click()
+    else if (goal?.offsetParent) {
+      const heading = [...root.querySelectorAll('.tiptap :is(h1, h2, h3)')].findLast(
+        (one) => one.compareDocumentPosition(goal) === Node.DOCUMENT_POSITION_FOLLOWING,
+      )
+      const shown = view === 'heading' ? heading : goal
+      // The typed goal's row comes below this one.
+      shown?.scrollIntoView({ block: view === 'table' ? 'start' : 'center' })
+      return true
+    }
+    return view !== 'table' && find('.tiptap [data-id]') !== undefined && goal === undefined
+  }
+
+  let view: View | undefined
+  let isArranged = false
+  let actions: Action[] = []
   addEventListener('message', ({ origin, data }: MessageEvent<FrameCommand>) => {
     if (origin !== page) return
     if (data === 'end') erase()
-    else if (data === 'review') find('.conflict-marker')?.click()
-    else if ('view' in data) wanted = data.view
-    else if ('budget' in data) void typeBudget(data.budget)
-    else if ('isOnline' in data) {
-      if (isOnline === data.isOnline) return
+    else if ('view' in data) [view, isArranged] = [data.view, false]
+    else if ('actions' in data) {
+      actions = data.actions
+      if (actions.length > 0) isArranged = false
+    } else if (isOnline !== data.isOnline) {
       isOnline = data.isOnline
       dispatchEvent(new Event(isOnline ? 'online' : 'offline'))
-    } else {
-      const { editor, figure = '', from = 0 } = findFigure() ?? {}
-      editor?.view.dispatch(editor.state.tr.insertText(data.figure, from, from + figure.length))
     }
   })
 
-  /** Takes one step towards a view, and says whether that is shown. Tabs and panels load after they are opened. */
-  const arrange = (view: View): boolean => {
-    const textPath = location.pathname.replace(/\/table$/u, '')
-    const path = view === 'table' ? `${textPath}/table` : textPath
-    const opener = find('[data-opens="comments"]')
-    const goal = find(view === 'table' ? `[data-row^="${block} "]` : `[data-id="${block}"]`)
-    if (opener === null) return false
-    if (location.pathname !== path) find(`a[href="${path}"]`)?.click()
-    else if (view === 'comments' && opener.ariaExpanded !== 'true') opener.click()
-    else if (goal !== null) {
-      goal.scrollIntoView({ block: view === 'table' ? 'end' : 'center' })
-      return true
-    }
-    return false
-  }
-
-  let shown: View | undefined
+  /** Slow enough for a visitor to follow the actions. */
+  const TICK_MS = 400
   setInterval(() => {
-    const figure = findFigure()?.figure
-    if (figure === undefined) return
-    if (wanted !== undefined && wanted !== shown && arrange(wanted)) shown = wanted
-    parent.postMessage({ figure, view: shown } satisfies FrameReport, page)
-  }, 200)
+    if (view !== undefined && !isArranged) isArranged = arrange(view)
+    else if (actions[0] !== undefined && perform(actions[0])) actions.shift()
+    if (find('.tiptap [data-id]') === undefined) return
+    const hasConflict = find('.conflict-marker') !== undefined
+    parent.postMessage({ figure: findGoal()?.figure ?? '', hasConflict, view } satisfies FrameReport, page)
+  }, TICK_MS)
 }

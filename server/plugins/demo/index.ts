@@ -7,8 +7,8 @@ export const demo: ServerPlugin = {
     demo: {
       usage: ['[--lang zh|en] [--open]'],
       summary: tr(
-        '先看示例：两位委员同时离线修改一份计划；只在本机运行，不留数据',
-        'Show two members editing one plan offline; runs on this computer only and keeps no data',
+        '先看示例：两位委员把一份计划从起草做到通过；只在本机运行，不留数据',
+        'Show two members taking one plan from draft to adoption; runs on this computer only and keeps no data',
       ),
       load: async () => {
         const { demo } = await import('./demo.ts')

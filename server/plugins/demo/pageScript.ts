@@ -1,77 +1,139 @@
+import type { StepActions } from './actions.ts'
 import type { FrameCommand, FrameReport, View } from './frameScript.ts'
+import type { Progress } from './scene.ts'
+import type { Step, Words } from './words.ts'
 
-/** What the page polls for. `paper`, `months` and `clash` are markup. */
-export type PageState = {
+/** What the page polls for. `clash` describes the open conflict. */
+export type PageState = Omit<Progress, 'clash'> & { plan: string; clash: string | null }
+
+export type PageSettings = Pick<Words, 'prompts'> & {
   plan: string
-  paper: string
-  hasNewBudget: boolean
-  months: string
-  clash: string | null
-  isResolved: boolean
+  buttons: Partial<Record<Step, string>> & { act: string }
+  /** What the prompts' braces stand for. */
+  terms: Record<string, string>
+  actions: StepActions
 }
 
-type Settings = { plan: string; original: string; figures: string[]; budget: string }
-
 /** Runs the demo's page in the browser. It is sent as its own source, so it may use nothing outside itself. */
-export function pageScript({ plan, original, figures, budget }: Settings): void {
+export function pageScript({ plan, prompts, buttons, terms, actions }: PageSettings): void {
   const POLL_MS = 400
-  /** Below this width the app has its phone layout, so a narrower frame is scaled down. */
-  const MIN_FRAME_WIDTH = 780
-  const STEP = { editCell: 0, cellEdited: 1, goOffline: 2, edit: 3, reconnect: 4, choose: 5, resolved: 6 }
+  /** From these widths the app has its margin (Beside.tsx), and the last look beside the vote's form (SubmitDialog.tsx). */
+  const [MARGIN_WIDTH, LOOK_WIDTH] = [940, 900]
+  const [CHAIR, MEMBER] = [0, 1]
+  const ON_PHONE = new Set<Step | undefined>(['comment', 'offline', 'edit'])
+  /** The steps of each item in the list. */
+  const CHAPTERS: Step[][] = [
+    ['goal', 'row'],
+    ['comment', 'readMargin', 'readSheet'],
+    ['offline', 'edit', 'reconnect', 'choose', 'lost'],
+    ['adopt', 'adoptNarrow', 'voting'],
+    ['adopted', 'paper'],
+  ]
 
   const { body } = document
   const all = <T extends HTMLElement>(selector: string): T[] => [...body.querySelectorAll<T>(selector)]
-  const frames = all<HTMLIFrameElement>('iframe')
+  const frames = all<HTMLIFrameElement>('.demo-screen iframe')
   const switches = all<HTMLInputElement>('[role="switch"]')
-  const prompts = all('[role="status"] > p')
+  const [prompt] = all('[role="status"]')
   const [act] = all<HTMLButtonElement>('#act')
-  const [paper] = all('#paper')
-  if (act === undefined || paper === undefined) return
-  /** The figure in each frame, once it has loaded. */
-  const seen: (string | undefined)[] = [undefined, undefined]
+  const [paper] = all<HTMLIFrameElement>('#paper')
+  if (prompt === undefined || act === undefined || paper === undefined) return
+  /** From each frame, once it has loaded. */
+  const reports: (FrameReport | undefined)[] = [undefined, undefined]
   let state: PageState | undefined
-  let step = STEP.editCell
+  let step: Step | undefined
+  /** The goal's figure when both were last online. */
+  let shared = ''
+  let hasSeenRow = false
+  /** A second press of "Do it for me" would type the goal twice. */
+  let isTypingGoal = false
 
   const tell = (index: number, command: FrameCommand): void => {
     const frame = frames[index]
     frame?.contentWindow?.postMessage(command, new URL(frame.src).origin)
   }
+  const isApart = (): boolean => switches.some(({ checked }) => checked)
+  const figureFor = (index: number): string => String(Number(shared) + (index === CHAIR ? 5 : 10))
+  const actor = (): number => (ON_PHONE.has(step) ? MEMBER : CHAIR)
 
-  const currentStep = (): number => {
-    if (state?.clash) return STEP.choose
-    if (state?.isResolved === true) return STEP.resolved
-    const isOffline = switches.map(({ checked }) => checked)
-    if (isOffline.includes(true) && new Set([original, ...seen]).size === 3) return STEP.reconnect
-    if (!isOffline.includes(false)) return STEP.edit
-    if (step < STEP.goOffline && !isOffline.includes(true))
-      return state?.hasNewBudget === true ? STEP.cellEdited : STEP.editCell
-    // The conflict is recorded a moment after the merge.
-    return step === STEP.reconnect ? step : STEP.goOffline
+  const viewOf = (index: number, now: Step): View => {
+    if (CHAPTERS[1]?.includes(now)) return 'heading'
+    return index === MEMBER && CHAPTERS[0]?.includes(now) ? 'table' : 'text'
   }
 
-  const views = (): View[] => (step < STEP.goOffline ? ['text', 'table'] : ['comments', 'text'])
+  const stepApart = (): Step => {
+    const figures = reports.map((report) => report?.figure ?? shared)
+    if (shared === '' && !reports.includes(undefined)) return isApart() ? 'reconnect' : 'lost'
+    if (isApart()) {
+      // One digit of the suggested figure is an edit under way.
+      const isTyping = figures.some((figure, index) => figureFor(index).slice(0, -1).startsWith(figure))
+      return new Set([shared, ...figures]).size === 3 && !isTyping ? 'reconnect' : 'edit'
+    }
+    // The server hears of the conflict a moment after the merge.
+    const isMerging = new Set(figures).size > 1 || reports.some((report) => report?.hasConflict)
+    return step === 'reconnect' && isMerging ? step : 'offline'
+  }
+
+  const currentStep = (now: PageState): Step => {
+    const width = frames[CHAIR]?.clientWidth ?? 0
+    if (now.paper !== null) return paper.hidden ? 'adopted' : 'paper'
+    if (now.isVoting) return 'voting'
+    const isDiscussed = now.hasGoal && now.hasComment && !now.hasOpenComment
+    if (isDiscussed && !now.hasChosen && now.clash === null) return stepApart()
+    if (isApart()) return 'reconnect'
+    if (now.clash !== null) return 'choose'
+    if (!now.hasGoal) return 'goal'
+    if (!now.hasComment) return hasSeenRow ? 'comment' : 'row'
+    if (now.hasOpenComment) return width >= MARGIN_WIDTH ? 'readMargin' : 'readSheet'
+    return width >= LOOK_WIDTH ? 'adopt' : 'adoptNarrow'
+  }
+
+  const showDevice = (shown: number): void => {
+    for (const [index, device] of all('.demo-device').entries())
+      device.toggleAttribute('data-active', index === shown)
+  }
+
+  const showPrompt = (text: string): void => {
+    const values: Record<string, string> = {
+      ...terms,
+      clash: state?.clash ?? '',
+      from: shared,
+      chairFigure: figureFor(CHAIR),
+      memberFigure: figureFor(MEMBER),
+    }
+    const parts = text.replaceAll(/\{(\w+)\}/gu, (_, name: string) => values[name] ?? '').split('**')
+    // Writing it again would drop a selection, and have a screen reader repeat it.
+    if (prompt.textContent === parts.join('')) return
+    prompt.replaceChildren(
+      ...parts.map((textContent, index) =>
+        index % 2 === 0 ? textContent : Object.assign(document.createElement('b'), { textContent }),
+      ),
+    )
+  }
 
   const render = (): void => {
-    step = currentStep()
-    for (const main of all('.demo')) main.toggleAttribute('data-table', step < STEP.goOffline)
-    for (const [index, prompt] of prompts.entries()) prompt.hidden = index !== step
-    // The list has one item for both steps of the cell.
+    if (state === undefined) return
+    const next = currentStep(state)
+    if (next !== step) {
+      tell(actor(), { actions: [] })
+      step = next
+      isTypingGoal = false
+      showDevice(actor())
+      // The conflict's marker must be in view, wherever the chair has scrolled.
+      if (next === 'choose') tell(CHAIR, { view: 'text' })
+    }
+    showPrompt(prompts[next])
+    const done = [state.hasGoal, state.hasComment, state.hasChosen, state.paper !== null, paper.srcdoc !== '']
+    for (const [index, tick] of all('.demo-steps [role="img"]').entries()) tick.hidden = !done[index]
     for (const [index, item] of all('.demo-steps li').entries())
-      item.ariaCurrent = index === Math.max(0, step - 1) ? 'step' : null
-    act.textContent = act.dataset[{ [STEP.cellEdited]: 'next', [STEP.choose]: 'show' }[step] ?? 'do'] ?? ''
-    act.hidden = step === STEP.resolved
-    for (const control of [act, ...switches]) control.disabled = seen.includes(undefined)
-  }
-
-  /** Marks the cells that differ from the last paper's, and scrolls to the first of them or else to the table. */
-  const showPaper = (html: string): void => {
-    const before = all('#paper td').map(({ textContent }) => textContent)
-    paper.innerHTML = html
-    const cells = all('#paper td')
-    const changed = cells.filter(({ textContent }, index) => textContent !== (before[index] ?? textContent))
-    for (const cell of changed) cell.toggleAttribute('data-changed', true)
-    if (before.length === 0) paper.scrollTop = all('#paper table').at(-1)?.offsetTop ?? 0
-    changed[0]?.scrollIntoView({ block: 'center' })
+      item.ariaCurrent = CHAPTERS[index]?.includes(next) ? 'step' : null
+    const label = buttons[next] ?? buttons.act
+    if (act.textContent !== label) act.textContent = label
+    act.hidden = next === 'voting' || next === 'lost'
+    const isLoading = reports.includes(undefined) && state.paper === null
+    act.disabled = isLoading || isTypingGoal
+    for (const input of switches) input.disabled = isLoading
+    for (const devices of all('.demo-devices')) devices.inert = next === 'paper'
   }
 
   const setOnline = async (index: number, isOnline: boolean): Promise<void> => {
@@ -82,34 +144,35 @@ export function pageScript({ plan, original, figures, budget }: Settings): void 
 
   for (const [index, input] of switches.entries())
     input.addEventListener('change', () => void setOnline(index, !input.checked))
+  for (const [index, button] of all('.demo-device button').entries())
+    button.addEventListener('click', () => showDevice(index))
 
   act.addEventListener('click', () => {
-    if (step === STEP.editCell) tell(1, { budget })
-    else if (step === STEP.cellEdited) {
-      step = STEP.goOffline
-      render()
-    } else if (step === STEP.choose) tell(1, 'review')
-    else if (step === STEP.edit) for (const [index, figure] of figures.entries()) tell(index, { figure })
-    else
-      for (const input of switches.filter(({ checked }) => checked === (step === STEP.reconnect)))
-        input.click()
+    if (step === 'row') hasSeenRow = true
+    else if (step === 'offline') switches[MEMBER]?.click()
+    else if (step === 'reconnect')
+      for (const input of switches.filter(({ checked }) => checked)) input.click()
+    else if (step === 'edit')
+      for (const index of frames.keys()) tell(index, { actions: [{ figure: figureFor(index) }] })
+    else if (step === 'adopted' || step === 'paper') {
+      paper.srcdoc ||= state?.paper ?? ''
+      paper.hidden = step === 'paper'
+    } else if (step !== undefined) {
+      tell(actor(), { actions: actions[step] ?? [] })
+      isTypingGoal = step === 'goal'
+    }
+    render()
   })
 
   addEventListener('message', ({ source, data }: MessageEvent<FrameReport>) => {
     const index = frames.findIndex(({ contentWindow }) => contentWindow === source)
-    const view = views()[index]
-    if (view === undefined) return
-    if (data.view !== view) return tell(index, { view })
-    if (seen[index] === data.figure) return
-    seen[index] = data.figure
+    if (index < 0 || step === undefined) return
+    const view = viewOf(index, step)
+    if (data.view !== view) tell(index, { view })
+    reports[index] = data
+    if (index === CHAIR && !isApart()) shared = data.figure
     render()
   })
-
-  const scaling = new ResizeObserver(() => {
-    for (const screen of all('.demo-screen'))
-      screen.style.setProperty('--scale', String(Math.min(1, screen.clientWidth / MIN_FRAME_WIDTH)))
-  })
-  scaling.observe(document.documentElement)
 
   const poll = async (): Promise<void> => {
     const next = await fetch('/state')
@@ -122,13 +185,8 @@ export function pageScript({ plan, original, figures, budget }: Settings): void 
     }
     // Another tab has started again.
     if (next.plan !== plan) return location.reload()
-    if (JSON.stringify(next) !== JSON.stringify(state)) {
-      if (next.paper !== state?.paper) showPaper(next.paper)
-      state = next
-      for (const months of all('#months')) months.innerHTML = next.months
-      for (const prompt of prompts.slice(STEP.choose, STEP.resolved)) prompt.innerHTML = next.clash ?? ''
-      render()
-    }
+    state = next
+    render()
     setTimeout(() => void poll(), POLL_MS)
   }
   void poll()

@@ -35,7 +35,7 @@ export async function demoRoutes(
     }
     return c.html(demoPage(scene, devices, appStyle))
   })
-  app.get('/state', async (c) => c.json(await pageState(scene, await readProgress(deps, scene))))
+  app.get('/state', async (c) => c.json(pageState(scene, await readProgress(deps, scene))))
   app.post('/devices/:index/:state{online|offline}', (c) => {
     devices[Number(c.req.param('index'))]?.setOnline(c.req.param('state') === 'online')
     return c.body(null, 204)

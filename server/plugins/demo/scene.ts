@@ -2,57 +2,48 @@
 import { simpleDiffString } from 'lib0/diff'
 import * as Y from 'yjs'
 import { BlockId, type PlanId } from '#shared/plan/ids.ts'
-import type { Plan } from '#shared/plan/plan.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
-import { renderPlan } from '#shared/reading/paper/render.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import type { RenderedDocument } from '#shared/reading/render/tree.ts'
+import { PRESETS } from '#shared/record/adoption/presets.ts'
+import { quorumOf } from '#shared/record/adoption/rule.ts'
+import { listThreads } from '#shared/record/threads.ts'
+import { isAdopted, OPERATOR } from '#shared/record/visibility.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { applyToText } from '#shared/writing/change.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { write } from '#shared/writing/write.ts'
 import type { Deps } from '../../features/deps.ts'
+import { runExportJob } from '../../features/export/exportJob.ts'
+import { loadPlan } from '../../features/export/loadPlan.ts'
 import { builtIn } from './sample/builtIn.ts'
 import { playScript, sampleYear } from './sample/sample.ts'
-import { IN_ENGLISH, type Script } from './sample/script.ts'
+import { ENGLISH_NAMES, type Script } from './sample/script.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { randomId } from '../../store/secrets.ts'
 import type { Seat } from './device.ts'
 import { type Language, WORDS } from './words.ts'
 
-const englishText = (year: number): string => `Yunxi School Staff Union Work Plan ${year}
+const englishText = (year: number): string => `Oakfield School Staff Association Plan ${year}
 1. Purpose
-We start with what staff raise most: rest, health and childcare.
+We start with what staff raise most: workload, wellbeing and somewhere to take a break.
 2. Goals
-(1) Open 2 lounges for staff by June 30, led by Zhou Mingyuan.
-(2) Reach 95% attendance at health checks by October 31, led by Xu Wenjing.
-(3) Visit at least 20 families in hardship by December 31, led by Gao Ziheng.
+(1) Refurbish 2 staff rooms by 30 June, led by David Okafor.
+(2) Train 6 mentors by 31 October, led by Priya Shah.
+(3) Recruit at least 20 new members by 31 December, led by Owen Price.
 3. Schedule
-March: Survey on the lounges
-May: Riverside walk
-July: Summer day care
-September: Health checks
-December: Report on the accounts
+March: Workload survey (Owner: David Okafor)
+May: Riverside walk (Owner: Emma Walsh)
+September: Welcome lunch for new staff (Owner: Priya Shah)
+December: Annual general meeting (Owner: Helen Carter)
 `
 
 const english = (year: number): Script => ({
   ...builtIn(year),
-  ...IN_ENGLISH,
+  committee: 'Oakfield School Staff Association',
+  planned: { rule: { ...PRESETS['votes-cast'].rule, attendance: quorumOf(3) } },
+  renamings: [ENGLISH_NAMES],
   content: readSource(englishText(year), () => BlockId.parse(randomId())),
-  comments: [
-    {
-      by: '何书宁',
-      quote: 'lounges',
-      text: 'Please put one on each campus. It is a long walk at noon.',
-      answer: 'We will choose one site on each campus.',
-    },
-    {
-      by: '宋嘉禾',
-      quote: 'health checks',
-      text: 'Form teachers cannot leave on weekdays. Could there be a weekend session?',
-      answer: 'We will book a Saturday morning.',
-    },
-  ],
 })
 
 /** Gives the goals their budgets, as the table would, and prints the table after the text. */
@@ -69,20 +60,17 @@ function withBudgets({ front, blocks }: PlanContent, budgets: readonly string[])
   return { front: written.front, blocks: [...written.blocks] }
 }
 
-/** Differs when any budget does. */
-const budgetsOf = ({ goals, monthly }: Plan): string =>
-  [...goals, ...monthly].flatMap(({ amount }) => amount?.value ?? []).join()
+/** `goals` are those that the plan began with. The chair has the first seat. */
+export type Scene = { language: Language; plan: PlanId; seats: Seat[]; goals: BlockId[] }
 
-/** `figure` is the last goal's target, and `budgets` are those that the plan began with. */
-export type Scene = { language: Language; plan: PlanId; seats: Seat[]; figure: number; budgets: string }
-
-/** Founds a committee in consultation, and signs in its chair and its first member. */
+/** Founds a committee with a draft, and signs in its chair and its first member. */
 export async function createScene({ store, plugins, now }: Deps, language: Language): Promise<Scene> {
-  const script = (language === 'en' ? english : builtIn)(sampleYear('consultation', new Date(now())))
+  const script = (language === 'en' ? english : builtIn)(sampleYear('draft', new Date(now())))
   const content = withBudgets(script.content, WORDS[language].budgets)
-  const { committee, plan } = await playScript({ store, plugins, now }, 'consultation', {
+  const { committee, plan } = await playScript({ store, plugins, now }, 'draft', {
     ...script,
     content,
+    planned: { ...script.planned, method: 'held' },
   })
   const typed = readPlan(content.front, content.blocks)
   const goal = typed.goals.at(-1)
@@ -95,7 +83,7 @@ export async function createScene({ store, plugins, now }: Deps, language: Langu
     const session = await store.sessions.create(person.id, committee, now())
     seats.push({ name: person.name, session, language, block: goal.block })
   }
-  return { language, plan, seats, figure: goal.value, budgets: budgetsOf(typed) }
+  return { language, plan, seats, goals: typed.goals.map(({ block }) => block) }
 }
 
 /** What Yjs alone makes of concurrent edits of one text, each written as its smallest change, as editor bindings do. */
@@ -118,17 +106,29 @@ export function mergeWithPlainYjs(base: string, versions: readonly string[]): st
 
 export type Clash = { theirsBy: string; theirs: string; oursBy: string; ours: string; plain: string }
 export type Progress = {
-  paper: RenderedDocument
-  hasNewBudget: boolean
-  months: Plan['monthly']
+  hasGoal: boolean
+  hasComment: boolean
+  hasOpenComment: boolean
   clash: Clash | null
-  isResolved: boolean
+  hasChosen: boolean
+  isVoting: boolean
+  /** The adopted plan's HTML file. */
+  paper: string | null
 }
 
-export async function readProgress({ store }: Deps, { plan, budgets }: Scene): Promise<Progress> {
-  const { document: paper, plan: typed } = await store.texts.read(plan, undefined, (doc) => renderPlan(doc))
-  const { conflicts, decidedConflicts } = await readRecordState(store, plan)
-  const open = [...conflicts.values()].find(({ kind }) => kind === 'text')
+async function exportPaper({ store, now }: Deps, id: PlanId): Promise<string> {
+  const plan = await loadPlan(store, id, OPERATOR)
+  const file = await runExportJob({ plan, request: { format: 'html' }, now: now() })
+  if (typeof file === 'string') throw new Error(`the paper was refused: ${file}`)
+  return new TextDecoder().decode(file.bytes)
+}
+
+export async function readProgress(deps: Deps, { plan, goals }: Scene): Promise<Progress> {
+  const { store } = deps
+  const { front, blocks } = await store.texts.read(plan, undefined, (doc) => blocksOfDoc(doc))
+  const { stage, threads, conflicts, decidedConflicts } = await readRecordState(store, plan)
+  const comments = listThreads(threads)
+  const [open] = conflicts.values()
   const clash = open && {
     theirsBy: (await Promise.all(open.theirsBy.map((user) => store.members.nameOf(user)))).join(', '),
     theirs: open.theirs,
@@ -136,14 +136,15 @@ export async function readProgress({ store }: Deps, { plan, budgets }: Scene): P
     ours: open.ours,
     plain: mergeWithPlainYjs(open.base, [open.theirs, open.ours]),
   }
-  const { goals, monthly } = typed
-  // The goals, with their deadlines, are in view already.
-  const months = monthly.filter(({ block }) => !goals.some((goal) => goal.block === block))
   return {
-    paper,
-    hasNewBudget: budgetsOf(typed) !== budgets,
-    months,
+    hasGoal: readPlan(front, blocks).goals.some(
+      ({ block, value }) => !goals.includes(block) && value !== null,
+    ),
+    hasComment: comments.length > 0,
+    hasOpenComment: comments.some(({ resolved }) => !resolved),
     clash: clash ?? null,
-    isResolved: decidedConflicts.size > 0,
+    hasChosen: open === undefined && decidedConflicts.size > 0,
+    isVoting: stage === 'ballot',
+    paper: isAdopted(stage) ? await exportPaper(deps, plan) : null,
   }
 }

@@ -1,4 +1,4 @@
-/** The demo's own text. `**` marks emphasis. */
+/** The demo's own text. `**` marks emphasis, and the page fills in the names and figures in braces. */
 
 export type Language = 'zh' | 'en'
 export const isLanguage = (name: string | undefined): name is Language => name === 'zh' || name === 'en'
@@ -9,30 +9,56 @@ const zh = {
   tag: 'zh-Hans',
   started: '示例已启动，只在本机运行。按 Ctrl+C 或关闭这个窗口即结束，不留任何数据。',
   title: '共拟示例',
-  intro: '两位委员，一份计划。两边都是真正的共拟，可以随便改。',
-  steps: ['改一格', '断网', '改同一个数', '联网', '选定'],
-  roles: ['主席', '委员'],
+  steps: ['写目标', '提意见', '各改各的，再选定', '通过', '看文件'],
+  done: '已完成',
+  roles: ['主席的电脑', '委员的手机'],
   offline: '断网',
+  show: '查看',
   budgets: ['15000元', '8000元', '4000元'],
-  newBudget: '6000元',
-  editCell: (budget: string) => `在右边的任务表里，双击第3条目标的经费，改成 **${budget}**，按回车。`,
-  cellEdited: '只改了一格，左边的**正文**、表上的**合计**和下面的**打印稿**都跟着变了。',
-  paper: '打印稿',
-  goOffline: '打开两边的**断网**开关，就像两人各自回了家。',
-  edit: (from: number, left: number, right: number) =>
-    `在第3条目标里，把左边的 ${from} 户改成 **${left}**，右边的改成 **${right}**。`,
-  reconnect: '两处修改都只存在各自的设备上。现在关掉两边的**断网**开关。',
+  goal: '举办读书会4场，11月底前完成，由唐雨桐负责。',
+  comment: '午休室能否每个校区一间？',
+  /** The app's own labels. */
+  labels: {
+    goals: '工作目标',
+    send: '发表',
+    resolve: '解决',
+    conflict: '同时修改',
+    keep: '保留',
+    use: '采用',
+    more: '其他步骤',
+    submit: '提交表决',
+    held: '已开会，登记结果',
+    unanimous: '全票通过',
+    look: '下一步：定稿前检查',
+    adopt: '确认通过并下载',
+    withdraw: '撤回表决',
+  },
+  prompts: {
+    goal: '两个屏幕都是真正的共拟。在{chair}的正文里点第3条目标的末尾，按回车，写：\n**{goal}**',
+    row: '请查看{member}的任务表：多了一行，指标、时间和负责人都从您写的句子里读出。\n**{goal}**',
+    comment: '在{member}的手机上，点标题**{goals}**右边的气泡按钮，写一句意见，点**{send}**。',
+    readMargin: '意见到了{chair}的电脑上，就在那一节旁边。点这张卡片，再点**{resolve}**。',
+    readSheet: '意见到了{chair}的电脑上。点那一节标题旁的数字，意见会在正文下方打开，再点**{resolve}**。',
+    offline: '两人各自改了同一条，会怎样？先打开{member}的**断网**开关。',
+    edit: '在第3条目标里，替{member}把 {from} 户改成 **{memberFigure}**，再替{chair}改成 **{chairFigure}**。',
+    reconnect: '断网时的修改只存在那台设备上。现在关掉**断网**开关。',
+    choose: '{clash}\n共拟把两个都留着：在{chair}的正文里点**{conflict}**，再点**{keep}**或**{use}**。',
+    adopt:
+      '两人的正文一致了，委员会也开过会了。替{chair}登记：\n点**{submit}**，再点表单下方的**{unanimous}**，最后点**{adopt}**。',
+    adoptNarrow:
+      '委员会开过会了。替{chair}依次点**{submit}**和表单下方的**{unanimous}**；看过定稿前检查，点**{adopt}**。',
+    voting:
+      '表决开始了，但示例里只有两个人。请替{chair}点 **⌄**（{more}）和**{withdraw}**，再次提交时选**{held}**。',
+    adopted: '计划通过了，正文已锁定。Word 通过稿和会议材料都在**文件**页。',
+    paper:
+      '这就是通过稿：先是正文，后附由正文生成的任务表，末尾有校验码。\n要写自己的计划，请结束示例，再启动共拟。',
+    lost: '这一步要用第3条目标里的户数。请把它写回去，或点**重来**。',
+  },
   clash: ({ theirsBy, theirs, oursBy, ours }: Versions) =>
     `${theirsBy}写的是 **${theirs}**，${oursBy}写的是 **${ours}**。`,
-  plain: (text: string) => `只用通用的协同算法（Yjs），会悄悄合成 **${text}**`,
-  nobodyWrote: '，谁也没写过这个数。',
-  stop: '。',
-  choose: '\n共拟把两个都留着：点**同时修改**，选一个。',
-  resolved: '选好了，两边的正文和目标都已一致。还可以答复意见、提交表决，或导出 Word。',
-  doIt: '替我做',
-  showIt: '打开看看',
-  next: '下一步',
-  months: '从正文识别的年历',
+  plain: (text: string) => `只用通用的协同算法（Yjs），会悄悄合成 **${text}**，谁也没写过这个数。`,
+  paper: '通过稿',
+  buttons: { act: '替我做', row: '下一步', adopted: '看通过稿', paper: '回到共拟' },
   restart: '重来',
   otherLanguage: 'English',
   end: '结束示例',
@@ -43,36 +69,66 @@ const en: typeof zh = {
   tag: 'en',
   started: 'The demo runs on this computer only. Ctrl+C ends it and removes its data.',
   title: 'Gongni demo',
-  intro: 'Two members, one plan. Both sides are the real app: type anywhere.',
-  steps: ['Edit a cell', 'Go offline', 'Change one figure', 'Reconnect', 'Choose'],
-  roles: ['chair', 'member'],
+  steps: ['Type a goal', 'Comment', 'Edit apart and choose', 'Adopt', 'See the paper'],
+  done: 'done',
+  roles: ['chair’s computer', 'member’s phone'],
   offline: 'Offline',
+  show: 'Show',
   budgets: ['£1,500', '£800', '£400'],
-  newBudget: '£600',
-  editCell: (budget) =>
-    `In the table on the right, double-click the third goal’s budget, type **${budget}** and press Enter.`,
-  cellEdited: 'One cell changed the **text** on the left, the table’s **total** and the **paper** below.',
-  paper: 'The printed paper',
-  goOffline: 'Turn on both **Offline** switches, as if the two had gone home.',
-  edit: (from, left, right) =>
-    `In the third goal, change ${from} families to **${left}** on the left, and to **${right}** on the right.`,
-  reconnect: 'Each edit is saved only on its own device. Now turn both **Offline** switches off.',
+  goal: 'Hold 4 workshops by 30 November, led by Emma Walsh.',
+  comment: 'Could we have a staff room on each site?',
+  labels: {
+    goals: 'Goals',
+    send: 'Send',
+    resolve: 'Resolve',
+    conflict: 'Conflicting edits',
+    keep: 'Keep',
+    use: 'Use',
+    more: 'Other steps',
+    submit: 'Put to vote',
+    held: 'Already held',
+    unanimous: 'Unanimous',
+    look: 'Next: a last look',
+    adopt: 'Adopt and download',
+    withdraw: 'Withdraw vote',
+  },
+  prompts: {
+    goal: 'Both screens are the real app. In {chair}’s text, click at the end of the third goal, press Enter and type:\n**{goal}**',
+    row: 'Look at {member}’s table. It has a new row, whose target, date and owner are read from your sentence.\n**{goal}**',
+    comment:
+      'On {member}’s phone, press the speech bubble beside the heading **{goals}**, write a comment and press **{send}**.',
+    readMargin: '{chair} sees the comment beside its section. Click its card, then **{resolve}**.',
+    readSheet:
+      '{chair} has the comment. Click the number beside its section’s heading to open it below the text, then **{resolve}**.',
+    offline: 'What if both change the same goal while apart? Turn on {member}’s **Offline** switch.',
+    edit: 'In the third goal, change {from} to **{memberFigure}** on {member}’s phone, and to **{chairFigure}** on {chair}’s computer.',
+    reconnect: 'An offline edit is saved only on its own device. Now turn **Offline** off.',
+    choose:
+      '{clash}\nGongni keeps both. In {chair}’s text, click **{conflict}**, then **{keep}** or **{use}**.',
+    adopt:
+      'Both have the same text, and the committee has met. Record its vote as {chair}:\nclick **{submit}**, then **{unanimous}** further down the form, then **{adopt}**.',
+    adoptNarrow:
+      'The committee has met. As {chair}, click **{submit}**, then **{unanimous}** further down. Go on to the last look, then click **{adopt}**.',
+    voting:
+      'A vote is open, but the demo has only two voters. As {chair}, click **⌄** ({more}) and **{withdraw}**. Next time, choose **{held}**.',
+    adopted:
+      'The plan is adopted and its text is locked. The tab **Files** has the Word file and the meeting’s papers.',
+    paper:
+      'This is the adopted paper: your text, the task table made from it, and a verification code.\nTo write a plan of your own, end the demo and start Gongni.',
+    lost: 'This step needs the number of members in the third goal. Type it back in, or press **Start again**.',
+  },
   clash: ({ theirsBy, theirs, oursBy, ours }) =>
     `${theirsBy} wrote **${theirs}** and ${oursBy} wrote **${ours}**. `,
-  plain: (text) => `Plain Yjs would silently merge these into **${text}**`,
-  nobodyWrote: ', which nobody wrote. ',
-  stop: '. ',
-  choose: '\nGongni keeps both: click **Conflicting edits** and choose.',
-  resolved:
-    'Resolved: both have the same text and the same goal. You can also answer a comment, put the plan to a vote or export it to Word.',
-  doIt: 'Do it for me',
-  showIt: 'Show me',
-  next: 'Next',
-  months: 'Months read from the text',
+  plain: (text) => `Plain Yjs would silently merge these into **${text}**, which nobody wrote.`,
+  paper: 'The adopted paper',
+  buttons: { act: 'Do it for me', row: 'Next', adopted: 'See the paper', paper: 'Back to the app' },
   restart: 'Start again',
   otherLanguage: '中文',
   end: 'End the demo',
   ended: 'The demo has ended and its data is gone. You can close this page.',
 }
+
+export type Words = typeof zh
+export type Step = keyof Words['prompts']
 
 export const WORDS = { zh, en }

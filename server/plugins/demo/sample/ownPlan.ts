@@ -47,11 +47,11 @@ const WORDS = inLanguages({
     },
     comments: [
       ['Who will lead this?', 'We will name someone after the meeting.'],
-      ['Please ask the staff first.', 'We will hold a discussion before it starts.'],
+      ['Please ask the members first.', 'We will hold a discussion before it starts.'],
     ],
-    honour: 'Award for organisation',
+    honour: 'Best team effort',
     postponed: 'No venue was available',
-    unplanned: 'Take part in the federation’s sports day',
+    unplanned: 'Take part in a charity fun run',
   },
 })
 

@@ -8,7 +8,8 @@ import { startDemo } from '../../../harness/demo.ts'
 import { program } from '../../../harness/programs.ts'
 import { Server } from '../../../harness/relayProcess.ts'
 import { tempFolder } from '../../../harness/tempFolder.ts'
-import { isReachable } from '../../../pages/controls.ts'
+import { wordText } from '../../../pages/adoption.ts'
+import { download, isReachable } from '../../../pages/controls.ts'
 import { DemoPage } from '../../../pages/demo.ts'
 import { EntryPage } from '../../../pages/entry.ts'
 
@@ -35,7 +36,17 @@ async function cachedFolders(): Promise<unknown[]> {
   return [...folders]
 }
 
-test('npm run demo leads to a named conflict and its resolution, and leaves no data', async () => {
+async function openDemo(url: string, width: number): Promise<DemoPage> {
+  // A browser's own bars leave about this much of 768 px.
+  const context = await browser.newContext({ viewport: { width, height: 650 } })
+  onTestFinished(() => context.close())
+  await prepareContext(context)
+  const screen = new DemoPage(await context.newPage())
+  await screen.page.goto(url)
+  return screen
+}
+
+test('npm run demo leads by its instructions from a typed goal to the adopted paper, and leaves no data', async () => {
   // The script builds the client first, which the test run has done.
   const [, command = ''] = manifest.scripts.demo.split(' && node ')
   const folder = tempFolder()
@@ -49,88 +60,107 @@ test('npm run demo leads to a named conflict and its resolution, and leaves no d
     GONGNI_PORT: 'unusable',
     DATABASE_URL: 'unusable',
   })
-  // Wide enough that the frames are not scaled, which Playwright's clicks do not allow for.
-  const context = await browser.newContext({ viewport: { width: 1640, height: 900 } })
-  onTestFinished(() => context.close())
-  await prepareContext(context)
-  const screen = new DemoPage(await context.newPage())
-  const { page, prompt, left, right } = screen
-  await page.goto(demo.url)
-  await right.budgetCell('at least 20 families').dblclick()
-  await page.keyboard.type('£750')
+  const screen = await openDemo(demo.url, 1366)
+  const { page, chair, member, paper, ticks } = screen
+  const frames = page.frames().filter((frame) => frame.url().includes('/plan/'))
+  expect(frames).toHaveLength(2)
+
+  await member.row('20 new members').shows('Owen Price')
+  const [goal = ''] = await screen.instruction('click at the end of the third goal, press Enter and type')
+  await expect.poll(() => ticks.count()).toBe(0)
+  await chair.clickAtEnd('20 new members')
   await page.keyboard.press('Enter')
-  await screen.paper.shows('3,050')
+  await page.keyboard.type(goal)
+  const owner = member.row('4 workshops').text('Emma Walsh', { exact: true })
+  await expect.poll(() => isReachable(owner)).toBe(true)
+  await screen.instruction('It has a new row')
+  await expect.poll(() => ticks.count()).toBe(1)
   await screen.click('Next')
-  await left.panel.shows('Could there be a weekend session?')
-  await screen.shows('Riverside walk')
-  const origins = page
-    .mainFrame()
-    .childFrames()
-    .map((frame) => new URL(frame.url()).origin)
 
-  await screen.click('Do it for me')
-  await prompt.shows('change 20 families to 25 on the left, and to 30 on the right')
-  for (const origin of origins) await expect(fetch(`${origin}/healthz`)).rejects.toThrow('fetch failed')
-  for (const frame of page.mainFrame().childFrames())
-    await expect.poll(() => frame.evaluate(cachedFolders)).toEqual(['assets'])
+  const [heading = '', send = ''] = await screen.instruction('press the speech bubble beside the heading')
+  const bubble = member.app.button(new RegExp(`^Comment on .*${heading}`, 'u'))
+  await expect.poll(() => isReachable(bubble)).toBe(true)
+  await bubble.click()
+  await member.sheet.field('Your comment').fill('Who books the rooms?')
+  await member.sheet.click(send)
+  const [resolve = ''] = await screen.instruction('Helen Carter sees the comment beside its section')
+  const card = chair.margin.text('Who books the rooms?')
+  await expect.poll(() => isReachable(card)).toBe(true)
+  await card.click()
+  await chair.margin.click(resolve)
+
+  await screen.instruction('Turn on David Okafor’s Offline switch')
+  await member.offline.check()
+  expect(await screen.instruction('In the third goal, change 20')).toEqual(['30', '25'])
+  await member.app.shows('Offline')
+  await expect(fetch(new URL('/healthz', frames[1]?.url()))).rejects.toThrow('fetch failed')
+  for (const frame of frames) await expect.poll(() => frame.evaluate(cachedFolders)).toEqual(['assets'])
   // Not the suggested figures, so that the result has to be computed.
-  await left.retype('at least 20', '27')
-  await right.retype('at least 20', '40')
-  await left.editor.shows('at least 27 families')
-  await right.editor.shows('at least 40 families')
-  await prompt.shows('saved only on its own device')
-  await right.app.shows('Offline · 1 to sync')
-
-  await left.offline.uncheck()
-  await left.app.shows(/^Saved$/u)
-  await right.offline.uncheck()
-  await prompt.shows(
-    'Lin Xiaolan wrote 27 and Zhou Mingyuan wrote 40. Plain Yjs would silently merge these into 47, which nobody wrote.',
+  await member.retype('at least 20', '40')
+  await chair.retype('at least 20', '27')
+  await screen.instruction('saved only on its own device')
+  await chair.app.shows(/^Saved$/u)
+  await member.offline.uncheck()
+  const choice = await screen.instruction(
+    'Helen Carter wrote 27 and David Okafor wrote 40. Plain Yjs would silently merge these into 47, which nobody wrote.',
   )
-  await right.editor.shows('Conflicting edits')
-  await screen.click('Show me')
-  await right.conflict.shows('Edited by Lin Xiaolan')
-  await right.conflict.click('Use')
-  await prompt.shows('Resolved')
-  for (const { editor } of [left, right]) await editor.shows('at least 40')
+  const [marker = '', keep = '', use = ''] = choice.slice(-3)
+  await expect.poll(() => ticks.count()).toBe(2)
+  await expect.poll(() => isReachable(chair.editor.button(marker))).toBe(true)
+  await chair.editor.click(marker)
+  await chair.margin.button(keep, { exact: true }).waitFor()
+  await chair.margin.click(use)
+  for (const { editor } of [chair, member]) await editor.shows('at least 40')
+
+  const [submit = '', unanimous = '', adopt = ''] = await screen.instruction('Record its vote')
+  await chair.app.click(submit)
+  await chair.app.click(unanimous)
+  await expect.poll(() => ticks.count()).toBe(3)
+  expect(await wordText(await download(chair.app.button(adopt)))).toContain(goal)
+
+  const [files = ''] = await screen.instruction('The plan is adopted')
+  await chair.app.shows(files)
+  await screen.click('See the paper')
+  for (const text of [goal, 'Recruit at least 40 new members', '2,700', 'Verification code'])
+    await paper.shows(text)
+  await expect.poll(() => ticks.count()).toBe(5)
 
   expect(await demo.stop()).toEqual({ code: 0, errors: '' })
   expect(readdirSync(folder)).toEqual([])
   await screen.shows('The demo has ended')
-  for (const frame of page.mainFrame().childFrames())
-    await expect.poll(() => frame.evaluate(stored)).toEqual([])
-  expect(await context.cookies()).toEqual([])
+  for (const frame of frames) await expect.poll(() => frame.evaluate(stored)).toEqual([])
+  expect(await page.context().cookies()).toEqual([])
 })
 
-test('on a laptop’s screen, a cell changes the text, the total and the paper in view, in both languages', async () => {
+test('in a narrow window and in Chinese, the page’s button does each step', async () => {
   const demo = await startDemo(
     [process.execPath, program('server/cli/gongni.ts'), 'demo', '--lang', 'zh'],
     {},
   )
-  // A browser's own bars leave about this much of 1366 × 768.
-  const context = await browser.newContext({ viewport: { width: 1366, height: 650 } })
-  onTestFinished(() => context.close())
-  await prepareContext(context)
-  const screen = new DemoPage(await context.newPage())
-  const { left, right, paper } = screen
-  await screen.page.goto(demo.url)
-  for (const { act, goal, written, cell, total, next } of [
-    { act: '替我做', goal: '20户', written: '6000元', cell: '6,000', total: '29,000', next: 'English' },
-    { act: 'Do it for me', goal: '20 families', written: '£600', cell: '600', total: '2,900', next: '中文' },
+  const screen = await openDemo(demo.url, 390)
+  await screen.click('替我做')
+  await screen.instruction('请查看周明远的任务表')
+  await screen.member.click('查看')
+  await screen.member.row('读书会').shows('唐雨桐')
+  await screen.click('下一步')
+  for (const words of [
+    '气泡按钮',
+    '在正文下方打开',
+    '先打开',
+    '把 20 户改成',
+    '现在关掉',
+    '悄悄合成 35',
+    '定稿前检查',
   ]) {
-    await screen.click(act)
-    for (const shown of [
-      paper.text(cell),
-      paper.text(total),
-      right.budgetCell(goal).getByText(cell),
-      left.editor.text(written).last(),
-      right.total.text(total),
-    ]) {
-      await shown.waitFor()
-      await expect.poll(() => isReachable(shown)).toBe(true)
-    }
-    await screen.click(next)
+    await screen.instruction(words)
+    // The edit that arrives first is the one in the text.
+    if (words === '现在关掉') await screen.chair.app.shows('已保存')
+    await screen.click('替我做')
   }
+  await screen.click('看通过稿')
+  for (const text of ['举办读书会4场', '不少于30户', '校验码']) await screen.paper.shows(text)
+  await expect.poll(() => screen.ticks.count()).toBe(5)
+  await expect.poll(() => screen.overflow()).toBe(0)
 })
 
 test('an empty server names the product and says which link to open, without showing it', async () => {

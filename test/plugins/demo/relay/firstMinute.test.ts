@@ -74,8 +74,8 @@ test('the demo signs in by port, answers only its own address, changes language 
 
   expect(await (await post('/restart/en')).text()).toContain('Gongni demo')
   expect(await people()).toMatchObject([
-    { user: { name: 'Lin Xiaolan' } },
-    { user: { name: 'Zhou Mingyuan' } },
+    { user: { name: 'Helen Carter' } },
+    { user: { name: 'David Okafor' } },
   ])
   expect((await post('/end')).status).toBe(204)
   await demo.closed
