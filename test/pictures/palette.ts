@@ -2,7 +2,7 @@
 import { crc32, deflateSync } from 'node:zlib'
 import type { Page } from 'playwright-core'
 
-const COLOURS = 96
+const COLOURS = 64
 
 /** Colours are 0xRRGGBB. */
 const channels = (colour: number): number[] => [colour >> 16, (colour >> 8) & 255, colour & 255]
