@@ -51,6 +51,11 @@ async function review(desk: Device, story: Story, take: Take): Promise<void> {
   const { beside, table } = desk
   const [first, ...others] = story.comments
   for (const { text } of story.comments) await beside.shows(text)
+  // Cards lose their unread dots after a moment in view.
+  await desk.comments
+    .thread(first.text)
+    .field(/未读|Unread/u)
+    .waitFor({ state: 'detached' })
   await take('plan', desk.root)
 
   await table.openTab()
