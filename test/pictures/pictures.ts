@@ -20,9 +20,9 @@ import { withPalette } from './palette.ts'
 import { play } from './scenes.ts'
 import { STORIES } from './stories.ts'
 
-/** Hides toasts and the block handle, and the page behind a dialog's edges. */
+/** Hides toasts, and the page behind a dialog's edges. */
 const STYLE =
-  '.toast, .handle { opacity: 0 !important } [role=dialog] { border-radius: 0 !important; box-shadow: 0 0 0 2px white !important }'
+  '.toast { opacity: 0 !important } [role=dialog] { border-radius: 0 !important; box-shadow: 0 0 0 2px white !important }'
 
 /** A screenshot without hover, once two in a row are the same. Playwright hides the caret. */
 async function settled(part: Locator): Promise<Buffer> {

@@ -45,6 +45,8 @@ export function useHandleTarget(
       const over = event.target
       if (isPinned || event.buttons !== 0 || (over instanceof Node && box.current?.contains(over) === true))
         return
+      // The cards are children of the sheet, and may stand beside another block than their own.
+      if (over instanceof Element && over.closest('.comment-margin')) return
       showNextFrame(() => blockAt(editor, event.clientY))
     }
     const onTransaction = ({ transaction }: { transaction: Transaction }): void => {

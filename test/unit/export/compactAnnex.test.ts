@@ -10,7 +10,7 @@ import { writeBlocks } from '#shared/text/toDoc.ts'
 import { annexDoc, CHINESE, ENGLISH, exportDraft } from '../../fixtures/review/annexPlan.ts'
 import { adoptedDocx } from '../../harness/adoptedDocx.ts'
 import { inTurn, setCell, storedText, TITLE } from '../../harness/annexFile.ts'
-import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
+import { exportDoc, zipEntry } from '../../harness/exporting.ts'
 import { importOf } from '../../harness/importing.ts'
 import { editPart, ReviewedPlan } from '../../harness/wordReview.ts'
 
@@ -111,9 +111,7 @@ test.for([
   const { bytes } = await exportDoc(doc, 'xlsx', { report: 'tasks', annexNumbers })
   const [sheet] = await readExcelFile(Buffer.from(bytes))
   expect(sheet?.data.flat()).toContain(`${name}（1项）`)
-  expect(
-    frozenPlanOf(importDoc(bytes))
-      .plan.monthly.map(({ task }) => task)
-      .join(),
-  ).not.toContain(name)
+  const { items } = await importOf(bytes, '任务分解表.xlsx')
+  expect(items.join()).toContain('委员例会')
+  expect(items.join()).not.toContain(name)
 })
