@@ -52,6 +52,7 @@ export function frameScript({ page, language, block }: Settings): void {
   }
   addEventListener('pagehide', erase)
 
+  const PHONE_WIDTH = 768
   const root = document.documentElement
   const find = (selector: string, label?: string): (HTMLElement & { editor?: Editor }) | undefined =>
     [...root.querySelectorAll<HTMLElement>(selector)].find(
@@ -104,6 +105,8 @@ export function frameScript({ page, language, block }: Settings): void {
     const path = location.pathname.split('/').slice(0, 3).join('/') + (view === 'table' ? '/table' : '')
     const goal = find(view === 'table' ? `[data-row^="${block} "]` : `[data-id="${block}"]`)
     const closeSheet = find('.comment-sheet-head > button:last-child')
+    // The controls load after the text.
+    if (!find('.stage-bar')) return false
     if (location.pathname !== path) find(`a[href="${path}"]`)?.click()
     else if (closeSheet !== undefined) closeSheet.click()
     else if (goal?.offsetParent) {
@@ -111,6 +114,8 @@ export function frameScript({ page, language, block }: Settings): void {
         (one) => one.compareDocumentPosition(goal) === Node.DOCUMENT_POSITION_FOLLOWING,
       )
       const shown = view === 'heading' ? heading : goal
+      // A phone's writing tools cover the chair's buttons.
+      if (innerWidth < PHONE_WIDTH && find('.stage-actions .primary')) find('.tiptap')?.blur()
       // The typed goal's row comes below this one.
       shown?.scrollIntoView({ block: view === 'table' ? 'start' : 'center' })
       return true
@@ -139,7 +144,7 @@ export function frameScript({ page, language, block }: Settings): void {
   setInterval(() => {
     if (view !== undefined && !isArranged) isArranged = arrange(view)
     else if (actions[0] !== undefined && perform(actions[0])) actions.shift()
-    if (find('.tiptap [data-id]') === undefined) return
+    if (!find('.tiptap [data-id]')) return
     const hasConflict = find('.conflict-marker') !== undefined
     parent.postMessage({ figure: findGoal()?.figure ?? '', hasConflict, view } satisfies FrameReport, page)
   }, TICK_MS)

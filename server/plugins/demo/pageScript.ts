@@ -119,8 +119,8 @@ export function pageScript({ plan, prompts, buttons, terms, actions }: PageSetti
       step = next
       isTypingGoal = false
       showDevice(actor())
-      // The conflict's marker must be in view, wherever the chair has scrolled.
-      if (next === 'choose') tell(CHAIR, { view: 'text' })
+      // The marker and the vote's button must be in view, whatever the chair did before.
+      if (next === 'choose' || next === 'adoptNarrow') tell(CHAIR, { view: 'text' })
     }
     showPrompt(prompts[next])
     const done = [state.hasGoal, state.hasComment, state.hasChosen, state.paper !== null, paper.srcdoc !== '']
@@ -158,6 +158,7 @@ export function pageScript({ plan, prompts, buttons, terms, actions }: PageSetti
       paper.srcdoc ||= state?.paper ?? ''
       paper.hidden = step === 'paper'
     } else if (step !== undefined) {
+      tell(actor(), { view: viewOf(actor(), step) })
       tell(actor(), { actions: actions[step] ?? [] })
       isTypingGoal = step === 'goal'
     }

@@ -155,6 +155,8 @@ test('in a narrow window and in Chinese, the page’s button does each step', as
     await screen.instruction(words)
     // The edit that arrives first is the one in the text.
     if (words === '现在关掉') await screen.chair.app.shows('已保存')
+    if (words === '定稿前检查')
+      await expect.poll(() => isReachable(screen.chair.app.button('提交表决'))).toBe(true)
     await screen.click('替我做')
   }
   await screen.click('看通过稿')
