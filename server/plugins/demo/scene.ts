@@ -18,7 +18,7 @@ import { runExportJob } from '../../features/export/exportJob.ts'
 import { loadPlan } from '../../features/export/loadPlan.ts'
 import { builtIn } from './sample/builtIn.ts'
 import { playScript, sampleYear } from './sample/sample.ts'
-import { ENGLISH_NAMES, type Script } from './sample/script.ts'
+import { type Script } from './sample/script.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { randomId } from '../../store/secrets.ts'
 import type { Seat } from './device.ts'
@@ -42,7 +42,16 @@ const english = (year: number): Script => ({
   ...builtIn(year),
   committee: 'Oakfield School Staff Association',
   planned: { rule: { ...PRESETS['votes-cast'].rule, attendance: quorumOf(3) } },
-  renamings: [ENGLISH_NAMES],
+  names: {
+    林晓岚: 'Helen Carter',
+    周明远: 'David Okafor',
+    许文静: 'Priya Shah',
+    高子衡: 'Owen Price',
+    唐雨桐: 'Emma Walsh',
+    何书宁: 'Ruth Bennett',
+    宋嘉禾: 'Martin Reid',
+    叶知秋: 'Alice Morgan',
+  },
   content: readSource(englishText(year), () => BlockId.parse(randomId())),
 })
 

@@ -47,11 +47,11 @@ const WORDS = inLanguages({
     },
     comments: [
       ['Who will lead this?', 'We will name someone after the meeting.'],
-      ['Please ask the members first.', 'We will hold a discussion before it starts.'],
+      ['Please ask the staff first.', 'We will hold a discussion before it starts.'],
     ],
-    honour: 'Best team effort',
+    honour: 'Award for organisation',
     postponed: 'No venue was available',
-    unplanned: 'Take part in a charity fun run',
+    unplanned: 'Take part in the federation’s sports day',
   },
 })
 

@@ -27,7 +27,7 @@ import { loadProgress } from '../../year/progress/loadProgress.ts'
 import { draftSummaryDoc } from '../../year/progress/summary.ts'
 import { builtIn } from './builtIn.ts'
 import { ownPlan } from './ownPlan.ts'
-import { CHAIR, ENGLISH_NAMES, GUESTS, PINYIN_NAMES, type Script } from './script.ts'
+import { CHAIR, GUESTS, IN_ENGLISH, type Script } from './script.ts'
 
 export const SampleStage = z.enum(['draft', 'consultation', 'ballot', 'adopted', 'in-force', 'closed'])
 type SampleStage = z.infer<typeof SampleStage>
@@ -202,9 +202,9 @@ export async function playScript(services: Services, stage: SampleStage, script:
 
   const signIn = async (secret: string, by?: Session): Promise<Session> => {
     const session = required(await store.sessions.find(secret, now()))
-    const names = (script.renamings ?? []).map((renaming) => required(renaming[session.name]))
-    for (const name of names) await renameMember(services, by ?? session, session.user, name)
-    return { ...session, name: names.at(-1) ?? session.name }
+    const name = script.names?.[session.name] ?? session.name
+    await renameMember(services, by ?? session, session.user, name)
+    return { ...session, name }
   }
   const { committee, user } = await store.transaction(() =>
     createCommittee(store, { committee: script.committee, chair: CHAIR }, now()),
@@ -243,9 +243,6 @@ export function createSample(
   const script = own ? ownPlan(own, stage === 'closed') : builtIn(year)
   if (language === 'zh') return playScript(services, stage, script)
   // The user's own plan names its committee.
-  const committee = own ? script.committee : 'Yunxi School Staff Union (sample)'
-  const isEnglish = own !== undefined && readPlan(own.front, own.blocks).lang === 'en'
-  // Scripts may name people in pinyin, so those stay as former names.
-  const renamings = isEnglish ? [PINYIN_NAMES, ENGLISH_NAMES] : [PINYIN_NAMES]
-  return playScript(services, stage, { ...script, renamings, committee })
+  const committee = own ? script.committee : IN_ENGLISH.committee
+  return playScript(services, stage, { ...script, ...IN_ENGLISH, committee })
 }

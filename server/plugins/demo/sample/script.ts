@@ -15,30 +15,18 @@ export const GUESTS = [
   { name: '叶知秋', role: 'reader' },
 ] as const
 
-type Names = Readonly<Record<string, string>>
-
-/** For a Chinese plan in an English terminal. */
-export const PINYIN_NAMES: Names = {
-  林晓岚: 'Lin Xiaolan',
-  周明远: 'Zhou Mingyuan',
-  许文静: 'Xu Wenjing',
-  高子衡: 'Gao Ziheng',
-  唐雨桐: 'Tang Yutong',
-  何书宁: 'He Shuning',
-  宋嘉禾: 'Song Jiahe',
-  叶知秋: 'Ye Zhiqiu',
-}
-
-/** For an English plan. */
-export const ENGLISH_NAMES: Names = {
-  林晓岚: 'Helen Carter',
-  周明远: 'David Okafor',
-  许文静: 'Priya Shah',
-  高子衡: 'Owen Price',
-  唐雨桐: 'Emma Walsh',
-  何书宁: 'Ruth Bennett',
-  宋嘉禾: 'Martin Reid',
-  叶知秋: 'Alice Morgan',
+export const IN_ENGLISH = {
+  committee: 'Yunxi School Staff Union (sample)',
+  names: {
+    林晓岚: 'Lin Xiaolan',
+    周明远: 'Zhou Mingyuan',
+    许文静: 'Xu Wenjing',
+    高子衡: 'Gao Ziheng',
+    唐雨桐: 'Tang Yutong',
+    何书宁: 'He Shuning',
+    宋嘉禾: 'Song Jiahe',
+    叶知秋: 'Ye Zhiqiu',
+  },
 }
 
 export type SampleReport = ReportContent & { by: string }
@@ -46,12 +34,12 @@ export type SampleReport = ReportContent & { by: string }
 /** What happens in a demonstration. */
 export type Script = {
   committee: string
-  /** Applied in turn. Texts and commands still find people by their former names, which `by` uses too. */
-  renamings?: readonly Names[]
-  content: PlanContent
-  meetings: { plan: string; summary: string; place: string }
+  /** Renames the people. Texts and commands still find them by their former names, which `by` uses too. */
+  names?: Readonly<Record<string, string>>
   /** What the vote's form starts with. */
   planned?: MeetingChanges
+  content: PlanContent
+  meetings: { plan: string; summary: string; place: string }
   comments: readonly { by: string; quote: string; text: string; answer: string }[]
   /** `progress` has no reports yet. */
   year: (progress: Progress) => { budget: number | null; reports: SampleReport[] }
