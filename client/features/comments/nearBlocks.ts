@@ -2,8 +2,10 @@ import type { Editor } from '@tiptap/core'
 import type { Transaction } from '@tiptap/pm/state'
 import { typedBlock } from '../../editor/readings/typedPlan.ts'
 
-/** A block is near within one screen. That is checked again after scrolling this share of a screen. */
-const SURVEY_SHARE = 0.7
+/** A block is near within this distance of the screen. Each survey costs a render and a paint, so they are far apart. */
+const NEAR = '150% 0px'
+/** The blocks are surveyed again after scrolling this many screens. */
+const SURVEY_SCREENS = 1.2
 /** And this long after the text has moved. */
 const SURVEY_MS = 200
 
@@ -45,7 +47,7 @@ export class NearBlocks {
         for (const { target } of entries) this.nearness.unobserve(target)
         if (!editor.isDestroyed) follower.place(false)
       },
-      { root: this.scroller, rootMargin: '100% 0px' },
+      { root: this.scroller, rootMargin: NEAR },
     )
     for (const element of [editor.view.dom, layer, this.scroller]) this.sizes.observe(element)
     this.scroller.addEventListener('scroll', this.onScroll, { passive: true })
@@ -82,7 +84,7 @@ export class NearBlocks {
 
   private readonly onScroll = (): void => {
     const { scrollTop, clientHeight } = this.scroller
-    if (Math.abs(scrollTop - this.surveyedAt) > clientHeight * SURVEY_SHARE) this.survey()
+    if (Math.abs(scrollTop - this.surveyedAt) > clientHeight * SURVEY_SCREENS) this.survey()
   }
 
   private readonly onTransaction = ({ transaction }: { transaction: Transaction }): void => {
