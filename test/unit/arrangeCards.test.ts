@@ -27,6 +27,16 @@ test('thirty comments on one line are folded, so that the next paragraph’s car
   ])
 })
 
+test('a crowded margin shows the same cards after a new line above them, and after a scroll', () => {
+  const cards = cardsAt(Array.from({ length: 400 }, (_, at) => 36 * Math.floor(at / 10)))
+  const before = arrangeCards(cards, null)
+  const lower = (shown: typeof before) => shown.map(({ id }) => Number(id)).filter((id) => id >= 100)
+  const wrapped = cards.map((card, at) => ({ ...card, level: card.level + (at >= 20 ? 36 : 0) }))
+  expect(lower(before)).toEqual([120, 160, 200, 240, 280, 320, 360, 361, 362, 363, 364, 365])
+  expect(lower(arrangeCards(wrapped, null, before))).toEqual(lower(before))
+  expect(lower(arrangeCards(cards.slice(10), null, before))).toEqual(lower(before))
+})
+
 const check = (sizes: { level: number; shortHeight: number }[], pick: number): void => {
   const cards = sizes.map((size, at) => ({
     ...size,
@@ -34,7 +44,11 @@ const check = (sizes: { level: number; shortHeight: number }[], pick: number): v
     isOpen: at === pick,
     height: at === pick ? 400 : size.shortHeight,
   }))
-  const shown = arrangeCards(cards, String(pick))
+  const before = arrangeCards(
+    cards.map((card) => ({ ...card, level: card.level * (1 + (pick % 3)) })),
+    null,
+  )
+  const shown = arrangeCards(cards, String(pick), before)
   expect(shown.flatMap(({ id, folded }) => [id, ...folded]).toSorted()).toEqual(
     cards.map(({ id }) => id).toSorted(),
   )

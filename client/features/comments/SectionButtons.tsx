@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { MessageSquarePlus } from 'lucide-react'
-import { useRef, useSyncExternalStore } from 'react'
-import type { EventId } from '#shared/plan/ids.ts'
+import { useMemo, useRef, useSyncExternalStore } from 'react'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { beginOnSection } from '../../editor/comments/beginComment.ts'
@@ -15,7 +15,7 @@ import { useHeadingPositions } from './useHeadingPositions.ts'
 import './sectionButtons.css'
 
 /** `key` is a heading's block, or the key of a month. */
-type Heading = { key: string; group: Group; open: EventId[] }
+type Heading = { key: string; group: Group; open: Thread[] }
 
 /** The headings with their open threads. The title has those that are in no section. */
 function headingsOf(
@@ -25,16 +25,13 @@ function headingsOf(
 ): Heading[] {
   const { whole, title, sections } = groupsOf(text)
   const open = Map.groupBy(
-    sortThreads(
-      threads.filter(({ resolved }) => !resolved),
-      places,
-    ).anchored,
+    threads.filter(({ resolved }) => !resolved),
     ({ id }) => groupAt(text, places.get(id))?.key,
   )
   return [
     ...(whole && title ? [{ key: title, group: whole }] : []),
     ...sections.map((group) => ({ key: group.key, group })),
-  ].map((one) => ({ ...one, open: open.get(one.group.key)?.map(({ id }) => id) ?? [] }))
+  ].map((one) => ({ ...one, open: open.get(one.group.key) ?? [] }))
 }
 
 type SectionButtonsProps = {
@@ -51,32 +48,39 @@ export function SectionButtons({ editor, commenting, mayBegin }: SectionButtonsP
   const layer = useRef<HTMLDivElement>(null)
   const threads = useSyncExternalStore(journal.threads.subscribe, journal.threads.get)
   const places = useSyncExternalStore(commenting.places.subscribe, commenting.places.get)
-  // The plan is new after each word; its headings rarely are.
-  usePlanSelector(editor, (typed) => JSON.stringify(headingsOf(typed, threads, places)))
-  const typed = planStoreOf(editor).get()
-  const headings = (typed ? headingsOf(typed, threads, places) : []).filter(
-    ({ open }) => mayBegin || open.length > 0,
+  const headingsIn = useMemo(
+    () => memoizeWeak((text: TypedText) => headingsOf(text, threads, places)),
+    [threads, places],
   )
+  // The plan is new after each word; its headings rarely are.
+  usePlanSelector(editor, (typed) =>
+    JSON.stringify(headingsIn(typed).map(({ key, group, open }) => [key, group, open.length])),
+  )
+  const typed = planStoreOf(editor).get()
+  const headings = (typed ? headingsIn(typed) : []).filter(({ open }) => mayBegin || open.length > 0)
   // A month's heading is a new element when its words change.
   useHeadingPositions(
     editor,
     layer,
     headings.map(({ key, group }) => (group.kind === 'month' ? key + group.heading : key)).join(),
   )
+  const openFirst = (open: readonly Thread[]): void => {
+    const [first] = sortThreads(open, places).anchored
+    if (first !== undefined) commenting.open(first.id)
+  }
   return (
     <div ref={layer} className="section-buttons">
       {headings.map(({ key, group, open }) => {
-        const [first] = open
         const name = group.kind === 'whole' ? words.whole : group.heading
         return (
           <div key={key} data-heading={key}>
-            {first !== undefined && (
+            {open.length > 0 && (
               <button
                 type="button"
                 className="section-button"
                 aria-label={words.commentsOn(name, open.length)}
                 title={words.list}
-                onClick={() => commenting.open(first)}
+                onClick={() => openFirst(open)}
               >
                 <span className="section-count">{open.length}</span>
               </button>

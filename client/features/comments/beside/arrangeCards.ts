@@ -11,8 +11,8 @@ export const GAP = 8
 export const MORE_HEIGHT = 30
 /** A card further down would not share a small screen with its passage. */
 export const MAX_DRIFT = 400
-/** A crowded stretch of this height shows at least one card. A fixed grid folds the same cards at any scroll position. */
-const STRETCH = 160
+/** A crowded stretch of this height shows at least one card. */
+const STRETCH = 140
 
 export type CardSize = {
   id: string
@@ -26,7 +26,13 @@ export type CardSize = {
 }
 
 /** `folded` are the cards behind the button below it. */
-export type CardPosition = { id: string; top: number; height: number; folded: string[] }
+export type CardPosition = {
+  id: string
+  top: number
+  height: number
+  folded: string[]
+  startsStretch: boolean
+}
 
 /** Whether the cards that touch each other from `start` on would drift too far. `floor` is where there is room. */
 function isCrowded(cards: readonly CardSize[], start: number, floor: number): boolean {
@@ -38,11 +44,22 @@ function isCrowded(cards: readonly CardSize[], start: number, floor: number): bo
   return false
 }
 
-function fold(cards: readonly CardSize[]): CardPosition[] {
+/** A stretch keeps its first card, so that a new line above it or a scroll does not fold other cards. */
+function stretchesOf(cards: readonly CardSize[], starts: ReadonlySet<string>): CardSize[][] {
+  const stretches: CardSize[][] = []
+  for (const card of cards) {
+    const distance = card.level - (stretches.at(-1)?.[0]?.level ?? -Infinity)
+    if (distance >= STRETCH || (distance > 0 && starts.has(card.id))) stretches.push([card])
+    else stretches.at(-1)?.push(card)
+  }
+  return stretches
+}
+
+function fold(cards: readonly CardSize[], starts: ReadonlySet<string>): CardPosition[] {
   const shown: CardPosition[] = []
   let floor = -Infinity
   let start = 0
-  for (const stretch of Map.groupBy(cards, ({ level }) => Math.floor(level / STRETCH)).values()) {
+  for (const stretch of stretchesOf(cards, starts)) {
     const mayFold = stretch.some((_, at) => isCrowded(cards, start + at, floor))
     start += stretch.length
     const end = (cards[start]?.level ?? Infinity) - MORE_HEIGHT - GAP
@@ -51,7 +68,7 @@ function fold(cards: readonly CardSize[]): CardPosition[] {
       const top = Math.max(floor, level)
       isFull ||= mayFold && (top - level > MAX_DRIFT || (at > 0 && top + shortHeight > end))
       if (!isFull) floor = top + shortHeight + GAP
-      if (!isFull || isOpen) shown.push({ id, top: level, height, folded: [] })
+      if (!isFull || isOpen) shown.push({ id, top: level, height, folded: [], startsStretch: at === 0 })
       else if (shown.at(-1)?.folded.push(id) === 1) floor += MORE_HEIGHT
     }
   }
@@ -61,9 +78,18 @@ function fold(cards: readonly CardSize[]): CardPosition[] {
 const roomFor = ({ height, folded }: CardPosition): number =>
   height + GAP + (folded.length > 0 ? MORE_HEIGHT : 0)
 
-/** The cards to show, from the top down. Cards on one line keep their order. */
-export function arrangeCards(cards: readonly CardSize[], chosen: string | null): CardPosition[] {
-  const shown = fold(cards.toSorted((a, b) => a.level - b.level))
+/** The cards to show, from the top down. Cards on one line keep their order. `before` is the last result. */
+export function arrangeCards(
+  cards: readonly CardSize[],
+  chosen: string | null,
+  before: readonly CardPosition[] = [],
+): CardPosition[] {
+  // The first card is first only because those above it were too far from the screen.
+  const starts = new Set(before.slice(1).flatMap(({ id, startsStretch }) => (startsStretch ? [id] : [])))
+  const shown = fold(
+    cards.toSorted((a, b) => a.level - b.level),
+    starts,
+  )
   let floor = -Infinity
   for (const card of shown) {
     if (card.id !== chosen) card.top = Math.max(card.top, floor)

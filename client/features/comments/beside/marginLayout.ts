@@ -3,7 +3,7 @@ import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { blockOf, topOf } from '../../../editor/comments/placeOnScreen.ts'
 import { isLong } from '../../../editor/layout/longText.ts'
 import { NearBlocks } from '../nearBlocks.ts'
-import { arrangeCards, type CardSize } from './arrangeCards.ts'
+import { arrangeCards, type CardPosition, type CardSize } from './arrangeCards.ts'
 import type { Card } from './useCards.ts'
 
 /** Of more cards than this, only those near the screen are drawn. */
@@ -44,6 +44,7 @@ export class MarginLayout {
   private held: Held | null = null
   /** How far the chosen card is off its level, because the text could not scroll to hold it still. */
   private offset = 0
+  private positions: readonly CardPosition[] = []
   private drawnKey = ''
 
   constructor(editor: Editor, layer: HTMLElement, onDrawn: (drawn: Drawn) => void) {
@@ -122,11 +123,25 @@ export class MarginLayout {
     if ([...this.elements.values()].some((one) => one.offsetHeight !== this.heights.get(one))) this.place()
   }
 
-  private levelOf({ id, place, isOpen }: Card, origin: number): number | undefined {
-    if (place !== undefined && !this.levels.has(place)) {
-      const top = topOf(this.editor.view, place)
-      this.levels.set(place, top === null ? null : Math.round(top - origin) - RAISE)
+  private measure(place: ResolvedAnchor | undefined, origin: number): number | null {
+    const top = topOf(this.editor.view, place)
+    return top === null ? null : Math.round(top - origin) - RAISE
+  }
+
+  /** Places are in the text's order, so those after the first on a block's last commented line need no measuring. */
+  private findLevels(origin: number): void {
+    const places = this.nearCards.flatMap(({ place }) => (place && !this.levels.has(place) ? [place] : []))
+    for (const inBlock of Map.groupBy(places, ({ block }) => block).values()) {
+      const lowest = inBlock.length > 2 ? this.measure(inBlock.at(-1), origin) : null
+      let level: number | null = null
+      for (const place of inBlock) {
+        if (level === null || level !== lowest) level = this.measure(place, origin)
+        this.levels.set(place, level)
+      }
     }
+  }
+
+  private levelOf({ id, place, isOpen }: Card, origin: number): number | undefined {
     const level = place && this.levels.get(place)
     if (typeof level === 'number' || !isOpen) return level ?? undefined
     // A card without a passage appears where the user is looking.
@@ -157,6 +172,7 @@ export class MarginLayout {
     // All reads come before the writes, for a single layout.
     const origin = this.layer.getBoundingClientRect().top
     for (const element of this.elements.values()) this.heights.set(element, element.offsetHeight)
+    this.findLevels(origin)
     const sizes: CardSize[] = []
     for (const card of this.nearCards) {
       const { id, isOpen } = card
@@ -173,7 +189,8 @@ export class MarginLayout {
       this.holdField(chosen, origin)
       chosen.level += this.offset
     }
-    const positions = arrangeCards(sizes, this.chosen)
+    const positions = arrangeCards(sizes, this.chosen, this.positions)
+    this.positions = positions
     for (const { id, top } of positions) this.elements.get(id)?.style.setProperty('margin-top', `${top}px`)
     const key = positions.map(({ id, folded }) => [id, folded[0], folded.length]).join()
     if (key === this.drawnKey) return
