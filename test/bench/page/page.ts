@@ -17,6 +17,7 @@ import { compare, printHeading, report, ROUNDS, type Stack, urlOf, withStack } f
 import {
   FIRST_KEY,
   KEY_BY_KEY,
+  SETTLE_MS,
   SLOW_WORDS,
   WORD_BY_WORD,
   type Rhythm,
@@ -27,7 +28,7 @@ import {
   type Typing,
   type Visit,
 } from './measures.ts'
-import { sized } from '../quick.ts'
+import { pause, sized } from '../quick.ts'
 
 const SIZES = z
   .array(z.coerce.number<string>().int().min(10))
@@ -131,6 +132,8 @@ async function withComments(setup: Setup): Promise<void> {
   const pair = await compare(setup, [urlOf(setup, commented), urlOf(setup, plain)], async (context, url) => {
     const tab = await openForTyping(context, url, KEY_BY_KEY)
     if (url.endsWith(commented)) await tab.locator('.comment-margin .thread').first().waitFor()
+    // The margin's code puts off prefetching, which would be counted as typing.
+    await pause(SETTLE_MS)
     return { ...(await measureTyping(tab, KEY_BY_KEY)), cpuMsPerNotch: await measureScrolling(tab) }
   })
   printHeading('', 'with', 'without')
