@@ -4,7 +4,7 @@ import { Attachment } from '#shared/plan/files/file.ts'
 import { parseImage } from '#shared/plan/files/imageFormats.ts'
 import { prepareFile } from '#shared/plan/files/prepareFile.ts'
 import { PlanId } from '#shared/plan/ids.ts'
-import { adopt, post } from '../harness/adoption.ts'
+import { adopt, closeBallot, openBallot, post, vote } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { geotagged } from '../harness/images.ts'
 import { reported } from '../harness/progress.ts'
@@ -40,6 +40,21 @@ test('details typed once reach the papers; without the server, the zip says what
   await intercept(plan.page, /\/(bundle|publication|members)/u, (route) => route.abort())
   expect(namesIn(await materials.downloadAll()).at(-1)).toBe('决议.docx')
   await materials.status.text('未包含：公示').waitFor()
+})
+
+test('a named vote is shown as online until the chair enters its place', async () => {
+  const { id, materials, dialog } = await mount(PLAN)
+  const chair = await backend().user('chair')
+  const ballot = await openBallot(chair, PlanId.parse(id), [chair])
+  await vote(chair, ballot, 'yes')
+  await closeBallot(chair, ballot)
+  await materials.open()
+  await materials.meeting.text('在线（如在会场表决，请填地点）').waitFor()
+  await materials.meeting.button('修改').click()
+  await dialog.field('地点').fill('三楼会议室')
+  await dialog.submit()
+  await materials.meeting.text('三楼会议室').waitFor()
+  expect(await materials.meeting.text('在线').count()).toBe(0)
 })
 
 test('in WeChat, a delegate gets their files by link', async () => {
