@@ -1,7 +1,7 @@
 import { navigate as setLocation, useLocationProperty } from 'wouter/use-browser-location'
 
-/** Tells the destination page that its plan was just imported or that the link to it has ended, asks it for all files or the adopted one, or hands it a file. */
-type NavigationState = 'imported' | 'link-ended' | 'download' | 'adopted' | File
+/** Tells the destination page that its plan was just imported or that the link to it has ended, asks it for all files or a certain one, or hands it a file. */
+type NavigationState = 'imported' | 'link-ended' | 'download' | 'adopted' | `file ${string}` | File
 
 /** Opens another page of the app, scrolled to the top. */
 export function navigate(to: string, options?: { replace?: boolean; state?: NavigationState }): void {

@@ -1,5 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import type { ComponentType, ReactNode, RefObject } from 'react'
+import type { ExportedFile } from '#shared/documents/export/exportPlan.ts'
+import type { DownloadRequest } from '#shared/documents/export/formats.ts'
 import type { Loss } from '#shared/documents/export/losses.ts'
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import type { MaterialsRequest } from '#shared/documents/papers/materials.ts'
@@ -25,6 +27,8 @@ export type ClientPlugin = {
   slots?: { [Name in keyof Slots]?: ComponentType<Slots[Name]> }
   /** Further sheets of an adopted plan's workbook. Rejects with NetworkError if they would be missing. */
   sheets?: (user: UserId, plan: PlanId, stage: Stage) => Promise<SheetTable[]>
+  /** Further rows of an adopted plan's 文件. */
+  files?: (user: UserId, plan: PlanId) => Promise<PluginFile[]>
   /** The budgets that an adopted plan's table and files keep, or null for today's reading. Rejects with NetworkError if that is unknown. */
   keptBudgets?: (user: UserId, plan: PlanId) => Promise<KeptBudgets | null>
   /** What a summary is checked against, and null while that cannot be read. Resolves to the function that stops it. */
@@ -35,8 +39,18 @@ export type ClientPlugin = {
   ) => Promise<() => void>
   /** Resolves to a function that lists the draft's work which only 执行 would track, and which has no owner. */
   measures?: () => Promise<(typed: TypedPlanState) => readonly DraftMeasure[]>
-  /** Without it, 材料 lists no binder. */
+  /** Without it, 文件 lists no binder. */
   binder?: () => Promise<BinderWriter>
+}
+
+export type PluginFile = {
+  /** Opening 文件 with the navigation state `file ${id}` downloads it. */
+  id: string
+  name: string
+  hint: string
+  /** For a browser that can only download from the server. */
+  request: DownloadRequest
+  write: () => Promise<ExportedFile>
 }
 
 /** The span is in the block's text without struck words. A tail at its end gives the work its fields. */

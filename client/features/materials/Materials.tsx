@@ -4,9 +4,11 @@ import { formatDate } from '#shared/plan/formatDate.ts'
 import { meetingName } from '#shared/record/adoption/bodies.ts'
 import { meetingOf, wasOnline } from '#shared/record/meeting.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
+import { isAdopted } from '#shared/record/visibility.ts'
 import { browserEnglish, useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import { useStage } from '../../sync/session/useStage.ts'
 import { Button } from '../../ui/Button.tsx'
 import { FilesContext } from '../../ui/files/filesContext.ts'
 import { HelpLink } from '../../ui/HelpLink.tsx'
@@ -17,6 +19,7 @@ import { DownloadStatus } from './DownloadStatus.tsx'
 import { MainFiles } from './MainFiles.tsx'
 import { MaterialRow } from './MaterialRow.tsx'
 import { materialWords } from './messages.ts'
+import { PluginFiles } from './PluginFiles.tsx'
 import { useMaterials } from './useMaterials.ts'
 import './materials.css'
 
@@ -55,7 +58,8 @@ function MeetingSummary({ session, state }: { session: PlanSession; state: Mater
 }
 
 function FileList({ session, reading }: { session: PlanSession; reading: DocReading }) {
-  const { role } = useMe()
+  const { role, guest } = useMe()
+  const { stage } = useStage(session)
   const words = useMessages(materialWords)
   const files = useMaterials(session, reading)
   const { state, task, download, exportAs } = files
@@ -88,6 +92,9 @@ function FileList({ session, reading }: { session: PlanSession; reading: DocRead
           </ul>
         </section>
       ))}
+      {isAdopted(stage) && !guest && !reading.front.summary && (
+        <PluginFiles plan={session.plan} onDownload={files.downloadPluginFile} />
+      )}
       <DownloadStatus session={session} files={files} />
     </div>
   )

@@ -22,6 +22,7 @@ import { loadNow, prefetch } from '../../lib/prefetch.ts'
 import { clearNavigationState, useCameWith } from '../../lib/router.ts'
 import { isInAppBrowser, saveAsFile } from '../../lib/saveAsFile.ts'
 import { PLUGINS } from '../../plugins/index.ts'
+import type { PluginFile } from '../../plugins/types.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import type { DocReading } from '../../ui/useDocReading.ts'
 import { useMe } from '../../ui/useMe.ts'
@@ -54,6 +55,7 @@ export type Materials = {
   photo: [number, number] | null
   download: (choice: Choice) => void
   exportAs: (request: DownloadRequest) => void
+  downloadPluginFile: (file: PluginFile) => void
   /** For a browser that did not save the file. */
   requestLink: (saved: Saved) => void
 }
@@ -179,6 +181,7 @@ export function useMaterials(session: PlanSession, reading: DocReading): Materia
     photo,
     download: (choice) => run(() => save(choice)),
     exportAs: (request) => run(() => saveExport(request)),
+    downloadPluginFile: ({ write, request }) => run(async () => deliver(await write(), request)),
     requestLink: (saved) => task.run(() => withLink(saved)),
   }
 }

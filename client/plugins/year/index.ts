@@ -15,6 +15,7 @@ export const year: ClientPlugin = {
     nextPlanDialog: lazyDialog(() => import('./nextYear/NextYearDialog.tsx')),
   },
   sheets: async (...args) => (await import('./progress/loadProgress.ts')).progressSheets(...args),
+  files: async (...args) => (await import('./yearFiles.ts')).yearFiles(...args),
   keptBudgets: async (...args) => (await import('./progress/loadProgress.ts')).keptBudgets(...args),
   watchSources: async (...args) => (await import('./summary/watchSources.ts')).watchSources(...args),
   measures: async () => (await import('#shared/plugins/year/progress/draftMeasures.ts')).measureFinder(),

@@ -4,7 +4,6 @@ import { SummaryKind } from '#shared/plan/summaryRef.ts'
 import { mayReport } from '#shared/record/progress.ts'
 import { listWords } from '../progress/list/messages.ts'
 import { DigestDialog } from '../progress/page/DigestDialog.tsx'
-import { downloadExcel } from '../progress/page/downloadExcel.ts'
 import type { ViewProps } from '../progress/report/target.ts'
 import { useWords } from '../progress/useWords.ts'
 import { summaryWords } from '../summary/messages.ts'
@@ -12,11 +11,8 @@ import { commonWords } from '../../../i18n/common.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { navigate } from '../../../lib/router.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { FormDialog } from '../../../ui/Dialog.tsx'
-import { ErrorNote } from '../../../ui/ErrorNote.tsx'
 import { Menu, MenuItem, MenuSeparator } from '../../../ui/Menu.tsx'
 import { useMe } from '../../../ui/useMe.ts'
-import { useTask } from '../../../ui/useTask.ts'
 
 type Props = ViewProps & {
   onReports: () => void
@@ -24,7 +20,7 @@ type Props = ViewProps & {
   onSummary: (kind: SummaryKind) => void
 }
 
-/** What can be made from the reports. Unlike the stage bar, it works on a device that lacks the text. */
+/** What can be made from the reports. Unlike the stage bar, it opens on a device that lacks the text. */
 export function PageMenu({ view, onReports, onAddGoal, onSummary }: Props) {
   const me = useMe()
   const { words, terms } = useWords()
@@ -32,7 +28,6 @@ export function PageMenu({ view, onReports, onAddGoal, onSummary }: Props) {
   const { write } = useMessages(summaryWords)
   const { yearView } = useMessages(commonWords)
   const { addGoal } = useMessages(listWords)
-  const { run, error, clearError } = useTask()
   const { progress, stage } = view
   return (
     <>
@@ -46,7 +41,11 @@ export function PageMenu({ view, onReports, onAddGoal, onSummary }: Props) {
         <MenuItem onClick={() => navigate(`/plan/${progress.baseline.current}/year`)}>{yearView}</MenuItem>
         <MenuItem onClick={onReports}>{terms.sheet.reports}</MenuItem>
         <MenuItem onClick={() => setShowsDigest(true)}>{words.digest}</MenuItem>
-        <MenuItem onClick={() => run(() => downloadExcel(progress))}>{words.excel}</MenuItem>
+        <MenuItem
+          onClick={() => navigate(`/plan/${progress.baseline.current}/materials`, { state: 'file progress' })}
+        >
+          {words.excel}
+        </MenuItem>
         {!view.isVoid && mayReport(me.role, stage) && (
           <>
             <MenuSeparator />
@@ -60,11 +59,6 @@ export function PageMenu({ view, onReports, onAddGoal, onSummary }: Props) {
         )}
       </Menu>
       {showsDigest && <DigestDialog view={view} onClose={() => setShowsDigest(false)} />}
-      {error !== undefined && (
-        <FormDialog title={words.excel} onClose={clearError}>
-          <ErrorNote error={error} />
-        </FormDialog>
-      )}
     </>
   )
 }

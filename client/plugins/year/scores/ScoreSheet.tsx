@@ -1,24 +1,16 @@
 import { Plus } from 'lucide-react'
 import { useState } from 'react'
-import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import { isCurrent } from '#shared/plugins/year/progress/scores/criteria.ts'
 import { reportLabeller } from '#shared/plugins/year/progress/scores/evidence.ts'
 import { SCORE_WORDS } from '#shared/plugins/year/progress/scores/words.ts'
 import type { ScoreRow } from '#shared/plugins/year/progress/scoreSheet.ts'
 import { PROGRESS_WORDS } from '#shared/plugins/year/progress/words.ts'
 import type { ScoreColumn } from '#shared/record/progress/events.ts'
-import { exportApi } from '#shared/wire/routes/exports.ts'
-import { call } from '../../../api/call.ts'
-import { NetworkError } from '../../../api/errors.ts'
 import { useLanguage } from '../../../i18n/language.ts'
 import { useMessages } from '../../../i18n/messages.ts'
-import { isOnline } from '../../../lib/online.ts'
-import { loadNow } from '../../../lib/prefetch.ts'
-import { isInAppBrowser, openDownload, saveAsFile } from '../../../lib/saveAsFile.ts'
+import { navigate } from '../../../lib/router.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { ConfirmButton } from '../../../ui/ConfirmDialog.tsx'
-import { ErrorNote } from '../../../ui/ErrorNote.tsx'
-import { useTask } from '../../../ui/useTask.ts'
 import type { ViewProps } from '../progress/report/target.ts'
 import { CriterionDialog, type CriterionDraft } from './CriterionDialog.tsx'
 import { EvidenceDialog } from './EvidenceDialog.tsx'
@@ -26,18 +18,6 @@ import { scoreWords } from './messages.ts'
 import { DeductionReason, Evidence, RowMenu, ScoreCell } from './rowParts.tsx'
 import { ScoreList } from './ScoreList.tsx'
 import { useScoring } from './useScoring.ts'
-
-async function downloadSheet(progress: Progress): Promise<void> {
-  if (isInAppBrowser() && isOnline()) {
-    const body = { format: 'docx', report: 'scores' } as const
-    const { path } = await call(exportApi.createLink, { params: { plan: progress.baseline.current }, body })
-    return openDownload(path)
-  }
-  const writer = await loadNow(() => import('#shared/plugins/year/export/scoreSheet.ts'))
-  if (writer === null) throw new NetworkError()
-  const file = await writer.writeScoreSheet(progress)
-  if (file) saveAsFile(file.name, file.bytes, file.mediaType)
-}
 
 const NEW_POINTS = 5
 
@@ -52,7 +32,6 @@ export default function ScoreSheet({ view }: ViewProps) {
   const { journal, progress } = view
   const scoring = useScoring(view)
   const { mayEdit, scoreIn, score, setRemoved } = scoring
-  const download = useTask()
   const sheet = progress.scores
   if (sheet === null) return null
 
@@ -125,8 +104,9 @@ export default function ScoreSheet({ view }: ViewProps) {
       )}
       {sheet.rows.length > 0 && (
         <div className="row end">
-          <ErrorNote error={download.error} />
-          <Button aria-busy={download.isRunning} onClick={() => download.run(() => downloadSheet(progress))}>
+          <Button
+            onClick={() => navigate(`/plan/${progress.baseline.current}/materials`, { state: 'file scores' })}
+          >
             {words.download}
           </Button>
         </div>

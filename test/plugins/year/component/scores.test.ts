@@ -37,11 +37,12 @@ test('the chair edits the score sheet, explains a deduction and gives evidence',
   await sheet.enter(sheet.input('考评', '设有女工委'), '5')
   await sheet.shows('单位代录')
   await expect.poll(() => sheet.total.textContent()).toBe('合计分值45自评40考评5仅 1/2 项，非总分')
+  await expectAccessible(sheet)
+  await expect.poll(() => sheet.overflow()).toBe(0)
   expect(await wordText(await download(sheet.button('下载 Word')))).toMatch(
     /评分表.*按期换届.*35.*晚了一个月.*非总分.*自评人/su,
   )
-  await expectAccessible(sheet)
-  await expect.poll(() => sheet.overflow()).toBe(0)
+  await mounted.materials.row('评分表').waitFor()
   await expect
     .poll(async () => JSON.stringify((await chair.send('GET', `/plans/${plan}/events`)).body))
     .toMatch(/晚了一个月.*纪要\.pdf.*设有女工委.*"review"/u)

@@ -7,7 +7,8 @@ import { printedPages } from '../../../harness/pdf.ts'
 import { YEAR_PLAN } from '../../../harness/progress.ts'
 import { crowdedYear } from '../../../harness/yearView.ts'
 import { backend, mountPath, NARROW } from '../../../component/harness/mount.ts'
-import { mountPlan, serverFile } from '../../../component/harness/setup.ts'
+import { intercept, mountPlan, serverFile } from '../../../component/harness/setup.ts'
+import { download } from '../../../pages/controls.ts'
 
 /** A past year, so that everything is due whenever the test runs. */
 const PLAN = YEAR_PLAN.replace('2026', '2024').replace('王芳', '李老师')
@@ -20,7 +21,7 @@ async function createAdopted(source: string): Promise<PlanId> {
 
 test('the chair reports a figure, corrects it and scores a goal, and the Excel export has it all', async () => {
   const id = await createAdopted(PLAN.replace('工会工作计划', '职工之家建设方案'))
-  const { progress, materials } = await mountPlan(id)
+  const { page, progress, materials } = await mountPlan(id)
   await progress.open()
   await progress.card('目标').click()
   await progress.reportAmount('兴趣小组', 40)
@@ -38,8 +39,10 @@ test('the chair reports a figure, corrects it and scores a goal, and the Excel e
   await expectAccessible(progress)
   await progress.pendingNote.waitFor({ state: 'detached' })
 
-  await progress.backToPlan()
-  await materials.open()
+  await progress.card('目标').click()
+  await progress.click('记录、简报和总结')
+  const workbook = await readExcelFile(await download(page.getByRole('menuitem', { name: '导出 Excel' })))
+  expect(workbook.map(({ sheet }) => sheet)).toContain('目标完成情况')
   const sheets = await readExcelFile(await materials.downloadFormat('xlsx'))
   const rows = sheets.flatMap(({ data }) => data)
   expect(rows).toContainEqual(['新建兴趣小组6个', 6, 4, '个', '尚未达标', null])
@@ -47,6 +50,9 @@ test('the chair reports a figure, corrects it and scores a goal, and the Excel e
   expect(await readExcelFile(await serverFile(`/plans/${id}/export/xlsx?total=true&asWritten=true`))).toEqual(
     sheets,
   )
+
+  await intercept(page, /\/api\//u, (route) => route.abort())
+  expect(await readExcelFile(await materials.download('执行情况'))).toEqual(workbook)
 })
 
 test('on a phone, a member reports from the year view and filters it to their own work', async () => {
