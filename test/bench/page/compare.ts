@@ -13,7 +13,7 @@ import { breaksLimit, isQuick, sized } from '../quick.ts'
 export const ROUNDS = z.coerce.number().int().positive().default(sized(3, 1)).parse(process.env['ROUNDS'])
 
 export type Stack = { browser: Browser; origin: string; chair: Person }
-type Pair<T> = [subject: T[], yardstick: T[]]
+export type Pair<T> = [subject: T[], yardstick: T[]]
 
 export const urlOf = ({ origin }: Stack, plan: PlanId): string => `${origin}/plan/${plan}`
 
@@ -29,18 +29,24 @@ export async function withStack(work: (stack: Stack) => Promise<void>): Promise<
   }
 }
 
+/** A new browser profile, in which the chair is signed in. */
+export async function newProfile({ browser, origin, chair }: Stack): Promise<BrowserContext> {
+  const context = await newContext(browser)
+  const [name = '', value = ''] = chair.cookie.split('=')
+  await context.addCookies([{ name, value, url: origin }])
+  return context
+}
+
 /** Alternates between the two sides, each time in a new browser profile. */
 export async function compare<Side, T>(
-  { browser, origin, chair }: Stack,
+  stack: Stack,
   sides: readonly [Side, Side],
   measure: (context: BrowserContext, side: Side) => Promise<T>,
 ): Promise<Pair<T>> {
   const results: Pair<T> = [[], []]
   for (let round = 0; round < ROUNDS; round++)
     for (const side of [0, 1] as const) {
-      await using context = await newContext(browser)
-      const [name = '', value = ''] = chair.cookie.split('=')
-      await context.addCookies([{ name, value, url: origin }])
+      await using context = await newProfile(stack)
       results[side].push(await measure(context, sides[side]))
     }
   return results

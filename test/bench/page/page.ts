@@ -13,7 +13,17 @@ import { textFor } from '../../harness/testServer.ts'
 import { anchorsOf, COMMENTS, deadlineIn } from '../consultation.ts'
 import { textOf } from '../typing.ts'
 import { type BareServer, startBareServer } from './bareServer.ts'
-import { compare, printHeading, report, ROUNDS, type Stack, urlOf, withStack } from './compare.ts'
+import {
+  compare,
+  newProfile,
+  type Pair,
+  printHeading,
+  report,
+  ROUNDS,
+  type Stack,
+  urlOf,
+  withStack,
+} from './compare.ts'
 import {
   FIRST_KEY,
   KEY_BY_KEY,
@@ -129,13 +139,26 @@ async function withComments(setup: Setup): Promise<void> {
     await commentedPlan(chair, COMMENTED_BLOCKS),
     await chair.createPlan(textOf(COMMENTED_BLOCKS)),
   ]
-  const pair = await compare(setup, [urlOf(setup, commented), urlOf(setup, plain)], async (context, url) => {
-    const tab = await openForTyping(context, url, KEY_BY_KEY)
-    if (url.endsWith(commented)) await tab.locator('.comment-margin .thread').first().waitFor()
+  const pair: Pair<Typing & { cpuMsPerNotch: number }> = [[], []]
+  for (let round = 0; round < ROUNDS; round++) {
+    await using first = await newProfile(setup)
+    await using second = await newProfile(setup)
+    const tabs = await Promise.all([
+      openForTyping(first, urlOf(setup, commented), KEY_BY_KEY),
+      openForTyping(second, urlOf(setup, plain), KEY_BY_KEY),
+    ])
+    await tabs[0].locator('.comment-margin .thread').first().waitFor()
     // The margin's code puts off prefetching, which would be counted as typing.
     await pause(SETTLE_MS)
-    return { ...(await measureTyping(tab, KEY_BY_KEY)), cpuMsPerNotch: await measureScrolling(tab) }
-  })
+    // The pages take keys in turn: a machine's speed can drift by more than the limit allows between two visits.
+    const typeIn = async (side: 0 | 1): Promise<Typing> => {
+      if (side === round % 2) await pause(KEY_BY_KEY.intervalMs / 2)
+      return measureTyping(tabs[side], KEY_BY_KEY)
+    }
+    const typed = await Promise.all([typeIn(0), typeIn(1)])
+    for (const side of [0, 1] as const)
+      pair[side].push({ ...typed[side], cpuMsPerNotch: await measureScrolling(tabs[side]) })
+  }
   printHeading('', 'with', 'without')
   report(
     `CPU per key, ${COMMENTED_BLOCKS} blocks, ${COMMENTS} comments`,
