@@ -22,6 +22,30 @@ class DemoDevice extends Screen {
     await paragraph.click({ position: { x: width - 4, y: height - 8 } })
   }
 
+  /** Presses a heading's comment button as soon as one is drawn, sooner than a click from outside the page can. */
+  async pressFirstBubble(): Promise<void> {
+    await this.app.root.evaluate(async (body) => {
+      const find = () => body.querySelector<HTMLElement>('[data-placed] .section-button')
+      while (!find()?.checkVisibility({ visibilityProperty: true })) await new Promise(requestAnimationFrame)
+      find()?.dispatchEvent(new PointerEvent('pointerdown', { bubbles: true }))
+      find()?.click()
+    })
+  }
+
+  /** Waits until the demo's script in this frame has run `count` more times. It reports after each run. */
+  async reported(count: number): Promise<void> {
+    await this.root.locator('iframe').evaluate(
+      (frame: HTMLIFrameElement, wanted) =>
+        new Promise<void>((resolve) => {
+          let seen = 0
+          addEventListener('message', ({ source }) => {
+            if (source === frame.contentWindow && ++seen === wanted) resolve()
+          })
+        }),
+      count,
+    )
+  }
+
   /** Replaces a goal's figure from the keyboard. `reading` is its underlined words up to the figure's end. */
   async retype(reading: string, figure: string): Promise<void> {
     await this.editor.root.focus()

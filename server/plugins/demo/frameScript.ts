@@ -100,9 +100,12 @@ export function frameScript({ page, language, block }: Settings): void {
     return true
   }
 
+  const pathOf = (view: View): string =>
+    location.pathname.split('/').slice(0, 3).join('/') + (view === 'table' ? '/table' : '')
+
   /** Takes one step towards a view, and says whether that is shown. Tabs load after they are opened. */
   const arrange = (view: View): boolean => {
-    const path = location.pathname.split('/').slice(0, 3).join('/') + (view === 'table' ? '/table' : '')
+    const path = pathOf(view)
     const goal = find(view === 'table' ? `[data-row^="${block} "]` : `[data-id="${block}"]`)
     const closeSheet = find('.comment-sheet-head > button:last-child')
     // The controls load after the text.
@@ -138,6 +141,12 @@ export function frameScript({ page, language, block }: Settings): void {
       dispatchEvent(new Event(isOnline ? 'online' : 'offline'))
     }
   })
+
+  // Once the visitor acts in the right tab, arranging would close her sheet or move the text under her pointer.
+  const stopArranging = (): void => {
+    if (view !== undefined && location.pathname === pathOf(view) && find('.stage-bar')) isArranged = true
+  }
+  for (const type of ['pointerdown', 'keydown']) addEventListener(type, stopArranging, { capture: true })
 
   /** Slow enough for a visitor to follow the actions. */
   const TICK_MS = 400

@@ -40,6 +40,8 @@ export function pageScript({ plan, prompts, buttons, terms, actions }: PageSetti
   if (prompt === undefined || act === undefined || paper === undefined) return
   /** From each frame, once it has loaded. */
   const reports: (FrameReport | undefined)[] = [undefined, undefined]
+  /** The view that each frame was last asked for. */
+  const views: (View | undefined)[] = []
   let state: PageState | undefined
   let step: Step | undefined
   /** The goal's figure when both were last online. */
@@ -122,6 +124,13 @@ export function pageScript({ plan, prompts, buttons, terms, actions }: PageSetti
       // The marker and the vote's button must be in view, whatever the chair did before.
       if (next === 'choose' || next === 'adoptNarrow') tell(CHAIR, { view: 'text' })
     }
+    // A view is asked for once and with its prompt, so that it cannot undo what the visitor does next.
+    for (const [index, report] of reports.entries()) {
+      const view = viewOf(index, next)
+      if (report === undefined || views[index] === view) continue
+      views[index] = view
+      tell(index, { view })
+    }
     showPrompt(prompts[next])
     const done = [state.hasGoal, state.hasComment, state.hasChosen, state.paper !== null, paper.srcdoc !== '']
     for (const [index, tick] of all('.demo-steps [role="img"]').entries()) tick.hidden = !done[index]
@@ -168,8 +177,8 @@ export function pageScript({ plan, prompts, buttons, terms, actions }: PageSetti
   addEventListener('message', ({ source, data }: MessageEvent<FrameReport>) => {
     const index = frames.findIndex(({ contentWindow }) => contentWindow === source)
     if (index < 0 || step === undefined) return
-    const view = viewOf(index, step)
-    if (data.view !== view) tell(index, { view })
+    // A reloaded frame has forgotten its view.
+    if (data.view === undefined) views[index] = undefined
     reports[index] = data
     if (index === CHAIR && !isApart()) shared = data.figure
     render()

@@ -165,6 +165,20 @@ test('in a narrow window and in Chinese, the page’s button does each step', as
   await expect.poll(() => screen.overflow()).toBe(0)
 })
 
+test('a comment that the visitor begins while the demo still arranges the screen stays open', async () => {
+  const demo = await startDemo(
+    [process.execPath, program('server/cli/gongni.ts'), 'demo', '--lang', 'en'],
+    {},
+  )
+  const screen = await openDemo(demo.url, 1366)
+  const { member } = screen
+  await screen.click('Do it for me')
+  await member.row('4 workshops').shows('Emma Walsh')
+  await Promise.all([member.pressFirstBubble(), screen.click('Next')])
+  await member.reported(3)
+  await expect.poll(() => member.sheet.field('Your comment').isVisible()).toBe(true)
+})
+
 test('an empty server names the product and says which link to open, without showing it', async () => {
   const server = await new Server().start()
   onTestFinished(() => server.remove())
