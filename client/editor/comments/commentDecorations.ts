@@ -1,5 +1,4 @@
-import type { Node } from '@tiptap/pm/model'
-import { Decoration, DecorationSet } from '@tiptap/pm/view'
+import { Decoration } from '@tiptap/pm/view'
 import { EventId } from '#shared/plan/ids.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
@@ -8,6 +7,7 @@ import { drawnEdits } from '#shared/text/suggestion.ts'
 import { messages, messagesNow } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { NEW } from './commenting.ts'
+import { keyedInline } from './keyedDecorations.ts'
 import { type EditorPassages, positionOfSpot, spanOfPlace } from './passages.ts'
 
 /** What a screen reader says of commented words. */
@@ -58,8 +58,7 @@ function redlines(
     if (taken.some((one) => one.start < start + drawn.to && start + drawn.from < one.end)) continue
     taken.push({ start: start + drawn.from, end: start + drawn.to })
     for (const { from, to, insert } of drawn.edits) {
-      if (from < to)
-        decorations.push(Decoration.inline(start + from, start + to, { class: 'suggestion-removed' }))
+      if (from < to) decorations.push(keyedInline(start + from, start + to, { class: 'suggestion-removed' }))
       if (insert !== '')
         decorations.push(
           Decoration.widget(start + to, insertion(id, insert), { key: `${id} ${to} ${insert}`, side: 1 }),
@@ -98,19 +97,18 @@ function highlightsOf(text: EditorPassages, id: string, place: ResolvedAnchor | 
 
 /** Highlights for open threads, unless the text is locked, and for the active card, the pointed one and the form. */
 export function commentDecorations(
-  doc: Node,
   text: EditorPassages,
   places: ReadonlyMap<string, ResolvedAnchor>,
   threads: readonly Thread[],
   active: string | null,
   pointed: string | null,
   isLocked: boolean,
-): DecorationSet {
+): Decoration[] {
   const decorations = isLocked ? [] : redlines(text, places, threads, active)
   const singled = { 'comment-active': active, 'comment-pointed': pointed, 'comment-new': NEW }
   for (const [name, id] of Object.entries(singled))
     for (const { from, to } of id === null ? [] : highlightsOf(text, id, places.get(id)))
-      decorations.push(Decoration.inline(from, to, { class: name }))
+      decorations.push(keyedInline(from, to, { class: name }))
   const highlights = threads
     .filter(
       ({ resolved, id }) => (!(resolved || isLocked) || id === active) && places.get(id)?.kind === 'range',
@@ -118,8 +116,8 @@ export function commentDecorations(
     .flatMap(({ id }) => highlightsOf(text, id, places.get(id)))
   const mark = { class: 'comment-mark', role: 'mark', 'aria-description': messagesNow(markWords).hint }
   for (const { id, from, to } of mergeOverlapping(highlights))
-    decorations.push(Decoration.inline(from, to, { ...mark, 'data-thread': id }))
-  return DecorationSet.create(doc, decorations)
+    decorations.push(keyedInline(from, to, { ...mark, 'data-thread': id }))
+  return decorations
 }
 
 /** The thread of a clicked element. */

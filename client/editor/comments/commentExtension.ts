@@ -13,6 +13,7 @@ import { NODES } from '#shared/text/schema.ts'
 import { isTitle } from '../commands/title.ts'
 import { commentDecorations } from './commentDecorations.ts'
 import { type Commenting, NEW, type TextSelection } from './commenting.ts'
+import { updateDecorations } from './keyedDecorations.ts'
 import { passagesOfEditor, samePassages, spanBetween } from './passages.ts'
 import { changeMapping } from '../yjs/changeMapping.ts'
 import { type Anchored, keptIfSame, PlaceCache } from './placeCache.ts'
@@ -177,9 +178,9 @@ class CommentView {
     ] as const
     if ([...inputs, state.doc].every((input, index) => input === this.inputs[index])) return
     this.inputs = [...inputs, state.doc]
-    const drawn = commentDecorations(state.doc, text, ...inputs)
-    if (drawn === DecorationSet.empty && key.getState(state) === drawn) return
-    this.view.dispatch(state.tr.setMeta(key, drawn).setMeta('addToHistory', false))
+    const before = key.getState(state) ?? DecorationSet.empty
+    const drawn = updateDecorations(before, state.doc, commentDecorations(text, ...inputs))
+    if (drawn !== before) this.view.dispatch(state.tr.setMeta(key, drawn).setMeta('addToHistory', false))
   }
 }
 
