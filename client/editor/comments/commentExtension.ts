@@ -13,8 +13,9 @@ import { NODES } from '#shared/text/schema.ts'
 import { isTitle } from '../commands/title.ts'
 import { commentDecorations } from './commentDecorations.ts'
 import { type Commenting, NEW, type TextSelection } from './commenting.ts'
-import { updateDecorations } from './keyedDecorations.ts'
+import { mapByStep, updateDecorations } from './keyedDecorations.ts'
 import { passagesOfEditor, samePassages, spanBetween } from './passages.ts'
+import { isLocalEdit } from '../yjs/binding.ts'
 import { changeMapping } from '../yjs/changeMapping.ts'
 import { type Anchored, keptIfSame, PlaceCache } from './placeCache.ts'
 import { openOnClick } from './pointing.ts'
@@ -196,7 +197,10 @@ export const commentExtension = (commenting: Commenting): Extension =>
           apply: (transaction, before) => {
             const drawn: unknown = transaction.getMeta(key)
             if (drawn instanceof DecorationSet) return drawn
-            return transaction.docChanged ? before.map(changeMapping(transaction), transaction.doc) : before
+            if (!transaction.docChanged) return before
+            return isLocalEdit(transaction)
+              ? mapByStep(before, transaction)
+              : before.map(changeMapping(transaction), transaction.doc)
           },
         },
         view: (view) => new CommentView(view, commenting),

@@ -1,5 +1,6 @@
 /** Updates a set of decorations instead of building it anew. Each needs a `key` in its spec that says how it looks. */
 import type { Node } from '@tiptap/pm/model'
+import { Mapping, type Transform } from '@tiptap/pm/transform'
 import { Decoration, type DecorationSet } from '@tiptap/pm/view'
 
 export const keyedInline = (from: number, to: number, attrs: Record<string, string>): Decoration =>
@@ -21,3 +22,7 @@ export function updateDecorations(
   const added = wanted.filter((decoration) => !stale.delete(identityOf(decoration)))
   return set.remove([...stale.values()]).add(doc, added)
 }
+
+/** Mapped through several steps at once, a set can file a nested block's decorations wrongly, and no update repairs that. */
+export const mapByStep = (set: DecorationSet, { mapping, docs, doc }: Transform): DecorationSet =>
+  mapping.maps.reduce((mapped, map, at) => mapped.map(new Mapping([map]), docs[at + 1] ?? doc), set)
