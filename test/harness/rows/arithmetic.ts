@@ -3,7 +3,7 @@ import type { Block } from '#shared/plan/block.ts'
 import { sum } from '#shared/plan/sum.ts'
 import type { View } from './view.ts'
 
-type Line = { words: string; value: number }
+type Line = { block: string | undefined; words: string; value: number }
 
 const BUDGET_HEADING = /^(?:.、)?(?:经费预算|Budget)$/u
 const valueIn = (words: string): number => Number(/\d[\d,.]*/u.exec(words)?.[0].replaceAll(',', '') ?? 0)
@@ -13,12 +13,27 @@ const tablesOf = (blocks: readonly Block[]): Block[][][] =>
     table === undefined ? [] : [[...Map.groupBy(cells, ({ cell }) => cell?.row).values()]],
   )
 
-function columnOf([header = [], ...rows]: Block[][], heading: RegExp): { words: string; own: string }[] {
+function columnOf(
+  [header = [], ...rows]: Block[][],
+  heading: RegExp,
+): { words: string; own: Block | undefined }[] {
   const column = header.find(({ text }) => heading.test(text))?.cell?.column
   return (column === undefined ? [] : rows).map((row) => ({
     words: row.map(({ text }) => text).join('|'),
-    own: row.find(({ cell }) => cell?.column === column)?.text ?? '',
+    own: row.find(({ cell }) => cell?.column === column),
   }))
+}
+
+/** A sum with the words before it. The price in a working (2条×45元=90元) is no sum. */
+const NAMED_SUM = /.*?([\d,.]+元(?![=×])|£[\d,.]+)/gu
+
+function sumsIn({ id: block, text }: Block): Line[] {
+  const sums = Array.from(text.matchAll(NAMED_SUM), ([words, own = '']) => ({
+    block,
+    words,
+    value: valueIn(own),
+  }))
+  return sums.length > 1 ? sums : [{ block, words: text, value: sums[0]?.value ?? 0 }]
 }
 
 /** The lines of each table with a column of sums, and those of the budget section. */
@@ -27,29 +42,31 @@ function ledgersOf(blocks: readonly Block[]): Line[][] {
   const end = blocks.findIndex(({ kind }, at) => at > start && kind === 'heading')
   const section = start < 0 ? [] : blocks.slice(start + 1, end < 0 ? undefined : end)
   return [
-    section
-      .filter(({ cell, text }) => !cell && !/总预算|total budget/iu.test(text))
-      .map(({ text }) => ({ words: text, value: valueIn(/[\d,.]+元|£[\d,.]+/u.exec(text)?.[0] ?? '') })),
+    section.filter(({ cell, text }) => !cell && !/总预算|total budget/iu.test(text)).flatMap(sumsIn),
     ...tablesOf(blocks).map((rows) =>
-      columnOf(rows, /金额|预算|Budget/u).map(({ words, own }) => ({ words, value: valueIn(own) })),
+      columnOf(rows, /金额|预算|Budget/u).map(({ words, own }) => ({
+        block: own?.id,
+        words,
+        value: valueIn(own?.text ?? ''),
+      })),
     ),
   ]
 }
 
-/** A total may keep or leave out the lines that no longer count. */
-export function staleTotals(blocks: readonly Block[], view: View): string[] {
+/** A total may keep or leave out the lines that no longer count. Those in the `skipped` blocks are not checked. */
+export function staleTotals(blocks: readonly Block[], view: View, skipped: readonly string[] = []): string[] {
   const uncounted = [...view.values()].flatMap(({ values: { kind, name = '' } }) =>
     kind === 'dropped' || kind === 'dismissed' ? name.split('+') : [],
   )
   return ledgersOf(blocks).flatMap((lines) =>
-    lines.flatMap(({ words, value }, at) => {
-      if (!/[小合]计|Total/u.test(words)) return []
+    lines.flatMap(({ block = '', words, value }, at) => {
+      if (!/[小合总]计|Total/u.test(words) || skipped.includes(block)) return []
       const from = words.includes('小计')
         ? lines.slice(0, at).findLastIndex((one) => one.words.includes('小计'))
         : -1
       const parts = lines.slice(from + 1, at).filter((one) => !one.words.includes('小计'))
       const counted = parts.filter((one) => !uncounted.some((name) => one.words.includes(name)))
-      const totals = [parts, counted].map((own) => sum(own.map((one) => one.value)))
+      const totals = [parts, counted].map((own) => Number(sum(own.map((one) => one.value)).toFixed(2)))
       return totals.includes(value) ? [] : `${words} should be ${totals[0]}`
     }),
   )
@@ -62,7 +79,7 @@ const numbersIn = (text: string, pattern: RegExp): number[] =>
 export function wrongNumbers(blocks: readonly Block[]): string[] {
   const closed = [
     ...tablesOf(blocks).map((rows) =>
-      columnOf(rows, /^(?:序号|No\.)$/u).flatMap(({ own }) => numbersIn(own, /^(\d+)$/gu)),
+      columnOf(rows, /^(?:序号|No\.)$/u).flatMap(({ own }) => numbersIn(own?.text ?? '', /^(\d+)$/gu)),
     ),
     ...blocks.flatMap(({ cell, text }) => (cell ? [numbersIn(text, /(?:^|[\n；])(\d+)[.、](?!\d)/gu)] : [])),
   ]

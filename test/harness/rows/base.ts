@@ -11,7 +11,7 @@ import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { readText } from '#shared/writing/write.ts'
 import { fork } from '../merge/replicas.ts'
 import { Writer as Random } from '../merge/words.ts'
-import { planOf, textOf } from '../operations.ts'
+import { planOf, textOf, written } from '../operations.ts'
 import { GENERATED } from './plans.ts'
 import { type Name, namesIn, type View, viewOf } from './view.ts'
 
@@ -33,12 +33,20 @@ export function baseOf({ front, blocks }: Text): Base {
     blocks.map((block, at) => ({ ...block, id: BlockId.parse(`b${at}`) })),
   )
   const text = readText(blocksOfDoc(doc))
-  const [names, reread] = [namesIn(text), makeReader()]
+  const [names, reread] = [namesIn(text), makeReader(text.sources())]
   const read = (later: Y.Doc): ReadText => {
     const now = blocksOfDoc(later)
     return { ...now, ...reread(now.front, now.blocks) }
   }
   return { doc, text, names, view: viewOf(text, names), read }
+}
+
+/** In half of the generated plans, the open sums were dismissed before the members parted. */
+function generatedBase(generate: (random: Random) => string, variant: number): Base {
+  const base = baseOf(planOf(generate(new Random(variant))))
+  const sums = [...base.view.values()].flatMap(({ sum }) => sum ?? [])
+  if (sums.length === 0 || variant % 2 === 1) return base
+  return baseOf(written(base.text, ...sums.map((sum) => ({ type: 'sum', sum, as: 'leftOut' }) as const)))
 }
 
 const CORPUS = process.env['GONGNI_CORPUS']
@@ -53,7 +61,7 @@ const FILES = CORPUS
 const VARIANTS = 40
 const GENERATORS = new Map(Object.entries(GENERATED))
 
-/** A quarter of the cases are on the corpus, if there is one. */
+/** A fifth of the cases are on the corpus, if there is one. */
 export const LAYOUTS = [...GENERATORS.keys(), ...(FILES.length > 0 ? ['corpus', 'corpus', 'corpus'] : [])]
 
 const bases = new Map<string, Base>()
@@ -69,11 +77,9 @@ export function anyBase(layout: string, random: Random): Base {
     const key = `${layout} ${variant}`
     const base =
       bases.get(key) ??
-      baseOf(
-        generate
-          ? planOf(generate(new Random(variant)))
-          : textOf(readFileSync(FILES[variant - 1] ?? '', 'utf8')),
-      )
+      (generate
+        ? generatedBase(generate, variant)
+        : baseOf(textOf(readFileSync(FILES[variant - 1] ?? '', 'utf8'))))
     bases.set(key, base)
     if (base.names.length >= 2) return base
   }

@@ -65,6 +65,7 @@ export function membersOf(
     random,
     words,
     newNames: shuffled(random, unused),
+    remarks: shuffled(random, words.remarks),
     focus: focus ?? anyFocus(random, base),
   }
   let miswritten = 0

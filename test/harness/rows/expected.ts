@@ -1,8 +1,16 @@
 /** The rows that two members' edits should give, worked out from those edits and from what each of them saw. */
-import { comesBefore, type Edit, fieldsOf, type Version } from './member.ts'
+import {
+  comesBefore,
+  type Edit,
+  FIELDS_OF_ONE_KIND,
+  fieldsOf,
+  isRestOf,
+  makesEntry,
+  type Version,
+} from './member.ts'
 import { type Field, FIELDS, type Row, type View } from './view.ts'
 
-type Values = Partial<Record<Field, string>>
+type Values = Partial<Record<Field, string | undefined>>
 
 /** `field` is null for a deletion against an edit. */
 export type Clash = { id: string; field: Field | null }
@@ -20,6 +28,8 @@ export type Expected = {
   order: [first: string, second: string][]
   /** Values that the text must keep although their row no longer shows them, as when it was dropped. */
   unseen: string[]
+  /** Clauses that a member deleted. */
+  cut: string[]
   /** The blocks that have a conflict between two decisions about a sum. */
   askedSums: ReadonlySet<string | null>
 }
@@ -50,12 +60,17 @@ function keptChangesOf(side: Version, other: Version, id: string, old: Row, isAs
   if (counts && kind === 'cost' && otherKind === 'dismissed' && isAsked) changes.kind = 'cost'
   // The counted sum of a dropped row is a cost.
   if (counts && changes.counted === 'yes' && otherKind === 'dropped') changes.kind = 'cost'
+  // The other member counted the sum too, and went on to make a goal or a task of it.
+  const wentOn = editsOf(other, id).some(makesEntry) && (otherKind === 'goal' || otherKind === 'monthlyItem')
+  if (!old.ref && kind === 'cost' && wentOn) delete changes.kind
   return changes
 }
 
 const isDecision = (field: string): boolean => field === 'kind' || field === 'counted'
 const reorders = (side: Version, id: string): boolean =>
   editsOf(side, id).some(({ type }) => type === 'reorder')
+
+const types = (side: Version, id: string): boolean => editsOf(side, id).some(({ typed }) => typed)
 
 function addDeleted(expected: Expected, id: string, old: Row, ours: Version, theirs: Version): void {
   const keeper = [ours, theirs].find(({ view }) => view.has(id))
@@ -66,6 +81,8 @@ function addDeleted(expected: Expected, id: string, old: Row, ours: Version, the
     expected.doubts.add(id)
     if (changed.length > 0) expected.unjudged.add(id)
   }
+  // The table deletes a row's later clauses too, which typing may have left.
+  if (!keeper && [ours, theirs].some((side) => types(side, id))) expected.doubts.add(id)
   expected.theirs.set(id, (isClash && theirs.view.get(id)?.values) || null)
   expected.ours.set(id, (isClash && ours.view.get(id)?.values) || null)
 }
@@ -183,6 +200,51 @@ function forgetContestedTitles(expected: Expected, base: View, sides: readonly V
   }
 }
 
+const hasWords = ({ text }: Pick<Version, 'text'>, words: string): boolean =>
+  text.blocks.some((block) => block.text.includes(words))
+
+/** A question is fair if `side` made a goal or a task of a row that `other` edited. A field of the old kind stays as words. */
+function addNewKinds(expected: Expected, side: Version, other: Version): void {
+  for (const { id } of side.edits.filter(makesEntry)) {
+    if (editsOf(other, id).length > 0) expected.doubts.add(id)
+    const isContested = !side.view.has(id) || expected.clashes.some((clash) => clash.id === id)
+    for (const field of FIELDS_OF_ONE_KIND) {
+      const edit = editsOf(other, id).findLast((one) => fieldsOf(one).includes(field))
+      const value = edit ? undefined : side.view.get(id)?.values[field]
+      for (const values of [expected.theirs.get(id), expected.ours.get(id)])
+        if (values) values[field] = moves(other, id, ['kind']) || types(other, id) ? undefined : value
+      if (edit?.type === 'set' && !isContested && hasWords(other, edit.words))
+        expected.unseen.push(edit.words)
+    }
+  }
+}
+
+/** Typed words stay, and deleted ones stay away. A question is fair if `other` typed there too, or rewrote the row. */
+function addTyping(expected: Expected, side: Version, other: Version): void {
+  for (const edit of side.edits) {
+    if (edit.type !== 'addWords' && edit.type !== 'cutWords') continue
+    const { id, type, words } = edit
+    const isRewritten = editsOf(other, id).some((one) => one.type === 'rename' || one.type === 'delete')
+    if (isRewritten || types(other, id)) expected.doubts.add(id)
+    if (isRewritten) for (const rows of [expected.theirs, expected.ours]) delete rows.get(id)?.title
+    if (isRewritten || expected.clashes.some((clash) => clash.id === id)) continue
+    if (type === 'addWords' && hasWords(side, words)) expected.unseen.push(words)
+    if (type === 'cutWords' && !hasWords(side, words)) expected.cut.push(words)
+  }
+}
+
+/** The rest of a deleted row's sentence is a row only while that row is gone, and its words are not. */
+function addNew(expected: Expected, base: View, side: Version, other: Version): void {
+  for (const [id, row] of side.view) {
+    if (base.has(id)) continue
+    const [deleted] = [...base].find(([one, old]) => !side.view.has(one) && isRestOf(row, old)) ?? []
+    for (const rows of [expected.theirs, expected.ours])
+      rows.set(id, deleted && rows.get(deleted) ? null : row.values)
+    if (deleted && (expected.doubts.has(deleted) || !hasWords(other, row.values.title)))
+      expected.unjudged.add(id)
+  }
+}
+
 export function expectedOf(
   base: View,
   ours: Version,
@@ -197,12 +259,19 @@ export function expectedOf(
     doubts: new Set(),
     unjudged: new Set(),
     unseen: [],
+    cut: [],
     order: [...ordersOf(base, ours, theirs), ...ordersOf(base, theirs, ours)],
   }
   for (const [id, old] of base)
     (ours.view.has(id) && theirs.view.has(id) ? addKept : addDeleted)(expected, id, old, ours, theirs)
-  for (const [id, { values }] of [...ours.view, ...theirs.view])
-    if (!base.has(id)) for (const rows of [expected.theirs, expected.ours]) rows.set(id, values)
+  for (const [side, other] of [
+    [ours, theirs],
+    [theirs, ours],
+  ] as const) {
+    addNewKinds(expected, side, other)
+    addTyping(expected, side, other)
+    addNew(expected, base, side, other)
+  }
   forgetContestedTitles(expected, base, [ours, theirs])
   return expected
 }
@@ -242,7 +311,8 @@ export function differences(
     if (view.has(first) && view.has(second) && !comesBefore(view, first, second))
       found.set(`${first}: order`, `${first} is no longer before ${second}`)
   for (const words of expected.unseen)
-    if (!text.blocks.some((block) => block.text.includes(words)))
-      found.set(words, `${words} is not in the text`)
+    if (!hasWords({ text }, words)) found.set(words, `${words} is not in the text`)
+  for (const words of expected.cut)
+    if (hasWords({ text }, words)) found.set(words, `${words} is back in the text`)
   return found
 }

@@ -1,5 +1,6 @@
 /** Compares what a merge or a late suggestion gave with what was expected. */
 import type * as Y from 'yjs'
+import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { fork } from '../merge/replicas.ts'
 import { budgetSections, staleTotals, wrongNumbers } from './arithmetic.ts'
 import type { Base } from './base.ts'
@@ -10,12 +11,22 @@ import { viewOf } from './view.ts'
 
 /**
  * - `wrong`: a row is silently wrong: no card offers the right value, or asks whether the row is to stay.
- * - `stale`: a 小计 or 合计 is not the sum of its lines. `numbers`: rows are misnumbered.
+ * - `stale`: a 小计 or 合计 is not the sum of its lines. `askedTotal`: the same, but a card asks about that total.
+ * - `numbers`: rows are misnumbered.
  * - `needless`: more conflicts, or refused suggestions, than the edits call for.
  * - `lossy`: a choice loses another value, or neither gives its row the right ones. `joined`: one conflict stands for the clashes of several rows.
  * - `stuck`: Use mine does not apply without force.
  */
-export const FAULTS = ['wrong', 'stale', 'numbers', 'needless', 'lossy', 'joined', 'stuck'] as const
+export const FAULTS = [
+  'wrong',
+  'stale',
+  'askedTotal',
+  'numbers',
+  'needless',
+  'lossy',
+  'joined',
+  'stuck',
+] as const
 export type Fault = { kind: (typeof FAULTS)[number]; detail: string }
 
 export type Judged = {
@@ -36,17 +47,30 @@ function versionOf(base: Base, doc: Y.Doc, ours: Version, theirs: Version): Vers
 }
 
 /** Only what was right for both members is charged to the merge. */
-function arithmeticFaults(result: Version, sides: readonly Version[], when = ''): Fault[] {
+function arithmeticFaults(
+  result: Version,
+  sides: readonly Version[],
+  conflicts: readonly Conflict[] = [],
+  when = '',
+): Fault[] {
   const ifNew = (check: (version: Version) => string[]): string[] => {
     const found = check(result)
     return found.length > 0 && sides.some((side) => check(side).length > 0) ? [] : found
   }
+  const stale = ifNew(({ text, view }) => staleTotals(text.blocks, view))
+  const asked = conflicts.flatMap(({ block, theirs }) => (block && theirs !== '' ? block : []))
+  const silent = staleTotals(result.text.blocks, result.view, asked)
   const doubled = ifNew(({ text }) => (budgetSections(text.blocks) > 1 ? ['two budget sections'] : []))
   return [
     ...faultsOf('wrong', doubled, when),
     ...faultsOf(
       'stale',
-      ifNew(({ text, view }) => staleTotals(text.blocks, view)),
+      stale.filter((total) => silent.includes(total)),
+      when,
+    ),
+    ...faultsOf(
+      'askedTotal',
+      stale.filter((total) => !silent.includes(total)),
       when,
     ),
     ...faultsOf(
@@ -69,7 +93,7 @@ export function judgeMerge(base: Base, ours: Version, theirs: Version): Judged {
   const expected = expectedOf(base.view, ours, theirs, askedSums)
   const result = versionOf(base, doc, ours, theirs)
   const kept = differences(expected, 'theirs', result)
-  const faults = arithmeticFaults(result, [ours, theirs])
+  const faults = arithmeticFaults(result, [ours, theirs], conflicts)
   const judged = {
     result,
     faults,
@@ -110,7 +134,7 @@ export function judgeMerge(base: Base, ours: Version, theirs: Version): Judged {
     const kind = clashKeys(expected).includes(key) && !isNamed(key) ? 'wrong' : 'lossy'
     if (!kept.has(key)) faults.push({ kind, detail: `after Use mine, ${detail}` })
   }
-  faults.push(...arithmeticFaults(mine, [ours, theirs, result], 'after Use mine, '))
+  faults.push(...arithmeticFaults(mine, [ours, theirs, result], conflicts, 'after Use mine, '))
   const count = `${conflicts.length} conflicts for ${expected.clashes.length} clashes`
   if (conflicts.length > expected.clashes.length + expected.doubts.size)
     faults.push({ kind: 'needless', detail: count })
@@ -138,7 +162,11 @@ export function judgeSuggestions(base: Base, draft: Version, theirs: Version): J
   if (refusals.length === 0) faults.push(...faultsOf('wrong', found.values()), ...unasked(expected))
   else {
     const rows = new Map([...theirs.view].map(([id, { values }]) => [id, values]))
-    const changed = differences({ ...expected, theirs: rows, order: [], unseen: [] }, 'theirs', result)
+    const changed = differences(
+      { ...expected, theirs: rows, order: [], unseen: [], cut: [] },
+      'theirs',
+      result,
+    )
     // Some of a row's suggestions may be accepted and others not, which gives a title that nobody saw.
     // A row whose deletion is refused may take its time from a sentence above, which an accepted one has changed.
     const isInherited = (key: string): boolean => {

@@ -1,6 +1,7 @@
 /** One member's edits of the table, on her own document. */
 import type * as Y from 'yjs'
 import { BlockId } from '#shared/plan/ids.ts'
+import type { Change } from '#shared/writing/change.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import type { Operation, RowRef } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
@@ -8,20 +9,34 @@ import { write } from '#shared/writing/write.ts'
 import { fork } from '../merge/replicas.ts'
 import { staleTotals, wrongNumbers } from './arithmetic.ts'
 import type { Base } from './base.ts'
-import { type Field, FIELDS, type Name, type Row, type View, viewOf } from './view.ts'
+import { blockOf, type Field, FIELDS, type Name, type Row, type View, viewOf } from './view.ts'
 
 export type SetField = 'target' | 'time' | 'frequency' | 'status' | 'owners' | 'budget'
 
 /** What a member means to do to the row `id`. `value` is what its cell should then show. */
-export type Edit = { id: string } & (
-  | { type: 'set'; field: SetField; words: string; value: string }
-  | { type: 'rename'; isPlain?: boolean; words: string; word: string }
-  | { type: 'move'; month: number }
-  | { type: 'reorder'; place: 'before' | 'after'; other: string }
-  | { type: 'add'; kind: RowRef['kind']; words: string; near: string; budget?: string; month?: number }
-  | { type: 'total'; words: string; value: string }
-  | { type: 'delete' | 'drop' | 'makeCost' | 'count' | 'dismiss' }
-)
+export type Edit = {
+  id: string
+  /** She makes the edit in the text, and not in the table: `old` becomes `words` in the row's block. */
+  typed?: { old: string; words: string }
+} &
+  /** Adds or deletes `words` that are no field of the row. */
+  (
+    | { type: 'addWords' | 'cutWords'; words: string }
+    | { type: 'set'; field: SetField; words: string; value: string }
+    | { type: 'rename'; isPlain?: boolean; words: string; word: string }
+    | { type: 'move'; month: number }
+    | { type: 'reorder'; place: 'before' | 'after'; other: string }
+    | { type: 'add'; kind: RowRef['kind']; words: string; near: string; budget?: string; month?: number }
+    | { type: 'total'; words: string; value: string }
+    | { type: 'delete' | 'drop' | 'makeCost' | 'makeGoal' | 'makeTask' | 'count' | 'dismiss' }
+  )
+
+const NEW_KIND = { makeCost: 'cost', makeGoal: 'goal', makeTask: 'monthlyItem' } as const
+
+/** Only a goal has a target, and only a task the others. */
+export const FIELDS_OF_ONE_KIND = ['target', 'frequency', 'status'] as const
+
+export const makesEntry = ({ type }: Edit): boolean => type === 'makeGoal' || type === 'makeTask'
 
 /** A text, and the edits that led to it. */
 export type Version = { doc: Y.Doc; text: ReadText; view: View; names: Name[]; edits: Edit[] }
@@ -39,6 +54,8 @@ export function fieldsOf(edit: Edit): Field[] {
       return ['budget']
     case 'drop':
     case 'makeCost':
+    case 'makeGoal':
+    case 'makeTask':
       return ['kind']
     case 'count':
     case 'dismiss':
@@ -46,6 +63,8 @@ export function fieldsOf(edit: Edit): Field[] {
     case 'add':
     case 'delete':
     case 'reorder':
+    case 'addWords':
+    case 'cutWords':
       return []
   }
 }
@@ -79,7 +98,12 @@ function operationOf(edit: Edit, view: View, newId: () => BlockId): Operation | 
       return entry && other && { type: 'reorder', entry, place: edit.place, other }
     }
     case 'makeCost':
-      return entry && { type: 'kind', of: entry, kind: 'cost' }
+    case 'makeGoal':
+    case 'makeTask':
+      return entry && { type: 'kind', of: entry, kind: NEW_KIND[edit.type] }
+    case 'addWords':
+    case 'cutWords':
+      return undefined
     case 'delete':
     case 'drop':
       return entry && { type: edit.type, entry }
@@ -113,7 +137,12 @@ function hasItsEffect(edit: Edit, view: View): boolean {
     case 'drop':
       return values.kind === 'dropped' || values.kind === 'dismissed'
     case 'makeCost':
-      return values.kind === 'cost'
+    case 'makeGoal':
+    case 'makeTask':
+      return values.kind === NEW_KIND[edit.type]
+    case 'addWords':
+    case 'cutWords':
+      return true
     case 'count':
       return values.kind === 'cost' || values.counted === 'yes'
     case 'dismiss':
@@ -121,11 +150,18 @@ function hasItsEffect(edit: Edit, view: View): boolean {
   }
 }
 
+/** Whether `row` is a later clause of a deleted row's sentence, which the reader now takes for a row. */
+export const isRestOf = (row: Row | undefined, deleted: Row | undefined): boolean =>
+  row?.values.name === '' && blockOf(row) === blockOf(deleted)
+
 /** A title may have the words of a field, so it can change with any of them. */
 function changesNothingElse(edit: Edit, before: View, after: View): boolean {
   const isKept = (id: string, old: Row | undefined, now: Row | undefined): boolean => {
+    // Typing that leaves such a row may as well be a rename.
+    if (old === undefined && edit.type === 'delete' && !edit.typed) return isRestOf(now, before.get(edit.id))
     if (old === undefined || now === undefined) return id === edit.id
     const meant = ['title', ...(id === edit.id ? fieldsOf(edit) : [])]
+    if (id === edit.id && makesEntry(edit)) meant.push(...FIELDS_OF_ONE_KIND)
     return FIELDS.every((field) => {
       const [was, is] = [old.values[field], now.values[field]]
       return meant.includes(field) || was === is || was === undefined || is === undefined
@@ -145,6 +181,23 @@ export const startOf = ({ doc, text, view, names }: Base, client: number): Versi
   edits: [],
 })
 
+/** If `words` begin with `old`, she only types the rest. */
+function typedChange({ text, view }: Version, { id, typed }: Edit): Change | null {
+  const block = text.blocks.find((one) => one.id === blockOf(view.get(id)))
+  if (!typed || !block?.text.includes(typed.old)) return null
+  const start = block.text.indexOf(typed.old)
+  const kept = typed.words.startsWith(typed.old) ? typed.old.length : 0
+  const edit = { from: start + kept, to: start + typed.old.length, text: typed.words.slice(kept) }
+  return { steps: [{ type: 'edit', block: block.id, ...edit }], verdicts: {} }
+}
+
+function tableChange(text: ReadText, view: View, edit: Edit, newId: () => BlockId): Change | null {
+  const operation = operationOf(edit, view, newId)
+  if (operation === undefined) return null
+  const { change, refused } = write(text, [operation], newId)
+  return refused.size > 0 ? null : change
+}
+
 /** `miswritten`: the member's own table does not show what she meant, which is no fault of the merge. */
 export function edited(
   base: Base,
@@ -154,14 +207,10 @@ export function edited(
 ): Version | 'refused' | 'miswritten' {
   let count = 0
   const newId = (): BlockId => BlockId.parse(`n${before.doc.clientID}e${before.edits.length}x${count++}`)
-  const operation = operationOf(edit, before.view, newId)
-  if (operation === undefined) return 'refused'
-  const { change, refused } = write(
-    isWordsOnly ? { ...before.text, isWordsOnly } : before.text,
-    [operation],
-    newId,
-  )
-  if (refused.size > 0 || change.steps.length + Object.keys(change.verdicts).length === 0) return 'refused'
+  const change = edit.typed
+    ? typedChange(before, edit)
+    : tableChange(isWordsOnly ? { ...before.text, isWordsOnly } : before.text, before.view, edit, newId)
+  if (change === null || change.steps.length + Object.keys(change.verdicts).length === 0) return 'refused'
   const doc = fork(before.doc.clientID, before.doc)
   applyToDoc(doc, change, newId)
   const text = base.read(doc)

@@ -143,8 +143,57 @@ function costs(random: Random): string {
   ])
 }
 
+const AWARDS = ['奖杯', '奖牌', '锦旗', '纪念册']
+
+/** Budget lines with workings, notes and lead-ins, some with two sums. The reader needs their total to be sure of some. */
+function workings(random: Random): string {
+  const values: number[] = []
+  const working = (unit: string): string => {
+    const [count, price] = [random.between(2, 30), random.between(3, 90) / 2]
+    values.push(count * price)
+    return `${count}${unit}×${price}元=${count * price}元`
+  }
+  const rent = random.between(2, 9) * 100
+  const lines = shuffled(random, [
+    `场地：${rent}元（含灯光）`,
+    `布置用品（可重复使用）：\n横幅：${working('条')}`,
+    `证书：${working('本')}`,
+    `保险：${working('人')}`,
+    `号码布：${working('条(20个/条)')}`,
+  ])
+  if (chance(random, 60)) {
+    const awards = AWARDS.map((name) => `${name}：${working('人')}`)
+    lines.push(
+      ['奖励：男子组： 女子组：', awards.slice(0, 2).join(' '), awards.slice(2).join(' ')].join('\n'),
+    )
+  }
+  return [
+    '## 一、主要工作\n4月组织健步走。\n## 二、经费预算',
+    ...numbered(lines, random.oneOf(['. ', '、'])),
+    `${random.oneOf(['总计', '合计'])}：${rent + sum(values)}元`,
+  ].join('\n')
+}
+
+/** Sentences of several clauses. A clause that gives a time is a row of its own once its task is deleted. */
+function clauses(random: Random): string {
+  const [first, second, third, fourth, fifth] = shuffled(random, ZH.tasks).map((task) => task.join(''))
+  const [place, guests, notice] = shuffled(random, ['地点设在职工之家', '家属也可参加', '具体办法另行通知'])
+  const lines = [
+    `每季度${first}，时间安排在每个季度的第二个周五。`,
+    `每月${second}，${notice}。`,
+    `3月${third}，${place}，由${random.oneOf(ZH.owners)}负责，预算${random.between(2, 30) * 100}元。`,
+    `5月${fourth}，6月${fifth}，${guests}。`,
+  ]
+  return (chance(random, 50) ? numbered(lines, '. ') : lines).join('\n')
+}
+
 /** Sums that the reader leaves out until somebody decides. */
 const OPEN_SUMS = ['争取上级补助5000元。', '上年结余1800元。', '11月举办趣味运动会，每人补贴50元。']
+
+function openSums(random: Random): string {
+  const sums = shuffled(random, [...OPEN_SUMS.slice(0, 2), '去年购置音响花了2600元，目前状况良好。'])
+  return `## 一、主要工作\n4月组织健步走。\n## 二、其他事项\n${sums.join(random.oneOf(['', '\n']))}\n${OPEN_SUMS[2]}`
+}
 
 function chinese(random: Random, heading: string, work: string, hasCosts = chance(random, 30)): string {
   const budget = [
@@ -208,12 +257,18 @@ export const GENERATED = {
   cellJoined: (random) => chinese(random, '月程安排', cells(random, '；')),
   costs: (random) => chinese(random, '主要工作', '4月组织健步走。', true),
   english,
+  workings,
+  clauses: (random) => chinese(random, '主要工作', clauses(random)),
+  openSums,
 } satisfies Record<string, (random: Random) => string>
 
 /** The words that name the rows of generated plans. */
 export const KNOWN_NAMES: readonly string[] = [
   ...[ZH, EN].flatMap((words) => [...words.tasks.map(([, name]) => name), ...words.costs]),
   ...GOALS.map(([, name]) => name),
+  ...AWARDS,
+  '号码布',
+  '音响',
   '上级补助',
   '结余',
   '趣味运动会',

@@ -2,11 +2,17 @@
 import type { Writer as Random } from '../merge/words.ts'
 import type { Edit, SetField, Version } from './member.ts'
 import { chance } from './plans.ts'
-import { type Row, TOTAL } from './view.ts'
+import { blockOf, type Name, type Row, TOTAL } from './view.ts'
 import type { Words } from './words.ts'
 
 /** What the members of one case share. Most edits are of the rows in `focus`, if it has any. */
-export type Draw = { random: Random; words: Words; newNames: string[]; focus: readonly string[] }
+export type Draw = {
+  random: Random
+  words: Words
+  newNames: string[]
+  remarks: string[]
+  focus: readonly string[]
+}
 
 type Action = SetField | Exclude<Edit['type'], 'set'>
 
@@ -38,11 +44,25 @@ const ACTIONS: Record<Row['values']['kind'], Action[]> = {
     'move',
     'frequency',
     'status',
+    'makeGoal',
+    'makeGoal',
   ],
-  goal: [...COMMON, 'owners', 'owners', 'owners', 'time', 'time', 'target', 'target', 'target'],
-  cost: [...COMMON, 'budget', 'budget'],
-  open: ['count', 'dismiss'],
-  dismissed: ['count'],
+  goal: [
+    ...COMMON,
+    'owners',
+    'owners',
+    'owners',
+    'time',
+    'time',
+    'target',
+    'target',
+    'target',
+    'makeTask',
+    'makeTask',
+  ],
+  cost: [...COMMON, 'budget', 'budget', 'makeGoal', 'makeTask'],
+  open: ['count', 'dismiss', 'dismiss', 'addWords'],
+  dismissed: ['count', 'addWords', 'addWords', 'addWords'],
   dropped: ['total'],
   total: ['total'],
 }
@@ -79,8 +99,46 @@ function anyValue({ random, words }: Draw, field: SetField, { values }: Row): [w
   }
 }
 
+/** The clauses of the sentence that has `name`, each with the comma before it. A bracket is never divided. */
+function clausesAround(line: string, name: string): string[] {
+  const sentence = line.match(/(?:（[^）]*）|[^。；\n])+/gu)?.find((one) => one.includes(name))
+  return sentence?.match(/，?(?:（[^）]*）|[^，])+/gu) ?? []
+}
+
+/** Deletes a clause in the text: the row's own, or a later one with its owner, its budget or other words. */
+function cutClause(
+  random: Random,
+  id: string,
+  name: string,
+  clauses: readonly string[],
+  names: readonly Name[],
+): Edit | null {
+  const own = clauses.findIndex((clause) => clause.includes(name))
+  const next = clauses.findIndex((clause, at) => at > own && names.some(({ word }) => clause.includes(word)))
+  const owned = clauses.slice(own, next < 0 ? undefined : next)
+  // Without its own clause, a row's later ones would join the row before it.
+  const old = random.oneOf(own > 0 && owned.length > 1 ? owned.slice(1) : owned)
+  if (old === undefined) return null
+  const typed = { old: old === clauses[0] ? `${old.replace(/^\d+(?:、|\. )/u, '')}，` : old, words: '' }
+  if (old.includes(name)) return { id, type: 'delete', typed }
+  const field = old.endsWith('负责') ? 'owners' : old.startsWith('，预算') ? 'budget' : null
+  return field
+    ? { id, type: 'set', field, words: '', value: '', typed }
+    : { id, type: 'cutWords', words: old.slice(1), typed }
+}
+
+/** Types a clause at the end of a sentence, or a sentence after it. */
+function addWords({ random, remarks }: Draw, id: string, sentence: string): Edit | null {
+  const words = remarks.pop()
+  if (words === undefined || sentence === '') return null
+  const typed = chance(random, 50)
+    ? { old: sentence, words: `${sentence}，${words}` }
+    : { old: `${sentence}。`, words: `${sentence}。${words}。` }
+  return { id, type: 'addWords', words, typed }
+}
+
 /** Null if the chosen row does not allow the chosen action. */
-export function randomEdit(draw: Draw, { view, names }: Version): Edit | null {
+export function randomEdit(draw: Draw, { text, view, names }: Version): Edit | null {
   const { random, words, newNames } = draw
   const named = [...view].filter(([id]) => names.some((name) => name.id === id))
   const focused = named.filter(([id]) => draw.focus.includes(id))
@@ -88,19 +146,30 @@ export function randomEdit(draw: Draw, { view, names }: Version): Edit | null {
   if (id === undefined || row === undefined) return null
   const { kind, title, name = '', counted } = row.values
   const decisions: Action[] =
-    counted === 'yes' ? ['makeCost'] : row.sum && row.ref ? ['count', 'count', 'count', 'dismiss'] : []
-  const type = random.oneOf([...ACTIONS[kind], ...decisions])
+    counted === 'yes'
+      ? ['makeCost']
+      : row.sum && row.ref
+        ? ['count', 'count', 'count', 'dismiss', 'dismiss', 'addWords']
+        : []
+  const [ownName = ''] = name.split('+')
+  const clauses = clausesAround(text.blocks.find((block) => block.id === blockOf(row))?.text ?? '', ownName)
+  const cuts: Action[] = clauses.length > 1 ? ['cutWords', 'cutWords', 'cutWords', 'cutWords'] : []
+  const type = random.oneOf([...ACTIONS[kind], ...decisions, ...cuts])
   switch (type) {
+    case 'cutWords':
+      return cutClause(random, id, ownName, clauses, names)
+    case 'addWords':
+      return addWords(draw, id, clauses.join(''))
     case 'rename': {
-      const [word, old = ''] = [newNames.pop(), ...name.split('+')]
+      const word = newNames.pop()
       if (word === undefined) return null
-      const extended = words.and(old, word)
+      const extended = words.and(ownName, word)
       const whole = kind === 'monthlyItem' ? [words.task(word)] : kind === 'cost' ? [word] : []
       return {
         id,
         type,
         word,
-        words: random.oneOf([title.replace(old, word), title.replace(old, extended), ...whole]),
+        words: random.oneOf([title.replace(ownName, word), title.replace(ownName, extended), ...whole]),
       }
     }
     case 'add': {
@@ -138,6 +207,8 @@ export function randomEdit(draw: Draw, { view, names }: Version): Edit | null {
     case 'delete':
     case 'drop':
     case 'makeCost':
+    case 'makeGoal':
+    case 'makeTask':
     case 'count':
     case 'dismiss':
       return { id, type }

@@ -14,6 +14,7 @@ const noCounts = (): Counts => ({
   clashing: 0,
   wrong: 0,
   stale: 0,
+  askedTotal: 0,
   numbers: 0,
   needless: 0,
   lossy: 0,
@@ -55,9 +56,10 @@ export class Tally {
   }
 }
 
-function describeEdit({ type, id, ...rest }: Edit): string {
+function describeEdit({ type, id, typed, ...rest }: Edit): string {
   const details = Object.entries(rest).filter(([key]) => key !== 'value' && key !== 'word')
-  return [type, id, ...details.map(([key, value]) => `${key}=${value}`)].join(' ')
+  const typing = typed ? [`(typed “${typed.old}” → “${typed.words}”)`] : []
+  return [type, id, ...details.map(([key, value]) => `${key}=${value}`), ...typing].join(' ')
 }
 
 const indented = (lines: readonly string[]): string[] =>

@@ -45,6 +45,8 @@ export type Name = { id: string; word: string; kind?: Kind | undefined }
 
 export const TOTAL = 'the total budget'
 
+export const blockOf = (row: Row | undefined): string | undefined => (row?.ref ?? row?.sum)?.block
+
 function listedRows({ plan, blocks }: ReadText): Row[] {
   const table = taskTableOf(plan, withoutStruck(blocks))
   const entries = table.rows.map(({ block, kind, index, cells, entry, cost, months }): Row => {

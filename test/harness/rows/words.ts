@@ -7,6 +7,8 @@ export type Words = {
   costs: readonly string[]
   owners: readonly string[]
   frequencies: readonly string[]
+  /** Words that give no row and no field. */
+  remarks: readonly string[]
   pending: string
   task: (name: string) => string
   goal: (name: string, count: number) => string
@@ -32,6 +34,7 @@ export const ZH: Words = {
   costs: ['奖品', '场地', '饮用水', '横幅', '保险', '车费', '证书', '服装'],
   owners: ['王芳', '刘强', '李红', '陈静', '赵磊', '孙敏', '周涛', '吴霞', '郑军', '何丽'],
   frequencies: ['每周一次', '每月一次', '每两周一次'],
+  remarks: ['详见附件', '以通知为准', '情况属实', '特此说明', '仅供参考', '口径不变'],
   pending: '待定',
   task: (name) => `举办${name}`,
   goal: (name, count) => `${name}参加人数达到${count}人`,
@@ -58,6 +61,7 @@ export const EN: Words = {
   costs: ['Prizes', 'Hall hire', 'Drinks', 'Banners', 'Insurance', 'Coach', 'Printing', 'Badges'],
   owners: ['Ann Lee', 'Tom Hall', 'Priya Shah', 'Joe Ward', 'Mia Cole', 'Sam Reed', 'Eve Park', 'Raj Das'],
   frequencies: ['weekly', 'monthly', 'fortnightly'],
+  remarks: [],
   pending: 'TBC',
   task: (name) => `Hold a ${name}`,
   goal: (name, count) => `Recruit ${count} members for the ${name}`,
