@@ -14,6 +14,7 @@ import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { kindOf, overlap } from '#shared/reading/reader/fields/spans.ts'
 import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
 import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
+import { readBlock } from '#shared/reading/reader/readBlock.ts'
 import type { Span } from '#shared/reading/reader/text/clauses.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { editEntry, linesOf, removeBlock, writtenSpan } from './editEntry.ts'
@@ -156,9 +157,17 @@ export function deleteEntry(copy: WorkingCopy, entry: Entry): Refusal | null {
   return null
 }
 
+/** Whether a plain rejection of this item would leave a goal in its place, as it did in earlier releases. */
+function hasTwin({ block, context, kind, index }: Entry): boolean {
+  if (kind === 'goal') return false
+  const { monthly, twins = [] } = readBlock(block, { ...context, hasRejection: true })
+  return twins.some(({ item }) => item === monthly[index])
+}
+
 export function dropEntry(copy: WorkingCopy, entry: Entry): Refusal | null {
   const about = foundAt(copy.entriesIn(entry.block.id), entry)
   if (about === undefined) return 'gone'
-  copy.answers.push({ about, keyOf: isRejectable(about.reading) ? verdictKey : droppedKey, verdict: 'wrong' })
+  const keyOf = isRejectable(about.reading) && !hasTwin(entry) ? verdictKey : droppedKey
+  copy.answers.push({ about, keyOf, verdict: 'wrong' })
   return null
 }

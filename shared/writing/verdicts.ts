@@ -12,6 +12,7 @@ import {
   type Verdicts,
 } from '#shared/plan/verdicts.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
+import { formerRejections } from '#shared/reading/reader/formerRejections.ts'
 import { formerEntry } from './costs/formerEntry.ts'
 import { costAt } from './costs/sums.ts'
 import { entryIn, readingOf } from './fields/entry.ts'
@@ -33,11 +34,37 @@ function carriedOver(copy: WorkingCopy): Answer[] {
   const edited = new Set(
     copy.steps.flatMap((step) => (step.type === 'edit' && judged.has(step.block) ? step.block : [])),
   )
-  return [...edited]
-    .flatMap((block) => copy.firstEntriesIn(block))
-    .flatMap((about) =>
-      ENTRY_KEYS.map((keyOf) => ({ about, keyOf, verdict: verdicts[keyOf(about.reading)] })),
+  return [...edited].flatMap((block) => {
+    const entries = copy.firstEntriesIn(block)
+    const text = copy.first.sourceOf(block)?.block.text ?? ''
+    const former = formerRejections(
+      entries.map(({ reading }) => reading),
+      text,
+      verdicts,
     )
+    return entries.flatMap((about) =>
+      ENTRY_KEYS.map((keyOf) => {
+        const key = keyOf(about.reading)
+        return { about, keyOf, verdict: verdicts[key] ?? former[key] }
+      }),
+    )
+  })
+}
+
+/** Confirms the listed twins whose words or sums change, because either might hide them (`isKeptTwin`). */
+function keptTwins(copy: WorkingCopy): Answer[] {
+  const { plan, text, sourceOf } = copy.first
+  const blocks = new Set([
+    ...copy.steps.flatMap((step) => (step.type === 'edit' ? step.block : [])),
+    ...copy.expectedSums.map(({ words }) => words.block),
+  ])
+  return plan.goals
+    .filter(({ block }) => blocks.has(block) && text.rejected.has(block))
+    .flatMap(({ block, start }) => {
+      const twin = sourceOf(block)?.reading.twins?.find(({ goal }) => goal.start === start)
+      return copy.firstEntriesIn(block).filter(({ reading }) => reading === twin?.goal)
+    })
+    .map((about) => ({ about, keyOf: verdictKey, verdict: 'right' }))
 }
 
 /** A merge follows a cost that was a goal or an item as that entry. Any other cost is known by its block. */
@@ -70,7 +97,7 @@ function stillNamed({ formerOwners, blocks }: WorkingCopy): string[] {
 export function verdictsAfter(copy: WorkingCopy): Verdicts {
   const { verdicts: stored = {} } = copy.first.front
   const verdicts: Verdicts = {}
-  for (const { about, keyOf, verdict } of [...carriedOver(copy), ...copy.answers]) {
+  for (const { about, keyOf, verdict } of [...carriedOver(copy), ...keptTwins(copy), ...copy.answers]) {
     const now = verdict && copy.follow(about)
     if (now) verdicts[keyOf(now.reading)] = verdict
   }

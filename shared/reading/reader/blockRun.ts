@@ -32,6 +32,7 @@ import { thirdIn } from './phrases/thirds.ts'
 import { daysOf } from './phrases/when.ts'
 import type { readBlock } from './readBlock.ts'
 import { NO_COLUMNS, NO_MONTHS, type ReaderState } from './items/readerState.ts'
+import type { Twin } from './twins.ts'
 
 /** A plan's blocks and what is derived from all of them together. */
 export type PlanText = {
@@ -44,6 +45,8 @@ export type PlanText = {
   readonly conventions: Conventions
   /** The blocks that review past work before the plan starts. */
   readonly review: LineRange | null
+  /** The ids of the blocks in which a member has rejected an entry. */
+  readonly rejected: ReadonlySet<string>
 }
 
 /**
@@ -59,6 +62,7 @@ export type BlockRun = {
   readonly sections: readonly Section[]
   readonly goals: readonly Goal[]
   readonly monthly: readonly MonthlyItem[]
+  readonly twins: readonly Twin[]
   readonly counts: readonly SectionCounts[]
   readonly hasLostDash: boolean
   readonly endState: ReaderState
@@ -198,7 +202,7 @@ function countBlock(counts: SectionCounts | undefined, { kind }: Block): void {
 
 /** Reads the blocks from index `from` up to, but not including, `to`. */
 export function readRun(
-  { blocks, labels, duplicates, cells, conventions, review }: PlanText,
+  { blocks, labels, duplicates, cells, conventions, review, rejected }: PlanText,
   [from, to]: readonly [number, number],
   startState: ReaderState,
   read: typeof readBlock,
@@ -206,6 +210,7 @@ export function readRun(
   const sections: Section[] = []
   const goals: Goal[] = []
   const monthly: MonthlyItem[] = []
+  const twins: Twin[] = []
   const counts: SectionCounts[] = [{ section: null, items: 0, blocks: 0 }]
   const state = { ...startState }
   const scheme = from < SCHEME_BLOCKS ? schemeOf(blocks) : null
@@ -275,6 +280,7 @@ export function readRun(
           ? (event?.months ?? NO_MONTHS)
           : (state.list?.months ?? state.stageMonths),
       numberLength,
+      hasRejection: rejected.has(block.id),
       dateOrder: conventions.dateOrder,
       isEnglish: conventions.isEnglish,
       firstMonth: conventions.firstMonth,
@@ -285,7 +291,8 @@ export function readRun(
     hasLostDash ||= reading.hasLostDash
     for (const goal of reading.goals) goals.push(goal)
     for (const item of reading.monthly) monthly.push(item)
+    if (reading.twins) twins.push(...reading.twins)
   }
   const own = blocks.slice(from, to)
-  return { blocks: own, title, sections, goals, monthly, counts, hasLostDash, endState: state }
+  return { blocks: own, title, sections, goals, monthly, twins, counts, hasLostDash, endState: state }
 }

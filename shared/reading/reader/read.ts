@@ -11,11 +11,18 @@ import { langOfBlocks } from '#shared/plan/lang.ts'
 import { mastheadOf } from '#shared/plan/masthead.ts'
 import { type BlockLabel, blockLabels, memoizedBlockLabels } from '#shared/plan/numbering.ts'
 import type { MonthlyItem, Plan, Section } from '#shared/plan/plan.ts'
-import { notesLostDash, verdictKey, withoutRejected } from '#shared/plan/verdicts.ts'
+import {
+  notesLostDash,
+  rejectedBlocks,
+  verdictKey,
+  type Verdicts,
+  withoutRejected,
+} from '#shared/plan/verdicts.ts'
 import { type BlockRun, type PlanText, readRun, type SectionCounts } from './blockRun.ts'
 import { droppedIn } from './dropped.ts'
 import { withDates } from './entryDates.ts'
 import { hasOwnField, type Reading } from './fields/spans.ts'
+import { formerRejections } from './formerRejections.ts'
 import { issuedOn, frontMatterLines, signedOnIn, titleOf } from './front/front.ts'
 import { organisationIn } from './front/organisation.ts'
 import { periodIn, scheduleOf } from './front/period.ts'
@@ -34,6 +41,7 @@ import { INITIAL_STATE, isSameState, isSameValue, type ReaderState } from './ite
 import { withoutSettledDoubt } from './settledDoubts.ts'
 import { withSums } from './sums/account.ts'
 import { withoutStruck } from './text/struck.ts'
+import { isKeptTwin, type Twin } from './twins.ts'
 
 /** A date in a table's first column is data. A 落款 is on the right, or across the row. */
 const startsRow = ({ cell }: Block): boolean => cell?.column === 0 && (cell.columns ?? 1) === 1
@@ -88,6 +96,30 @@ const concat = <T>(lists: readonly (readonly T[])[]): T[] => ([] as T[]).concat(
 /** Reads a run, or takes it from a cache. */
 type RunReader = (range: readonly [number, number], startState: ReaderState) => BlockRun
 
+/** The rejections that earlier releases stored under other words. */
+function formerVerdicts(
+  { verdicts = {} }: Front,
+  { rejected }: PlanText,
+  runs: readonly BlockRun[],
+  textOf: (entry: Pick<Reading, 'block'>) => string,
+): Verdicts {
+  if (rejected.size === 0) return {}
+  const entries = runs.flatMap((run) =>
+    [...run.goals, ...run.monthly].filter(({ block }) => rejected.has(block)),
+  )
+  const former = Array.from(
+    Map.groupBy(entries, ({ block }) => block),
+    ([block, own]) => formerRejections(own, textOf({ block }), verdicts),
+  )
+  return Object.assign({}, ...former)
+}
+
+function withoutTwins(plan: Plan, twins: readonly Twin[]): Plan {
+  if (twins.length === 0) return plan
+  const places = new Set(twins.map(({ goal }) => `${goal.block} ${goal.start}`))
+  return { ...plan, goals: plan.goals.filter(({ block, start }) => !places.has(`${block} ${start}`)) }
+}
+
 function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
   const { blocks, labels, cells, review } = text
   const { currency } = text.conventions
@@ -104,7 +136,7 @@ function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
   const lines = frontMatterLines(blocks, (block) => cells.has(block))
   const period = front.period ?? periodIn(title, lines, scheduleOf(runs))
   let texts: ReadonlyMap<BlockId, string> | undefined
-  const textOf = (entry: Reading): string =>
+  const textOf = (entry: Pick<Reading, 'block'>): string =>
     (texts ??= new Map(blocks.map(({ id, text }) => [id, text]))).get(entry.block) ?? ''
   // What the author gave a field is planned work, whatever its words say about time.
   const isEntered = (entry: Reading): boolean =>
@@ -119,11 +151,13 @@ function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
     (item) => withCurrency(item, currency),
   )
   const hasLostDash = runs.some((run) => run.hasLostDash) || notesLostDash(front.verdicts)
+  const former = formerVerdicts(front, text, runs, textOf)
+  const verdicts = front.verdicts && { ...former, ...front.verdicts }
   const settled = <T extends Reading>(entries: T[]): T[] =>
-    withoutRejected(entries, front.verdicts).map((one) =>
+    withoutRejected(entries, verdicts).map((one) =>
       one.doubt === null ? one : withoutSettledDoubt(one, textOf(one), front),
     )
-  const dropped = front.verdicts ? droppedIn([...goals, ...monthly], blocks, front.verdicts) : []
+  const dropped = verdicts ? droppedIn([...goals, ...monthly], blocks, verdicts) : []
   const plan = {
     lang: langOfBlocks(blocks),
     title,
@@ -147,7 +181,11 @@ function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
     isEntered(item) || front.verdicts?.[verdictKey(item)] === 'right'
   const dated =
     cells.size === 0 ? all : { ...all, monthly: withoutTableNotes(all.monthly, isInTable, isConfirmed) }
-  return front.summary ? dated : withSums(dated, text, front.verdicts)
+  if (front.summary) return dated
+  const twins = concat(runs.map((run) => run.twins))
+  const plain = withSums(withoutTwins(dated, twins), text, front.verdicts)
+  const hidden = twins.filter((twin) => !isKeptTwin(twin, plain, verdicts ?? {}, former))
+  return hidden.length === twins.length ? plain : withSums(withoutTwins(dated, hidden), text, front.verdicts)
 }
 
 /** Reads the whole plan from scratch. */
@@ -159,6 +197,7 @@ export function readPlan(front: Front, written: readonly Block[], read = readBlo
     conventions,
     labels: blockLabels(front, written),
     review: front.summary ? null : reviewRange(blocks),
+    rejected: rejectedBlocks(front.verdicts),
     duplicates: duplicatesIn(blocks),
     cells: cellContexts(blocks, conventions),
   }
@@ -180,6 +219,7 @@ const CONTEXT_FIELDS = [
   'numberLength',
   'below',
   'event',
+  'hasRejection',
 ] as const
 const isSameContext = (a: BlockContext, b: BlockContext): boolean =>
   CONTEXT_FIELDS.every((field) => isSameValue(a[field], b[field])) && isSameCellContext(a.cell, b.cell)
@@ -201,6 +241,7 @@ function isSameRange(a: PlanText, b: PlanText, [from, to]: readonly [number, num
   for (let index = from; index < Math.min(to + EVENT_LINES, b.blocks.length); index++) {
     const block = b.blocks[index]
     if (block === undefined || a.blocks[index] !== block) return false
+    if (a.rejected.has(block.id) !== b.rejected.has(block.id)) return false
     if (block.kind === 'cell' && !isSameCellContext(a.cells.get(block) ?? null, b.cells.get(block) ?? null))
       return false
   }
@@ -280,6 +321,7 @@ export function makeReader(
       labels,
       review,
       conventions,
+      rejected: rejectedBlocks(front.verdicts),
       duplicates: previous?.text.duplicates ?? duplicatesIn(blocks),
       cells:
         previous !== null && hasSameCells(previous.text.blocks, blocks)

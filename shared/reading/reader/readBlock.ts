@@ -12,7 +12,7 @@ import { descendingDoubt } from './goals/doubts.ts'
 import { type GoalReading, goalsIn, goalsOfItem, isSlogan } from './goals/goals.ts'
 import { goalsInCell, itemInRow, itemsInCell } from './items/cellItems.ts'
 import type { CellContext } from './items/cells.ts'
-import { withoutGoalDeadlines, withoutTaskObjects } from './items/goalDeadlines.ts'
+import { isSmallCount, withoutGoalDeadlines, withoutTaskObjects } from './items/goalDeadlines.ts'
 import { readItemBlock } from './items/itemBlock.ts'
 import { itemOf, type ItemReading, withDay } from './items/items.ts'
 import { readLineRow } from './items/lineRows.ts'
@@ -39,6 +39,7 @@ import { toSimplified } from './text/toSimplified.ts'
 import { unwrap } from './repairs/wrappedLines.ts'
 import { withSecondDates } from './secondDates.ts'
 import type { LiveBlock } from './text/struck.ts'
+import { goalLabelsIn, type Twin, twinsAmong } from './twins.ts'
 import type { TimeConventions } from './values/time.ts'
 
 /** Everything a block's reading depends on besides the block itself. */
@@ -66,6 +67,8 @@ export type BlockContext = TimeConventions & {
   below: string
   /** For the line that gives the time of a scheme for one event: what the other lines say of that event. */
   event: SchemeEvent | null
+  /** A member has rejected one of the block's entries. */
+  hasRejection?: boolean
 }
 
 /** The context of a block that stands alone. */
@@ -91,6 +94,8 @@ export type BlockReading = {
   hasLostDash: boolean
   /** The column roles, if the block is the header of a plain-text table. */
   columns: readonly ColumnRole[] | null
+  /** Those of `goals` that the plan lists only if a member has kept them. */
+  twins?: readonly Twin[]
 }
 
 const EMPTY_READING: BlockReading = { goals: [], monthly: [], hasLostDash: false, columns: null }
@@ -109,13 +114,16 @@ function mapStarts(reading: BlockReading, map: (start: number) => number): Block
 
 type Entries = { readings: BlockReading; entries: Placed[] }
 
+const keepsTwins = (block: Block, context: BlockContext): boolean =>
+  context.hasRejection === true || goalLabelsIn(block.text).length > 0
+
+const findEntries = (block: Block, context: BlockContext, withTwins: boolean): Entries =>
+  eventEntries(block, context) ??
+  withScopedFields(block, context, (own) => applyMarks(own, context, readText(own, context, withTwins)))
+
 /** The writer asks again for the entries that the reader has found. */
 const readerOf = memoizeWeak((block: Block) =>
-  memoizeWeak(
-    (context: BlockContext): Entries =>
-      eventEntries(block, context) ??
-      withScopedFields(block, context, (own) => applyMarks(own, context, readText(own, context))),
-  ),
+  memoizeWeak((context: BlockContext): Entries => findEntries(block, context, keepsTwins(block, context))),
 )
 
 /** A block's reading without corrections, and where each entry has its values. */
@@ -125,7 +133,12 @@ export const readEntries = (block: Block, context: BlockContext): Entries => rea
 export function readBlock(block: LiveBlock, context: BlockContext): BlockReading {
   const corrected = applyFixes(block, readEntries(block, context).readings)
   const reading = withSecondDates(block.text + context.below, corrected, context)
-  return block.offsets ? mapStarts(reading, (start) => block.offsets?.[start] ?? 0) : reading
+  const asWritten = (start: number): number => block.offsets?.[start] ?? start
+  const written = block.offsets ? mapStarts(reading, asWritten) : reading
+  const mayHaveTwins = reading.monthly.length > 0 && reading.goals.some(isSmallCount)
+  if (!mayHaveTwins || !keepsTwins(block, context)) return written
+  const targets = mapStarts(findEntries(block, context, false).readings, asWritten).goals
+  return { ...written, twins: twinsAmong(written, targets, goalLabelsIn(block.text).map(asWritten)) }
 }
 
 function applyFixes(block: Block, reading: BlockReading): BlockReading {
@@ -169,13 +182,17 @@ function applyMarks(block: Block, context: BlockContext, reading: BlockReading):
   return { ...reading, goals, monthly }
 }
 
-function readText(block: Block, context: BlockContext): BlockReading {
+function readText(block: Block, context: BlockContext, withTwins: boolean): BlockReading {
   const { id, text: written } = block
   const future = context.isPast && block.kind === 'paragraph' ? written.search(NEXT_YEAR) : -1
   const from = future < 0 && context.numberLength ? context.numberLength : future
   if (from >= 0) {
     const isPast = context.isPast && future < 0
-    const rest = readText({ ...block, text: written.slice(from) }, { ...context, isPast, numberLength: 0 })
+    const rest = readText(
+      { ...block, text: written.slice(from) },
+      { ...context, isPast, numberLength: 0 },
+      withTwins,
+    )
     return mapStarts(rest, (start) => start + from)
   }
   if (written.trim() === '') return EMPTY_READING
@@ -197,7 +214,8 @@ function readText(block: Block, context: BlockContext): BlockReading {
   const items = isItem
     ? [withDay(row?.item ?? readItemBlock(text, heading), context.day)]
     : proseItems(block, text, context, readings)
-  const targets = isItem || context.cell !== null ? readings : withoutTaskObjects(readings, items)
+  const targets =
+    withTwins || isItem || context.cell !== null ? readings : withoutTaskObjects(readings, items)
   const inheritsDeadline =
     readings.length > 0 && context.deadline !== null && REFERS_TO_EARLIER_DATE.test(written)
   const goals = targets.map((reading): Goal => {

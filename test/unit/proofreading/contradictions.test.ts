@@ -235,6 +235,17 @@ test('[R16] a name in brackets is listed if it is known to be a person’s', () 
   expect(listed(`${JULY}Book sale (Dev) (Owner: Jo)`)).toEqual(['owners Dev / Jo'])
 })
 
+test.each([
+  'April 6\n· TALK ABOUT THE PLANT SWAP\n\nMay 11\n· PLANT SWAP',
+  'April 6\n- Plant swap\n\nMay 11\n- Report on the plant swap',
+  'April 6: Talk about the plant swap\nMay 11: Plant swap',
+  'Notes\n· April 6 - Talk about the plant swap\n· May 11 - Plant swap',
+])('[R16] a calendar may come back to a subject: %j', (calendar) => {
+  const text = textOf(`Garden plan 2027\n\n${calendar}`)
+  expect(text.plan.monthly.map(({ months }) => months)).toEqual([[4], [5]])
+  expect(inShort(text)).toEqual([])
+})
+
 const SALE = `${tableWith('Book sale | 8 May | Jo | £60 | ')}\n\n## Notes\n`
 
 test.each([

@@ -245,3 +245,24 @@ test('[R17] the first word of a plural name is no owner', () => {
     ownerOffers(read.plan, read.text.blocks, rowsIn(read), { members: [] }).size,
   ]).toEqual([2, 0])
 })
+
+const GARDEN = 'Garden Plan 2027\n\nCalendar\n'
+
+test.each([
+  ['March: Seed swap\nJune: Open day\nOctober: Apple pressing', 'COMPOST', 'The bins stand by the gate.'],
+  ['March: Seed swap\nJune: Open day\nOctober: Apple pressing', 'HEALTH AND SAFETY', 'Ask Jo for details'],
+  ['March\n- Seed swap\nOctober\n- Open day\n- Apple pressing', 'HEALTH AND SAFETY', 'Ask Jo for details'],
+  ['March\nSeed swap\nOctober\nOpen day\nApple pressing', 'TOOLS', '- Spades\n- Rakes'],
+])('capitals after the last month are a heading: %j %s', (months, heading, below) => {
+  const { plan } = textOf(`${GARDEN}${months}\n\n${heading}\n\n${below}`)
+  expect(plan.sections.at(-1)?.heading).toBe(heading)
+  expect(plan.monthly.map(({ task }) => task)).toEqual(['Seed swap', 'Open day', 'Apple pressing'])
+})
+
+test.each(['Open day\nBINGO\nApple pressing', 'OPEN DAY\nBINGO\nThe bins stand by the gate.'])(
+  'capitals among the tasks of the last month are a task: %j',
+  (tasks) => {
+    const { plan } = textOf(`${GARDEN}March\nSeed swap\nOctober\n${tasks}`)
+    expect(plan.monthly.map(({ task }) => task)).toContain('BINGO')
+  },
+)

@@ -3,7 +3,9 @@ import { includesDays } from '#shared/plan/calendar/days.ts'
 import { withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import type { PlanReading } from '../../reader/read.ts'
+import { markerLength } from '../../reader/items/proseTask.ts'
+import { datesIn } from '../../reader/phrases/dates.ts'
+import type { BlockSource, PlanReading } from '../../reader/read.ts'
 import { parseTime } from '../../reader/values/time.ts'
 import { placeDates } from '../../reader/values/time/placeDates.ts'
 import { cellsOf } from '../../table/cells.ts'
@@ -49,6 +51,14 @@ function hasOtherDate(item: MonthlyItem, other: MonthlyItem, { range, convention
   return other.time !== null || last.month >= first.month
 }
 
+/** A line below a date, or after one (8 May: Book sale), is an entry of a calendar, which may come back to a subject. */
+function isCalendarEntry({ block, context }: BlockSource): boolean {
+  if (context.stageMonths.length > 0) return true
+  const line = block.text.slice(markerLength(block.text))
+  const [date] = datesIn(line)
+  return date?.start === 0 && /^ ?[:：|\t–—-]/u.test(line.slice(date.end))
+}
+
 /** Each item, with the one sentence that dates it otherwise. A name that more rows have is a series, such as a meeting. */
 export function restatementsOf(
   { plan, sourceOf }: PlanReading,
@@ -65,6 +75,8 @@ export function restatementsOf(
     const naming = byName.get(nameOf(item)) ?? []
     const other = naming.length === 2 ? naming.find((one) => one.item !== item)?.item : undefined
     if (!other || listed.has(item) || other.block === item.block || !isSentence(other)) return []
+    const source = sourceOf(other.block)
+    if (source && isCalendarEntry(source)) return []
     // Two sentences without days are as often two rounds of the same work.
     if (isSentence(item) && !(item.time && other.time)) return []
     if (item.recurrence || other.recurrence || !hasOtherDate(item, other, setting)) return []

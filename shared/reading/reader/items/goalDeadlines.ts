@@ -6,6 +6,7 @@ import { peopleIn } from '../phrases/people.ts'
 import { clausesOf, type Span } from '../text/clauses.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import type { ItemReading } from './items.ts'
+import { startsWithSeason } from './seasonalItems.ts'
 
 const overlap = (one: Span, other: Span): boolean => one.start < other.end && other.start < one.end
 
@@ -34,18 +35,27 @@ function onlyDatesGoals(text: string, item: ItemReading, goals: readonly GoalRea
 /** One percent is a level, and 一次 says how often. */
 export const COUNTS_NO_THING = /[%元次场場期届屆\p{Sc}]/u
 
-/** 年底前建好一间休息室: making one thing by a date is a task, and its "one" is no target beside it. */
+/** Only such a goal can be a twin (../twins.ts). */
+export const isSmallCount = ({ comparator, value }: Pick<GoalReading, 'comparator' | 'value'>): boolean =>
+  comparator === '=' && (value === 1 || value === 2)
+
+function countsObjectOf({ value, unit }: GoalReading, { months, recurrence, task }: ItemReading): boolean {
+  if (recurrence !== null) return false
+  if (months.length > 0) return value === 1 && !COUNTS_NO_THING.test(unit ?? '%')
+  return startsWithSeason(task) && /^[次场場期]$/u.test(unit ?? '')
+}
+
+/** 年底前建好一间休息室, 秋季开展一次登山: each is a task, and its count is no target beside it. */
 export const withoutTaskObjects = (
   goals: readonly GoalReading[],
   items: readonly ItemReading[],
 ): GoalReading[] =>
   goals.filter((goal, at) => {
-    const isOne = goal.comparator === '=' && goal.value === 1 && !COUNTS_NO_THING.test(goal.unit ?? '%')
     const isAlone = [goals[at - 1], goals[at + 1]].every((other) => other?.start !== goal.start)
     return !(
-      isOne &&
+      isSmallCount(goal) &&
       isAlone &&
-      items.some((item) => item.months.length > 0 && item.recurrence === null && overlap(item, goal))
+      items.some((item) => overlap(item, goal) && countsObjectOf(goal, item))
     )
   })
 

@@ -25,6 +25,7 @@ import { itemOf, type ItemReading } from './items.ts'
 import { markerLength, MIN_TASK_LENGTH, SCHOOL_WEEK } from './proseTask.ts'
 import { recurringItems } from './recurringWork.ts'
 import { maskOldDates } from './rescheduled.ts'
+import { seasonalItems } from './seasonalItems.ts'
 import { isMonthHeaderRow } from './tables.ts'
 import { DOCUMENT_DATE, futureStart, HOLIDAY_LIST, isPastReport, lengthBeforeIntroduction } from './tense.ts'
 import { recapLength } from '../phrases/recap.ts'
@@ -193,15 +194,6 @@ function itemsAtTimes(sentence: string, times: readonly Time[], order: DateOrder
   )
 }
 
-/** 秋季开展一次登山: a season dates work that is counted, but gives it no month. */
-const LEADING_SEASON = /^[春夏秋冬]季(?=[^，,。；;]{0,6}[一1两2][次场期])/u
-
-function leadingSeason(sentence: string): Span | undefined {
-  const start = markerLength(sentence)
-  const season = LEADING_SEASON.exec(sentence.slice(start))?.[0]
-  return season === undefined ? undefined : { start, end: start + season.length }
-}
-
 /** Recurring work, or else a task of a quarter, or one whose date is kept as words, as in a field: July or August. */
 function undatedItems(
   sentence: string,
@@ -213,8 +205,9 @@ function undatedItems(
   if (recurring.length > 0) return recurring
   const quarters = quarterDates(masked, firstMonth)
   if (quarters.length > 0) return englishItems(sentence, quarters)
-  const date = datesIn(masked, order)[0] ?? leadingSeason(masked)
-  if (date === undefined || sentence.length - (date.end - date.start) < MIN_TASK_LENGTH) return []
+  const date = datesIn(masked, order)[0]
+  if (date === undefined) return seasonalItems(sentence, masked)
+  if (sentence.length - (date.end - date.start) < MIN_TASK_LENGTH) return []
   return [{ ...inheritedItem(sentence, []), words: { due: sentence.slice(date.start, date.end) } }]
 }
 

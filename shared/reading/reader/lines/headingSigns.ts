@@ -48,6 +48,13 @@ const GROUP =
 const ORDER =
   /^(?!wh|how|[io]n |for |from |(?:before|after|around|about|through\w*|\w+ing) )\w+ (?:the|an?) \w+ \w/iu
 
+/** The first capitals after the last month, unless they stand among that month's unmarked tasks. */
+function endsScheduleInCapitals({ line, above, below, run, isBetweenMonths }: Place): boolean {
+  if (!isUpperCase(line) || isBetweenMonths || !run.some(isMonth)) return false
+  const isAmongTasks = !isMonth(above) && above.marker + below.marker === '' && below.shape !== 'sentence'
+  return !isAmongTasks && ![...run, below].some((one) => one.shape !== 'month' && isUpperCase(one))
+}
+
 const SIGNS: readonly Sign<Place>[] = [
   [6, 'is the name of a section', ({ line }) => isNamed(line)],
   [3, 'has the word of a section', ({ line }) => sectionKind(line.words) !== 'measures'],
@@ -75,6 +82,7 @@ const SIGNS: readonly Sign<Place>[] = [
   [3, 'is short', ({ line }) => sizeOf(line) <= 3],
   [-3, 'is long', ({ line }) => sizeOf(line) > 5],
   [4, 'is in capitals', ({ line, below }) => isUpperCase(line) && !isUpperCase(below)],
+  [12, 'ends a schedule with its capitals', endsScheduleInCapitals],
   [5, 'has a letter or an ornament', ({ line }) => /^[^-•*·]/u.test(line.marker)],
   [
     5,
