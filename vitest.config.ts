@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { traditional } from './server/build/traditional.ts'
+import { SOAK_PROJECTS } from './test/runner/sets.ts'
 
 // Tests expect Chinese CLI messages on any machine, and must not use a developer's .env or databases.
 Object.assign(process.env, { GONGNI_LANG: 'zh', GONGNI_ENV_FILE: '', DATABASE_URL: '', REDIS_URL: '' })
@@ -14,7 +15,6 @@ const testsIn = (folders: string): string => `test/{,plugins/*/}${folders}/**/*.
 
 const UNIT = testsIn('{unit,property,contract}')
 const RELAY = testsIn('relay')
-const WINE = 'test/install/windows.test.ts'
 
 const filesWith = (globs: string[], pattern: RegExp): string[] =>
   globSync(globs, { cwd: import.meta.dirname }).filter((file) =>
@@ -58,8 +58,14 @@ const PAGES = {
 
 const ROOT_PATTERN = import.meta.dirname.replace(/\W/g, '\\$&')
 
+/** CI and the soak each run a share of the tests, which may leave a file empty. */
+const SHARE = process.env['GONGNI_TEST_SHARE']
+  ? { runner: join(import.meta.dirname, 'test/runner/shareRunner.ts'), passWithNoTests: true }
+  : {}
+
 export default defineConfig({
   test: {
+    ...SHARE,
     // One more than the cores, because tests also wait for timers and other processes.
     maxWorkers: Math.min(availableParallelism() + 1, 6),
     projects: [
@@ -98,13 +104,13 @@ export default defineConfig({
         test: {
           name: 'install',
           include: ['test/install/**/*.test.ts'],
-          exclude: [WINE],
+          exclude: [SOAK_PROJECTS.wine],
           ...timeouts(600),
           expect: PAGES.expect,
           setupFiles: [PAGE_SETUP],
-          // These build, install and run other tests, so each has the machine to itself.
-          maxWorkers: 1,
-          sequence: { groupOrder: 2 },
+          // These mostly keep one core busy, so they take their turns on the browser tests' workers.
+          maxWorkers: PAGES.maxWorkers,
+          sequence: PAGES.sequence,
         },
       },
       {
@@ -115,19 +121,19 @@ export default defineConfig({
         test: {
           ...PAGES,
           name: 'webkit-faults',
-          include: ['test/webkit/storageFaults.test.ts'],
+          include: [SOAK_PROJECTS['webkit-faults']],
           setupFiles: [],
         },
       },
       {
         test: {
           name: 'firefox',
-          include: ['test/firefox/*.test.ts'],
+          include: [SOAK_PROJECTS.firefox],
           expect: { poll: { timeout: 60_000 } },
           ...timeouts(400),
         },
       },
-      { test: { name: 'wine', include: [WINE], ...timeouts(900) } },
+      { test: { name: 'wine', include: [SOAK_PROJECTS.wine], ...timeouts(900) } },
       {
         test: {
           ...PAGES,

@@ -5,6 +5,7 @@
  *   --fast       unit, property and contract tests, without the installation or client build
  *   --full       every test
  *   --rest       what `npm test` leaves out
+ *   --ci         without the tests that are left to the soak (see runner/shares.ts)
  *   --no-build   uses the client that is in dist/
  *
  * Other arguments go to vitest. Files and projects that they name are run whichever set they are in, except with --fast.
@@ -19,7 +20,7 @@ import { SETS, SOAK_PROJECTS, staleNames, type TestSet } from './runner/sets.ts'
 import { Usage } from './runner/usage.ts'
 import { adviceFor, hasProgram, installPrograms, type ProgramName } from './system.ts'
 
-const FLAGS = new Set(['--fast', '--full', '--rest', '--no-build'])
+const FLAGS = new Set(['--fast', '--full', '--rest', '--ci', '--no-build'])
 const NO_TITLE = /(?!)/u
 const args = process.argv.slice(2)
 const { filter, options } = parseCLI(['vitest', 'run', ...args.filter((arg) => !FLAGS.has(arg))])
@@ -72,9 +73,11 @@ async function runTests(set: TestSet, usage: Usage): Promise<Run> {
   try {
     await vitest.standalone()
     const files = (await vitest.getRelevantTestSpecifications(filter)).filter(
-      ({ project, moduleId }) => !SOAK_PROJECTS.includes(project.name) && set(pathOf(moduleId)),
+      ({ project, moduleId }) => !(project.name in SOAK_PROJECTS) && set(pathOf(moduleId)),
     )
+    usage.begin('programs')
     const missing = provideFor(files)
+    usage.end('programs')
     const { testModules, unhandledErrors } = await vitest.runTestSpecifications(files.map(skippedIfUnable))
     return { files: testModules, missing, isSound: files.length > 0 && unhandledErrors.length === 0 }
   } finally {
@@ -88,12 +91,15 @@ function reportTimings(files: readonly TestModule[]): void {
     .sort((a, b) => b.seconds - a.seconds)
     .map(({ path, seconds }) => `${seconds.toFixed(1).padStart(6)} s  ${path}\n`)
   writeFileSync('test-timings.log', lines.join(''))
-  console.log(`Slowest files (all are in test-timings.log):\n${lines.slice(0, 5).join('')}`)
+  console.log(
+    `Slowest files (all are in test-timings.log):\n${lines.slice(0, process.env['CI'] ? 30 : 5).join('')}`,
+  )
 }
 
 const stale = staleNames()
 if (stale.length > 0) fail(`test/runner/sets.ts names files that do not exist: ${stale.join(', ')}`)
 
+if (args.includes('--ci')) process.env['GONGNI_TEST_SHARE'] = 'ci'
 const set = chosenSet()
 const isFast = set === SETS.fast
 const folder = useTempFolder()

@@ -46,7 +46,7 @@ const { values } = parseArgs({
   },
 })
 
-const needsBrowser = (file: string): boolean => /^(browser|component)\//u.test(file)
+const needsBrowser = (file: string): boolean => /(^|\/)(browser|component)\//u.test(file)
 const minutes = Number(values.minutes)
 const chosen = ITEMS.filter(({ item }) => values.item?.includes(String(item)) ?? true)
 if (!(minutes > 0) || chosen.length === 0) {
@@ -65,12 +65,16 @@ console.log(`seed ${values.seed}, ${minutes} minutes`)
 const canRun = (file: string): boolean => !needsBrowser(file) || !missing.includes('chromium')
 
 /** Runs an item's files, giving its scenarios `ms` in total. */
-function runItem({ files, scenarios, isParallel = false }: Item, ms: number): Outcome {
+function runItem({ files, scenarios, isParallel = false, isRestOfCi = false }: Item, ms: number): Outcome {
   const folder = mkdtempSync(join(tmpdir(), 'gongni-soak-'))
   const [tallyFile, resultFile] = [join(folder, 'tallies'), join(folder, 'results.json')]
   const args = [...(isParallel ? [] : ['--no-file-parallelism']), '--reporter=default', '--reporter=json']
   const paths = files.filter(canRun).map(soakPath)
   const vitest = source('node_modules/vitest/vitest.mjs')
+  const randomCases = {
+    GONGNI_SEED: values.seed,
+    GONGNI_SOAK_MS: String(Math.round(ms / Math.max(1, scenarios))),
+  }
   const { error } = spawnSync(
     process.execPath,
     [vitest, 'run', ...args, `--outputFile.json=${resultFile}`, ...paths],
@@ -78,10 +82,9 @@ function runItem({ files, scenarios, isParallel = false }: Item, ms: number): Ou
       stdio: 'inherit',
       env: {
         ...process.env,
-        GONGNI_SEED: values.seed,
+        ...(isRestOfCi ? { GONGNI_TEST_SHARE: 'soak' } : randomCases),
         GONGNI_PLANS: values.plans,
         GONGNI_SOAK_WINE: values.wine,
-        GONGNI_SOAK_MS: String(Math.round(ms / Math.max(1, scenarios))),
         GONGNI_SOAK_REPORT: tallyFile,
         ...(values.cases === undefined ? {} : { GONGNI_CASES: values.cases }),
       },

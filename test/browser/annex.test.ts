@@ -118,7 +118,7 @@ async function readWord(buffer: Buffer): Promise<{ lines: string[]; table: strin
 }
 
 test.each(JOURNEYS)(
-  'in $locale, a plan that was shared out in the table is adopted in its own words, with the table as its annex',
+  '[variant %$] in $locale, a plan that was shared out in the table is adopted in its own words, with the table as its annex',
   async ({ locale, text, rows, replaced, eligible }) => {
     const desk = await visit(chair, '/', { locale })
     await desk.importDialog.importInAnyLanguage(text)

@@ -9,7 +9,7 @@ const { chair, visit } = await fullStack()
 
 const RULE = 'A quorum is 8 members. Passing takes more than half of the votes cast.'
 
-test('a parents’ association adopts its plan with 7 for, 2 against and 5 abstaining', async () => {
+test('[soak] a parents’ association adopts its plan with 7 for, 2 against and 5 abstaining', async () => {
   const desk = await visit(chair, '/', { locale: 'en-GB' })
   const { adoption, materials } = desk
   const { form } = adoption

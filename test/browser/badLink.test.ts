@@ -79,7 +79,7 @@ test('[L9] when the link drops on a first visit, typing goes on, and the late ch
   expect(requestsFor(editor)).toBe(1)
 })
 
-test('[L5] with 12 plans in WeChat, a later visit makes at most 20 requests for priming, and Home leads to every plan', async () => {
+test('[soak][L5] with 12 plans in WeChat, a later visit makes at most 20 requests for priming, and Home leads to every plan', async () => {
   const { plans, newest, home, visit } = await firstVisit(12)
   for (const daysLater of [0, 8]) {
     const requests = forPriming(await visit('/', { home, daysLater }, (device) => primed(device, newest)))
@@ -93,7 +93,7 @@ test('[L5] with 12 plans in WeChat, a later visit makes at most 20 requests for 
   })
 })
 
-test('[L5] leaving the page while its renewal gets no answer keeps the old page', async () => {
+test('[soak][L5] leaving the page while its renewal gets no answer keeps the old page', async () => {
   const { link, newest, home, visit } = await firstVisit(1)
   const address = `/plan/${newest}`
   link.silentFor = address
@@ -108,7 +108,7 @@ test('[L5] leaving the page while its renewal gets no answer keeps the old page'
 })
 
 test.each(['a week later', 'after an upgrade'])(
-  '[L5] wherever the link drops in a visit %s, the plan then opens with the server off',
+  '[soak][L5] wherever the link drops in a visit %s, the plan then opens with the server off',
   async (when) => {
     const { link, server, newest, home, visit } = await firstVisit(1)
     const [address, copy] = [`/plan/${newest}`, tempFolder()]

@@ -75,21 +75,21 @@ function refuseServiceWorker(): void {
   navigator.serviceWorker.register = () => Promise.reject(new DOMException('certificate', 'SecurityError'))
 }
 
-test('the page says when its service worker is refused', async () => {
+test('[soak] the page says when its service worker is refused', async () => {
   const desk = await newDevice(chair, { serviceWorker: true })
   await desk.page.addInitScript(refuseServiceWorker)
   await desk.openPlan(await chair.createPlan(SCHOOL_YEAR))
   await desk.shows('浏览器可能不信任此网站的证书')
 })
 
-test('the page says how to keep a download on plain http', async () => {
+test('[soak] the page says how to keep a download on plain http', async () => {
   const desk = await open(chair, await chair.createPlan(SCHOOL_YEAR))
   await desk.materials.open()
   await desk.materials.download('计划正文')
   await desk.shows('请在右上角的下载列表里点“保留”')
 })
 
-test('a browser without persistent storage states its offline limits and offers unsynced text for copying', async () => {
+test('[soak] a browser without persistent storage states its offline limits and offers unsynced text for copying', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const phone = await open(chair, plan, PHONE)
   const { sync, dialog } = phone

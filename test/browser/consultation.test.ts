@@ -101,7 +101,7 @@ test('one message admits a guest, a roster name is confirmed before the vote, an
   await late.shows('征求意见已结束')
 })
 
-test('a drafting comment stays in the committee until its author opens it, and the link lets a reader comment', async () => {
+test('[soak] a drafting comment stays in the committee until its author opens it, and the link lets a reader comment', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const desk = await open(chair, plan)
   await desk.comments.open()

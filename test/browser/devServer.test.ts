@@ -7,7 +7,7 @@ import { startTestServer } from '../harness/testServer.ts'
 
 const { newDevice } = await fullStack()
 
-test('the dev server takes over the same port and data, and hot-reloads components', async () => {
+test('[soak] the dev server takes over the same port and data, and hot-reloads components', async () => {
   const { server, chair } = await startTestServer()
   onTestFinished(() => server.remove())
   const desk = await (

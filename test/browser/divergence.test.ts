@@ -129,7 +129,7 @@ async function openCounting(person: Person, plan: string) {
 
 const SEED = 20261121
 
-test(`[W17][P4] after random concurrent edits, both pages have the server’s digest, seed ${SEED}`, async () => {
+test(`[soak][W17][P4] after random concurrent edits, both pages have the server’s digest, seed ${SEED}`, async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const both = [await openCounting(chair, plan), await openCounting(member, plan)]
   const devices = both.map(({ device }) => device)

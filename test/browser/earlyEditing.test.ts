@@ -70,7 +70,7 @@ test('keys, pastes and a composition from before the reader and the record stay 
   await expect.poll(() => colleague.editor.imageWidths()).toEqual([240])
 })
 
-test('before the reader, a paste is made at once: it fills items, is undone alone, and is saved', async () => {
+test('[soak] before the reader, a paste is made at once: it fills items, is undone alone, and is saved', async () => {
   const plan = await chair.createPlan(PLAN)
   const laptop = await newDevice(chair)
   const { editor } = laptop
@@ -109,7 +109,7 @@ test('before the reader, a paste is made at once: it fills items, is undone alon
 })
 
 test.each(['at once', 'after a reload'])(
-  'a whole plan pasted before the reader gets its structure %s, with later edits',
+  '[soak] a whole plan pasted before the reader gets its structure %s, with later edits',
   async (when) => {
     const imported = await open(member, await chair.createPlan(SCHOOL_YEAR))
     await imported.append('教工书画展', '两场')
@@ -130,7 +130,7 @@ test.each(['at once', 'after a reload'])(
   },
 )
 
-test('a device with unsynced work takes keys before the merge has loaded, also offline, and merges them all', async () => {
+test('[soak] a device with unsynced work takes keys before the merge has loaded, also offline, and merges them all', async () => {
   const plan = await chair.createPlan(PLAN)
   const [before, colleague] = [await newDevice(chair), await open(member, plan)]
   await before.openPlan(plan)
@@ -169,7 +169,7 @@ test('a delegate’s text and a frozen plan are read-only before the record has 
   }
 })
 
-test('typing and an IME composition made before the controls have loaded are kept, and can be undone', async () => {
+test('[soak] typing and an IME composition made before the controls have loaded are kept, and can be undone', async () => {
   const controls = Promise.withResolvers<void>()
   const plan = await chair.createPlan('2026年工作计划\n一、指导思想\n服务职工。')
   const typing = await newDevice(chair)

@@ -35,7 +35,7 @@ test('the guide opens at the current page’s part, fits a phone and keeps its t
   await expect.poll(() => guide.title()).toBe('共拟使用指南')
 })
 
-test('in English, Help opens the English guide at the same part, and it fits a phone', async () => {
+test('[soak] in English, Help opens the English guide at the same part, and it fits a phone', async () => {
   const app = await (await newDevice(chair, { locale: 'en-GB' })).goto('/committee')
   const [guide] = await Promise.all([app.page.context().waitForEvent('page'), app.account.pick('User guide')])
   await guide.locator('h3:has(:target)', { hasText: 'Manage people' }).waitFor()

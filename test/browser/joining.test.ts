@@ -90,7 +90,7 @@ test('[H1][L2] an invitation survives a reload, leaves the history once used, an
   expect((await chair.request('GET', '/me', undefined, { cookie })).status).toBe(401)
 })
 
-test('a visitor without a valid link is told so at once, in the browser’s language', async () => {
+test('[soak] a visitor without a valid link is told so at once, in the browser’s language', async () => {
   const { token } = await chair.invite('reader')
   const broken = '链接不完整或已失效。请向主席要一个新链接，或回首页申请进入。'
   const phone = await visit(null, '/', PHONE)
@@ -122,7 +122,7 @@ test('a visitor without a valid link is told so at once, in the browser’s lang
   }
 })
 
-test('a link works whatever a chat app appends, and one without its secret offers to ask', async () => {
+test('[soak] a link works whatever a chat app appends, and one without its secret offers to ask', async () => {
   const { token } = await chair.invite('reader')
   const phone = await visit(null, '/', PHONE)
   for (const [path, appended] of [
@@ -143,7 +143,7 @@ test('a link works whatever a chat app appends, and one without its secret offer
   expect(new URL(phone.page.url()).pathname).toBe('/')
 })
 
-test('[W12] at an address that the server does not know, the refusal names the setting', async () => {
+test('[soak][W12] at an address that the server does not know, the refusal names the setting', async () => {
   const visitor = await newDevice(null)
   await visitor.goto(
     `http://office-pc.test:${new URL(server.url).port}/join#${(await chair.invite('reader')).token}`,

@@ -49,7 +49,7 @@ const failImport = ({ page }: Device, chunk: string): Promise<unknown> =>
   )
 
 test.each(['reader', 'kit', 'dialogs'])(
-  '[L9] the editor stays and saves when the %s chunk cannot load without a reload',
+  '[variant %$][L9] the editor stays and saves when the %s chunk cannot load without a reload',
   async (chunk) => {
     const plan = await chair.createPlan(SCHOOL_YEAR)
     const phone = await newDevice(chair, PHONE)
@@ -73,7 +73,7 @@ test.each(['reader', 'kit', 'dialogs'])(
   },
 )
 
-test('[L9] when the merge cannot load, the page offers a reload, which syncs the offline work', async () => {
+test('[soak][L9] when the merge cannot load, the page offers a reload, which syncs the offline work', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [before, colleague] = [await newDevice(chair), await open(member, plan)]
   await before.openPlan(plan)

@@ -122,7 +122,7 @@ test('[O9] the data folder is deleted, and the chair recovers the committee from
   expect(await withStore(server, (store) => store.verify())).not.toHaveProperty('corruption')
 })
 
-test('[O9] beside a second installation, a device keeps its plans; after a recovery without it, its work arrives', async () => {
+test('[soak][O9] beside a second installation, a device keeps its plans; after a recovery without it, its work arrives', async () => {
   const { server, chair, member } = await startTestServer()
   onTestFinished(() => server.remove())
   const plan = await chair.createPlan(SCHOOL_YEAR)

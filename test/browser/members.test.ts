@@ -34,7 +34,7 @@ test('on a phone, the chair narrows access, signs a device out and hands over', 
   await expect.poll(() => committee.roleSelects.count()).toBe(0)
 })
 
-test('[H5] demoting a chair first says that her tokens are revoked', async () => {
+test('[soak][H5] demoting a chair first says that her tokens are revoked', async () => {
   const first = await addCommittee()
   const second = await first.bring('member', '孙老师')
   const plan = await first.createPlan('一、工作目标')

@@ -58,7 +58,7 @@ test('[L9][P3][P4] typing, tools and prefetched panels work offline, and merge w
   await laptop.ready()
 })
 
-test('[L9] when scripts fail to load, editing goes on: panels arrive with the server, and a dialog says it needs it', async () => {
+test('[soak][L9] when scripts fail to load, editing goes on: panels arrive with the server, and a dialog says it needs it', async () => {
   const { link, ...own } = await behindLink()
   const plan = await own.chair.createPlan(SCHOOL_YEAR)
   const laptop = await newDevice(own.chair)

@@ -7,7 +7,7 @@ import { source } from '../harness/programs.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { fileOf, NAMES } from '../pictures/names.ts'
 
-test('`npm run pictures` takes each picture, neither blank nor large', async ({ signal }) => {
+test('[soak] `npm run pictures` takes each picture, neither blank nor large', async ({ signal }) => {
   const folder = tempFolder()
   const command = [source('test/pictures/pictures.ts'), '--lang', 'en', '--out', folder]
   await promisify(execFile)(process.execPath, command, { signal })

@@ -196,7 +196,7 @@ test('[P3] unsynced work in a compacted store of 087eeb9 reaches the server, and
     .toMatch(/重点工作，¶履行.*零事故.*提案答复率.*青年教师读书会.*经费5000元.*年终总结评优迎新年/u)
 })
 
-test('[P3][L11] a member imports her recovery file of 087eeb9 in another browser', async () => {
+test('[soak][P3][L11] a member imports her recovery file of 087eeb9 in another browser', async () => {
   const { expected, member } = await upgrade('087eeb9')
   const context = await contextOf(await browser(), member)
   onTestFinished(() => context.close())
@@ -229,7 +229,7 @@ test('[P3] unsynced table edits in a browser store of b4ee23c reach the server, 
   await device.progress.card('3,800 / 40,000 元').waitFor()
 })
 
-test('[P3][L11] a member imports her recovery file of b4ee23c in another browser', async () => {
+test('[soak][P3][L11] a member imports her recovery file of b4ee23c in another browser', async () => {
   const { expected, member } = await upgrade('b4ee23c')
   const context = await contextOf(await browser(), member)
   onTestFinished(() => context.close())

@@ -74,7 +74,7 @@ test('the chair reads twelve comments beside their passages by scrolling, answer
   await adoptAndReport(desk)
 })
 
-test('on a phone she goes through them with Next, each below its passage', async () => {
+test('[soak] on a phone she goes through them with Next, each below its passage', async () => {
   const phone = await open(chair, await chair.createPlan(SCHOOL_YEAR), PHONE)
   const { beside, comments } = phone
   await consult(phone)

@@ -73,7 +73,7 @@ testStorageFaults({
   signIn,
   midSession: [
     {
-      name: 'writes abort',
+      name: 'writes abort [soak]',
       strike: ({ tab }) => tab().page.evaluate(breakStorage, 'aborted writes' as const),
       isLasting: true,
     },
@@ -86,7 +86,7 @@ testStorageFaults({
       isLasting: true,
     },
     {
-      name: 'the databases are force-closed and cleared',
+      name: 'the databases are force-closed and cleared [soak]',
       strike: ({ devTools }, { origin }) =>
         devTools.send('Storage.clearDataForOrigin', { origin, storageTypes: 'indexeddb' }),
       isLasting: false,

@@ -79,7 +79,7 @@ const BUDGETS = [500, 2000, 4000, undefined, 3000]
 const wordsOf = (docx: Uint8Array): string => zipEntry(docx, 'word/document.xml').replaceAll(/<[^>]+>/gu, '')
 
 test.each(LANGUAGES)(
-  'in $locale, an imported plan is shared out and brought within budget in the table, and every copy agrees',
+  '[variant %$] in $locale, an imported plan is shared out and brought within budget in the table, and every copy agrees',
   async ({ locale, text, titles, over, within, printed }) => {
     const [goal, games, lunch, meeting, checks] = titles
     const desk = await visit(chair, '/', { locale })

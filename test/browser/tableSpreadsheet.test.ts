@@ -21,7 +21,7 @@ const PLAN = `2027年工会工作计划
 四、经费
 全年总预算10000元。`
 
-test('the table goes to a workbook and back, loses last year’s events and comes within budget, while a colleague types', async () => {
+test('[soak] the table goes to a workbook and back, loses last year’s events and comes within budget, while a colleague types', async () => {
   const desk = await visit(chair, '/')
   await desk.importDialog.importInAnyLanguage(PLAN)
   await desk.ready()

@@ -18,7 +18,7 @@ import { logRows, startTestServer, textFor, withStore } from '../harness/testSer
 
 const { newDevice } = await fullStack()
 
-test('comments arrive on the socket; an unknown kind of event offers a reload, which keeps a draft', async () => {
+test('[soak] comments arrive on the socket; an unknown kind of event offers a reload, which keeps a draft', async () => {
   // Its own server, because the unknown event would fail the check that ends the main journeys.
   const { server, chair, member } = await startTestServer()
   onTestFinished(() => server.remove())
@@ -105,7 +105,7 @@ test('[W13] after an upgrade to a newer schema, old pages are read-only, say so 
   newer.close()
 })
 
-test('[W13] a page that the upgraded relay will not sync with shows one notice, and keeps its work', async () => {
+test('[soak][W13] a page that the upgraded relay will not sync with shows one notice, and keeps its work', async () => {
   const server = await startOffice('gongni.test', { TEST_SAME_TEXT_SCHEMA: '1' })
   const chair = await foundCommittee(server)
   const plan = await chair.createPlan(SCHOOL_YEAR)

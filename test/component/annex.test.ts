@@ -81,25 +81,28 @@ test('the switch is one undo step, and the preview shows the paper', async () =>
 test.each([
   ['改为印在附件里', 'annex'],
   ['仍印在正文里', 'inline'],
-])('an older draft is offered the annex before an export, until the answer %s', async (answer, expected) => {
-  const plan = await mount(WITH_FIELDS)
-  const setting = await watchSetting(plan)
-  await plan.placement.button('仍印在正文里').waitFor()
-  await plan.materials.open()
-  await plan.placementOffer.button('预览').click()
-  await plan.paperPreview.getByRole('cell', { name: '王芳' }).waitFor()
-  await plan.press('Escape')
-  expect(setting()).toBeUndefined()
-  await plan.placementOffer.button(answer).click()
-  await expect.poll(setting).toBe(expected)
-  await plan.materials.backToText()
-  await plan.placement.button('仍印在正文里').waitFor({ state: 'detached' })
-  await plan.materials.open()
-  await plan.materials.button('计划正文').waitFor()
-  expect(await plan.placementOffer.root.count()).toBe(0)
-})
+])(
+  '[variant %$] an older draft is offered the annex before an export, until the answer %s',
+  async (answer, expected) => {
+    const plan = await mount(WITH_FIELDS)
+    const setting = await watchSetting(plan)
+    await plan.placement.button('仍印在正文里').waitFor()
+    await plan.materials.open()
+    await plan.placementOffer.button('预览').click()
+    await plan.paperPreview.getByRole('cell', { name: '王芳' }).waitFor()
+    await plan.press('Escape')
+    expect(setting()).toBeUndefined()
+    await plan.placementOffer.button(answer).click()
+    await expect.poll(setting).toBe(expected)
+    await plan.materials.backToText()
+    await plan.placement.button('仍印在正文里').waitFor({ state: 'detached' })
+    await plan.materials.open()
+    await plan.materials.button('计划正文').waitFor()
+    expect(await plan.placementOffer.root.count()).toBe(0)
+  },
+)
 
-test('a plan without bracketed fields can leave its annex out on the tab of files', async () => {
+test('[soak] a plan without bracketed fields can leave its annex out on the tab of files', async () => {
   const plan = await mount(docOf(PROSE))
   await plan.materials.open()
   expect(await wordText(await plan.materials.download('计划正文'))).toContain('任务分解表')
@@ -119,7 +122,7 @@ test('the annex that the chair accepts in the last look is adopted with the text
   await paperPreview.getByRole('cell', { name: '王芳' }).waitFor()
 })
 
-test('an adopted plan without the setting gets no offer', async () => {
+test('[soak] an adopted plan without the setting gets no offer', async () => {
   const chair = await backend().user('chair')
   const id = await chair.plan(WITH_FIELDS)
   await adopt(chair, id)
@@ -129,7 +132,7 @@ test('an adopted plan without the setting gets no offer', async () => {
   expect([await plan.placement.root.count(), await plan.placementOffer.root.count()]).toEqual([0, 0])
 })
 
-test('a delegate, and a writer in 建议模式, see the notes and have no switch', async () => {
+test('[soak] a delegate, and a writer in 建议模式, see the notes and have no switch', async () => {
   const plan = await mount(docOf(WITH_FIELDS))
   const delegate = await plan.openAs('delegate')
   await plan.suggesting.start()
@@ -144,23 +147,26 @@ test('a delegate, and a writer in 建议模式, see the notes and have no switch
   await plan.suggesting.submit(1)
 })
 
-test.each([{}, PHONE])('a note takes an input method, inside it and after it: %o', async (screen) => {
-  const plan = await mount(docOf(WITH_FIELDS), screen)
-  await expect.poll(() => plan.editor.notes()).toBe(NOTE)
-  for (const [after, letters, chosen] of [
-    ['王芳', 'lihong', '、李红'],
-    ['300元）', 'deng', '等'],
-  ] as const) {
-    await plan.editor.selectAfter(after)
-    await plan.editor.compose(letters.slice(0, 2))
-    await plan.editor.compose(letters)
-    await plan.page.keyboard.insertText(chosen)
-  }
-  await expect.poll(() => plan.editor.listing()).toContain('春游（负责人：王芳、李红；经费：300元）等')
-  await expect.poll(() => plan.editor.notes()).toBe('（负责人：王芳、李红；经费：300元）')
-})
+test.each([{}, PHONE])(
+  '[variant %$] a note takes an input method, inside it and after it: %o',
+  async (screen) => {
+    const plan = await mount(docOf(WITH_FIELDS), screen)
+    await expect.poll(() => plan.editor.notes()).toBe(NOTE)
+    for (const [after, letters, chosen] of [
+      ['王芳', 'lihong', '、李红'],
+      ['300元）', 'deng', '等'],
+    ] as const) {
+      await plan.editor.selectAfter(after)
+      await plan.editor.compose(letters.slice(0, 2))
+      await plan.editor.compose(letters)
+      await plan.page.keyboard.insertText(chosen)
+    }
+    await expect.poll(() => plan.editor.listing()).toContain('春游（负责人：王芳、李红；经费：300元）等')
+    await expect.poll(() => plan.editor.notes()).toBe('（负责人：王芳、李红；经费：300元）')
+  },
+)
 
-test('the arrow keys, find and comments reach into a note', async () => {
+test('[soak] the arrow keys, find and comments reach into a note', async () => {
   const plan = await mount(docOf(WITH_FIELDS))
   await expect.poll(() => plan.editor.notes()).toBe(NOTE)
   await plan.editor.selectAfter('春游')
@@ -177,7 +183,7 @@ test('the arrow keys, find and comments reach into a note', async () => {
   await expect.poll(() => plan.findBar.currentMatch.innerText()).toBe('李芳')
 })
 
-test('fields in a table’s cell are notes too, and stay so while the cell is typed in', async () => {
+test('[soak] fields in a table’s cell are notes too, and stay so while the cell is typed in', async () => {
   const table = `| 月份 | 工作内容 |\n|---|---|\n| 三月 | 春游${NOTE} |\n| 四月 | 棋赛 |`
   const plan = await mount(docOf(`# 2027年工作计划\n\n## 月度安排\n\n${table}`))
   await expect.poll(() => plan.editor.notes()).toBe(NOTE)

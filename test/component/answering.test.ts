@@ -33,7 +33,7 @@ test('答复 starts at the first comment, and each answer moves to the next one 
   await isAt('第三车间')
 })
 
-test('on a phone, 提意见 uses the selection while it shows, and 去修改 opens that comment', async () => {
+test('[soak] on a phone, 提意见 uses the selection while it shows, and 去修改 opens that comment', async () => {
   const chair = await mount(PLAN, PHONE)
   await startConsultation(chair.id)
   const { comments, shell } = await chair.openAs('delegate', PHONE)

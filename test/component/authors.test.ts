@@ -64,7 +64,7 @@ test('[W15] history names who deleted words, and restores them alone as one undo
   await expect.poll(() => member.editor.content()).toMatch(/加强建设.*节日慰问/su)
 })
 
-test('[W15] one clause of a paragraph is restored, and a later figure in it stays', async () => {
+test('[soak][W15] one clause of a paragraph is restored, and a later figure in it stays', async () => {
   const chair = await mount(`${PLAN}\n举办趣味运动会，邀请退休职工，预计60人参加。`, PHONE)
   await asChair('POST', `/plans/${chair.id}/versions`, { kind: 'named', name: '初稿' })
   await chair.replace('运动会，', '邀请退休职工，', '')
@@ -96,7 +96,7 @@ test('[W15] restoring words that are now in another paragraph asks first', async
   await expect.poll(() => storedText(chair.id)).toContain('组织职工参观劳模展览。')
 })
 
-test('a paragraph that was only renumbered has nothing to restore', async () => {
+test('[soak] a paragraph that was only renumbered has nothing to restore', async () => {
   const chair = await mount(`${PLAN}\n1、修订章程。\n2、落实提案。`)
   await asChair('POST', `/plans/${chair.id}/versions`, { kind: 'named', name: '初稿' })
   await chair.editor.clickEnd('修订章程')

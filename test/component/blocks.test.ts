@@ -24,7 +24,7 @@ test('[T4] dragging an item under another month moves it there for everyone', as
   await b.editor.monthHeadings('十月份').waitFor()
 })
 
-test('dragging a heading moves its section, and Esc cancels a drag', async () => {
+test('[soak] dragging a heading moves its section, and Esc cancels a drag', async () => {
   const { page, editor, handle } = await mount(SCHOOL_YEAR)
   const drag = () => handle.drag(editor.block('丰富文体活动'), 'above', editor.block('健全民主管理'))
   const before = await editor.lines()
@@ -81,7 +81,7 @@ test('the slash menu matches pinyin and turns the line into a goal', async () =>
   await plan.editor.goals('新发展会员').getByText('20名', { exact: true }).waitFor()
 })
 
-test('the slash menu fits a laptop’s window wherever its line is, and keeps the chosen entry in view', async () => {
+test('[soak] the slash menu fits a laptop’s window wherever its line is, and keeps the chosen entry in view', async () => {
   const lines = Array.from({ length: 30 }, (_, at) => `We look after garden bed ${at}.`)
   // What a browser leaves of a 1366 × 768 screen.
   const plan = await mount(['Garden Club Plan 2027', ...lines].join('\n\n'), {
@@ -120,7 +120,7 @@ test('the plus button opens the insert menu on a new line below', async () => {
   await expect.poll(() => editor.orderOf(order)).toEqual(order)
 })
 
-test('the plus button leaves no slash behind after Esc, a click elsewhere or typing', async () => {
+test('[soak] the plus button leaves no slash behind after Esc, a click elsewhere or typing', async () => {
   const plan = await mount('一段\n二段')
   const { editor, handle } = plan
   const option = plan.insertMenu.option('目标')
@@ -149,7 +149,7 @@ test('the plus button leaves no slash behind after Esc, a click elsewhere or typ
   await expect.poll(() => editor.lines()).toEqual(['一段', '直接写', '二段', '三段', ''])
 })
 
-test('a click on a month heading opens the month picker for its items, and keys do not reach the text', async () => {
+test('[soak] a click on a month heading opens the month picker for its items, and keys do not reach the text', async () => {
   const plan = await mount(
     '2027年工作计划\n一、工作目标\n1.新建工会组织20家。\n二、月度安排\n三月份：\n1.举办讲座。\n2.走访困难职工。\n四月份：\n1.组织健步走。',
   )
@@ -167,7 +167,7 @@ test('a click on a month heading opens the month picker for its items, and keys 
   await expect.poll(() => editor.content()).toBe(before)
 })
 
-test('the outline follows scrolling, also past a heading without an id, and marks the first of several in view', async () => {
+test('[soak] the outline follows scrolling, also past a heading without an id, and marks the first of several in view', async () => {
   const doc = new Y.Doc()
   const body = '正文一行\n'.repeat(40)
   Y.applyUpdate(doc, Buffer.from(firstOf(`一、甲\n二、丁\n${body}三、乙\n${body}四、丙\n${body}`), 'base64'))

@@ -38,7 +38,7 @@ test('a proofreading finding is fixed in one undo step, or ignored for every wri
   await editor.block('各组因地制宜').waitFor()
 })
 
-test('the last look joins a split sentence, and converts a Traditional plan for a committee that writes Simplified', async () => {
+test('[soak] the last look joins a split sentence, and converts a Traditional plan for a committee that writes Simplified', async () => {
   const plan = await mount(
     '2027年工會工作計畫\n一、經費\n著力辦好職工書屋，成效顯著。\n\n利用五\n\n一、五四等節日開展活動。',
   )
@@ -85,7 +85,7 @@ test('the last look lists what would be adopted unseen, and its fixes reach the 
   expect(text).not.toMatch(/加入收藏|二〇二〇/u)
 })
 
-test('lines in the 落款 style are the signature wherever they are, until they get another style', async () => {
+test('[soak] lines in the 落款 style are the signature wherever they are, until they get another style', async () => {
   const plan = await mount(`${TITLE}\n一、措施\n办好食堂。\n筹备组全体同志\n2020年3月1日\n欢迎大家参加。`)
   const { editor, toolbar, adoption } = plan
   for (const line of ['筹备组全体同志', '2020年3月1日', '办好食堂']) {
@@ -103,7 +103,7 @@ test('lines in the 落款 style are the signature wherever they are, until they 
   expect(xml.match(/w:pStyle w:val="Signature"/gu)).toHaveLength(2)
 })
 
-test('the last look gives the count of 检查', async () => {
+test('[soak] the last look gives the count of 检查', async () => {
   const { check, adoption } = await mount(
     `${TITLE}\n一、措施\n今年力争发展会员20名。\n各组应地制宜。\n20xx年办好食堂。\n20xx年修好球场。`,
   )

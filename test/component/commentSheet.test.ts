@@ -40,7 +40,7 @@ test('a tap on marked words or on a listed quote shows the thread below its pass
   }
 })
 
-test('somebody who is typing reads a comment with one tap, and can then edit its words', async () => {
+test('[soak] somebody who is typing reads a comment with one tap, and can then edit its words', async () => {
   const plan = await mountCommented()
   const { beside, comments, editor } = plan
   const startTyping = () => editor.block('第一车间').tap({ position: { x: 300, y: 16 } })
@@ -54,7 +54,7 @@ test('somebody who is typing reads a comment with one tap, and can then edit its
   await expect.poll(() => editor.lines()).toContain('走访第一冲压车间。')
 })
 
-test('a tap on a commented figure shows its thread, and not the form that corrects it', async () => {
+test('[soak] a tap on a commented figure shows its thread, and not the form that corrects it', async () => {
   const plan = await mount('工会2027年工作计划\n一、工作目标\n1.新建工会组织20家。', PHONE)
   await commentOn(plan.id, '20家', '关于20家')
   await plan.comments.marks.tap()
@@ -65,7 +65,7 @@ test('a tap on a commented figure shows its thread, and not the form that correc
 })
 
 test.for(['shrinks the page', 'covers the page'])(
-  'the passage and the reply stay in view above a keyboard that %s',
+  '[variant %$] the passage and the reply stay in view above a keyboard that %s',
   async (kind) => {
     const plan = await mountCommented()
     const { beside, comments, page } = plan

@@ -45,7 +45,7 @@ test('[P6] a delegate comments on a selection and on a section, and a member rep
   await expect.poll(() => member.editor.lines()).toEqual(before)
 })
 
-test('clicking highlighted words opens their thread, also on a phone', async () => {
+test('[soak] clicking highlighted words opens their thread, also on a phone', async () => {
   const desk = await mount(PLAN)
   await desk.comments.add('技能培训', '改成每季度')
   await desk.table.openPanel()
@@ -77,7 +77,7 @@ test('[J7] a comment follows its words through a move and a split, and keeps its
   await expect.poll(() => marked()).toEqual([])
 })
 
-test('[J7] a comment on a section moves when the section is cut and pasted', async () => {
+test('[soak][J7] a comment on a section moves when the section is cut and pasted', async () => {
   const plan = await mount(`${PLAN}\n二、保障措施\n加强组织领导。\n未尽事宜另行通知。`)
   const { comments, editor } = plan
   await comments.open()
@@ -142,7 +142,7 @@ test('a comment that the server refuses comes back with the reason, and can be r
     .toMatchObject([{ body: { text: '太晚的意见' } }])
 })
 
-test('the focus moves into the reply box and back, and to the next thread after resolving', async () => {
+test('[soak] the focus moves into the reply box and back, and to the next thread after resolving', async () => {
   const plan = await mount(PLAN)
   const { comments } = plan
   await comments.open()
@@ -250,7 +250,7 @@ test('[T6] an edited comment mentions a colleague by pinyin, and is unread for t
   await comments.shows('没有未读的意见')
 })
 
-test('overlapping comments share a highlight, which is not redrawn while a colleague types', async () => {
+test('[soak] overlapping comments share a highlight, which is not redrawn while a colleague types', async () => {
   const author = await mount(PLAN, { role: 'delegate' })
   const colleague = await author.openAs('member')
   const { comments } = author
@@ -270,7 +270,7 @@ test('overlapping comments share a highlight, which is not redrawn while a colle
     .toBe('能培')
 })
 
-test('a long list renders a window of cards, which moves to the thread that is opened', async () => {
+test('[soak] a long list renders a window of cards, which moves to the thread that is opened', async () => {
   const quotes = Array.from({ length: 60 }, (_, index) => `走访第${index}号车间的职工`)
   const filler = '认真听取意见并逐条记录。'.repeat(20)
   const plan = await backend().createPlan([PLAN, ...quotes.map((quote) => `${quote}，${filler}`)].join('\n'))

@@ -37,7 +37,7 @@ test('a comment has one decision: 采纳 applies a suggestion in a click, and a 
   await delegate.comments.thread('没有经费').shows('不采纳 · 王敏')
 })
 
-test('several comments get one answer, and their author finds it on the home page until it is read', async () => {
+test('[soak] several comments get one answer, and their author finds it on the home page until it is read', async () => {
   const { chair, delegate } = await consulted()
   const { consultation, dialog } = chair
   await delegate.comments.add('工会组织', '建议增加经费')

@@ -37,7 +37,7 @@ test('[R16] a row names what its sentence still states, until both are declared 
   await row.button('两处都对').waitFor({ state: 'detached' })
 })
 
-test('[R16] on a phone, a row leads to its sentence, and rewording that settles it', async () => {
+test('[soak][R16] on a phone, a row leads to its sentence, and rewording that settles it', async () => {
   const plan = await mountTable(PLAN, PHONE)
   const row = plan.table.row('春游')
   await row.text(SUMS).waitFor()
@@ -62,7 +62,7 @@ test('[R16] the last look lists each contradiction, and takes back an answer', a
   await form.shows(SUMS)
 })
 
-test('a complete answer for a time asks for no month', async () => {
+test('[soak] a complete answer for a time asks for no month', async () => {
   const { table } = await mountTable(PLAN)
   await table.row('植树').set('time', '全年')
   await table.group('全年或定期').row('植树').root.waitFor()

@@ -38,7 +38,7 @@ test('a whole block is copied with its number, part of one without, and selected
   await copied().toBe('类别\t项目')
 })
 
-test('alignment is set on desktop and phone, reaches the colleague and is kept on paste', async () => {
+test('[soak] alignment is set on desktop and phone, reaches the colleague and is kept on paste', async () => {
   const desktop = await mount(docOfNodes(FORMATTED_PLAN))
   const phone = await desktop.openAs('member', NARROW)
   await expect.poll(() => alignOf(phone, '1月8日')).toBe('right')

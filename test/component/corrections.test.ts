@@ -82,7 +82,7 @@ test('[R9][T5] online and offline values merge beside a stored correction, and u
   for (const plan of [a, b]) await expectReadings(plan, '6月', '5场', '李红')
 })
 
-test('[R9] a correction stays with its goal when another goal is typed before it', async () => {
+test('[soak][R9] a correction stays with its goal when another goal is typed before it', async () => {
   const plan = await mountCorrected('慰问职工12人次。', { value: 15 })
   await expectReadings(plan, '15人次')
   await plan.editor.clickEnd('慰问职工')
@@ -97,7 +97,7 @@ test('[R9] a correction stays with its goal when another goal is typed before it
   await plan.correction.text('自动识别：12人次').waitFor()
 })
 
-test('[R9] each figure’s correction survives edits around it', async () => {
+test('[soak][R9] each figure’s correction survives edits around it', async () => {
   const plan = await mountCorrected(
     '6月底前举办技能培训4期，参训人数达到120人次。',
     { value: 5 },
@@ -149,7 +149,7 @@ test('[R4] the block menu sets a field by keyboard and returns the focus to the 
   await expect.poll(() => blockMenu.item('填写或更正…').count()).toBe(0)
 })
 
-test('[R4] a new value replaces a stored correction, and so does the automatic reading', async () => {
+test('[soak][R4] a new value replaces a stored correction, and so does the automatic reading', async () => {
   const plan = await mountCorrected('慰问职工不少于12人次，编印简报4期。', { value: 15 }, { value: 6 })
   const { editor, correction } = plan
   await editor.readings('≥15人次').click()
@@ -186,7 +186,7 @@ test('[T9] on a phone, closing the form leaves the text unfocused, so the keyboa
 test.each([
   [390, 700],
   [1024, 500],
-])('a long form keeps its buttons in view at %i × %i', async (width, height) => {
+])('[soak] a long form keeps its buttons in view at %i × %i', async (width, height) => {
   const { editor, correction } = await mount(
     '2026年工作计划\n一、月程安排\n三月份：\n1、双周五下午打太极拳',
     {

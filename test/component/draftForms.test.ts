@@ -11,7 +11,7 @@ const PLAN = '2027年工会工作计划\n一、月度安排\n十月份：\n办�
 
 const offered = ({ page }: MountedPlan) => expect.poll(() => new DraftsNote(page).lines())
 
-test('[L12] a link’s address comes back for the same words only', async () => {
+test('[soak][L12] a link’s address comes back for the same words only', async () => {
   const plan = await mount(PLAN)
   const address = plan.page.getByRole('textbox', { name: '链接地址' })
   const openOnLast = async (characters: number): Promise<void> => {
@@ -32,7 +32,7 @@ test('[L12] a link’s address comes back for the same words only', async () => 
   await offered(plan).toEqual([])
 })
 
-test('[L12] the title in the last look comes back', async () => {
+test('[soak][L12] the title in the last look comes back', async () => {
   const plan = await mount('三月：\n1.办跳绳比赛')
   const { adoption } = plan
   await adoption.openForm()
@@ -57,7 +57,7 @@ test('[L12] a pasted import comes back in its plan, and is read again', async ()
   await offered(plan).toEqual([])
 })
 
-test('[L12] Home offers the start of a long pasted import, which comes back whole until it is cancelled', async () => {
+test('[soak][L12] Home offers the start of a long pasted import, which comes back whole until it is cancelled', async () => {
   const home = await mountPath('/')
   const text = `${PLAN}\n${'关心职工生活。'.repeat(500)}`
   await home.importDialog.open()
@@ -73,7 +73,7 @@ test('[L12] Home offers the start of a long pasted import, which comes back whol
 test.each([
   ['负责人…', '负责人', '赵老师', '春游（负责人：赵老师）'],
   ['改到…', '或写明时间', '4月15日', '4月15日'],
-])('[L12] the words for several rows come back: %s', async (button, field, words, written) => {
+])('[variant %$][L12] the words for several rows come back: %s', async (button, field, words, written) => {
   const plan = await mountTable()
   const input = plan.page.getByRole('dialog').getByLabel(field)
   const open = async (): Promise<void> => {
@@ -90,7 +90,7 @@ test.each([
   await offered(plan).toEqual([])
 })
 
-test('[L12] a meeting’s details come back', async () => {
+test('[soak][L12] a meeting’s details come back', async () => {
   const plan = await mount(PLAN)
   const edit = () => plan.materials.meeting.button('修改').click()
   await plan.materials.open()
@@ -101,7 +101,7 @@ test('[L12] a meeting’s details come back', async () => {
   await expect.poll(() => plan.dialog.field('地点').inputValue()).toBe('三楼会议室')
 })
 
-test('[L12] the contact of a public notice and an objection come back', async () => {
+test('[soak][L12] the contact of a public notice and an objection come back', async () => {
   const plan = await mount(PLAN)
   const { publishing } = plan
   await adopt(await backend().user('chair'), PlanId.parse(plan.id))

@@ -64,7 +64,7 @@ test('[L12] the words of a deleted entry and of a new row are offered, and the n
   await expect.poll(() => plan.table.input.inputValue()).toBe('写春联')
 })
 
-test('[L12] typing over a cell that is not open leaves its earlier words offered', async () => {
+test('[soak][L12] typing over a cell that is not open leaves its earlier words offered', async () => {
   const plan = await mountTable()
   await plan.table.row('春游').edit('owners')
   await plan.type('赵老师')

@@ -34,7 +34,7 @@ test('a large sheet exports under the content security policy', async () => {
   expect((await readExcelFile(bytes))[0]?.data).toHaveLength(1 + 12 * 90)
 })
 
-test('in WeChat a delegate is asked for the year and downloads the calendar by link', async () => {
+test('[soak] in WeChat a delegate is asked for the year and downloads the calendar by link', async () => {
   const plan = await mount('20xx年工作计划\n一、月程安排\n三月份：\n春游', { ...PHONE, role: 'delegate' })
   const { materials } = plan
   await plan.stub('navigator', 'userAgent', 'Mozilla/5.0 Chrome/120.0 MicroMessenger/8.0')
@@ -74,7 +74,7 @@ test('exported HTML shows markup as text', async () => {
   expect(parsed).toEqual({ title: markup, blocks: [markup + markup, markup, markup, markup + markup], href })
 })
 
-test('the task table can be grouped by owner', async () => {
+test('[soak] the task table can be grouped by owner', async () => {
   const { materials, page } = await mount(
     '2027年工作计划\n一、月程安排\n三月份：\n春游（负责人：王芳；经费：300元）',
     PHONE,

@@ -34,7 +34,7 @@ test('插入 adds a goal at the cursor by keyboard, keeps what it cannot read as
   await expect.poll(() => editor.content()).not.toContain('改善休息室')
 })
 
-test('/ opens a new item’s fields, and a click elsewhere keeps what was typed in them', async () => {
+test('[soak] / opens a new item’s fields, and a click elsewhere keeps what was typed in them', async () => {
   const plan = await mount(PLAN)
   const { editor, correction: form } = plan
   await editor.clickEnd('从工会经费列支')
@@ -47,7 +47,7 @@ test('/ opens a new item’s fields, and a click elsewhere keeps what was typed 
   await expect.poll(() => editor.content()).toContain('写春联¶慰问女职工')
 })
 
-test('moving an item replaces its date in the old month', async () => {
+test('[soak] moving an item replaces its date in the old month', async () => {
   const { editor, table } = await mount(PLAN)
   await table.openPanel()
   await table.row('慰问女职工').checkbox.click()
@@ -126,7 +126,7 @@ test('each field shows its reading while it is typed, and the form shows the sen
   await table.row('走访').text('据实列支').waitFor()
 })
 
-test('the form says why a sum is in doubt, until the budget is stated', async () => {
+test('[soak] the form says why a sum is in doubt, until the budget is stated', async () => {
   const {
     editor,
     blockFields,
@@ -143,7 +143,7 @@ test('the form says why a sum is in doubt, until the budget is stated', async ()
   await expect.poll(() => editor.content()).toContain('5月举办义卖，预计收入900元（经费：200元）。')
 })
 
-test('the author picks the day of a numeric date that the plan does not settle', async () => {
+test('[soak] the author picks the day of a numeric date that the plan does not settle', async () => {
   const { editor, correction: form } = await mount('Work plan 2027\nGoals\n1. Recruit 25 volunteers.', {
     language: 'en',
   })
@@ -155,7 +155,7 @@ test('the author picks the day of a numeric date that the plan does not settle',
   await editor.block('Recruit 25 volunteers (Due: 1 July).').waitFor()
 })
 
-test('a click on a paragraph, or on another underline, saves the form of an underline', async () => {
+test('[soak] a click on a paragraph, or on another underline, saves the form of an underline', async () => {
   const { editor, correction: form } = await mount(`${inMarch('讲座')}\n9月举办运动会，经费3000元。`, {
     width: 1366,
     height: 1200,
@@ -170,7 +170,7 @@ test('a click on a paragraph, or on another underline, saves the form of an unde
   await expect.poll(() => form.input('owners').inputValue()).toBe('李红')
 })
 
-test('a value that cannot leave its sentence is cleared by a field, and the form shows it as empty', async () => {
+test('[soak] a value that cannot leave its sentence is cleared by a field, and the form shows it as empty', async () => {
   const {
     editor,
     blockFields,
@@ -186,7 +186,7 @@ test('a value that cannot leave its sentence is cleared by a field, and the form
   await expect.poll(() => form.input('amount').inputValue()).toBe('')
 })
 
-test('a bare figure is the whole sum, and 保留原句 leaves the sentence as it is', async () => {
+test('[soak] a bare figure is the whole sum, and 保留原句 leaves the sentence as it is', async () => {
   const { editor, correction: form } = await mount('2027年工作计划\n一、措施\n建成母婴室2间，经费3万元。')
   await editor.readings('2间').click()
   await form.input('amount').fill('12,500')
@@ -197,7 +197,7 @@ test('a bare figure is the whole sum, and 保留原句 leaves the sentence as it
   await editor.block('建成母婴室2间，经费3万元（经费：12,500元）。').waitFor()
 })
 
-test('the margin opens the goal at the cursor, whose owner is no other goal’s', async () => {
+test('[soak] the margin opens the goal at the cursor, whose owner is no other goal’s', async () => {
   const {
     editor,
     blockFields,
@@ -236,7 +236,7 @@ test('comments keep their words when a save rewords a sentence, or moves an item
   await expect.poll(() => comments.marks.allInnerTexts()).toEqual(['户外驿站', '困难职工'])
 })
 
-test('a form stays by its block when a colleague adds a paragraph above', async () => {
+test('[soak] a form stays by its block when a colleague adds a paragraph above', async () => {
   const plan = await mount(PLAN)
   const colleague = await plan.openAs('member')
   await plan.editor.clickEnd('发展新会员')
@@ -251,7 +251,7 @@ test('a form stays by its block when a colleague adds a paragraph above', async 
   await expect.poll(async () => Math.abs((await boxOf(plan.correction.root)).x - x)).toBeLessThan(20)
 })
 
-test('on a phone, a field in another cell is written there', async () => {
+test('[soak] on a phone, a field in another cell is written there', async () => {
   const { editor, table, correction: form } = await mount('2027年工作计划\n一、月程安排\n见下表。', NARROW)
   await editor.clickEnd('见下表')
   await editor.paste({ text: '月份\t工作内容\t负责人\n3月\t组织春游\t王芳\n4月\t职工体检\t李红' })
@@ -264,7 +264,7 @@ test('on a phone, a field in another cell is written there', async () => {
 })
 
 test.each([1440, 1024, 800])(
-  'at %i px, the way into the fields is on the page and beside the text',
+  '[variant %$] at %i px, the way into the fields is on the page and beside the text',
   async (width) => {
     const { editor, blockFields, page } = await mount(
       inMarch('走访（负责人：劳动和社会保障科；经费：500元）'),

@@ -25,7 +25,7 @@ async function importPlan(chair: MountedPlan): Promise<void> {
   await chair.ready()
 }
 
-test('import, consult, answer, vote, adopt, publish and download everything in at most 24 clicks', async () => {
+test('[soak] import, consult, answer, vote, adopt, publish and download everything in at most 24 clicks', async () => {
   await backend().user('member')
   await backend().user('delegate')
   const chair = await mountPath('/', LAPTOP)
@@ -80,7 +80,7 @@ test('import, consult, answer, vote, adopt, publish and download everything in a
   expect(files).toHaveLength(8)
 })
 
-test('a first run with a co-writer, a roster, five comments and 会议模式 takes at most 36 clicks', async () => {
+test('[soak] a first run with a co-writer, a roster, five comments and 会议模式 takes at most 36 clicks', async () => {
   const chair = await mountPath('/', LAPTOP)
   const { comments, committee, dialog, share, shell } = chair
   const clicks = await countClicks(chair.page)

@@ -85,7 +85,7 @@ test('[R14] on a phone, each sum becomes the budget, is corrected or is left out
   await expect.poll(() => table.total.textContent()).toContain('9,200元')
 })
 
-test('Alt+Q passes an unanswered line, and all lines are answered although one is a wrong total', async () => {
+test('[soak] Alt+Q passes an unanswered line, and all lines are answered although one is a wrong total', async () => {
   const plan = await mountTable(SUMS)
   const { table } = plan
   await table.leftover('上级补助').root.waitFor()
@@ -98,7 +98,7 @@ test('Alt+Q passes an unanswered line, and all lines are answered although one i
   await expect.poll(() => table.leftoverWords()).toEqual(['小计4000元'])
 })
 
-test('the buttons of the columns question stay inside the list beside a long cell', async () => {
+test('[soak] the buttons of the columns question stay inside the list beside a long cell', async () => {
   const plan = await mount('云岭中学工会2027年工作计划\n一、主要工作\n办好食堂。')
   const { editor, table } = plan
   await editor.clickEnd('办好食堂。')
@@ -150,7 +150,7 @@ test('[R12] a doubtful table shows its columns and items, and one click changes 
   await table.button('就这样读').waitFor({ state: 'detached' })
 })
 
-test('[R12] one answer dates all rows whose day comes first', async () => {
+test('[soak][R12] one answer dates all rows whose day comes first', async () => {
   const plan = await mount('云岭中学工会2027年工作计划\n一、主要工作\n办好食堂。')
   await plan.editor.clickEnd('办好食堂。')
   await plan.editor.paste({ text: '时间\t事项\n04/05/2027\t举办棋赛\n11/09/2027\t组织秋游' })

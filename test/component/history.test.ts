@@ -57,7 +57,7 @@ test('[W15] a delegate has no history panel', async () => {
   await expect.poll(() => items.filter({ hasText: '历史' }).count()).toBe(0)
 })
 
-test('offline, the history says so, and loads when the network is back', async () => {
+test('[soak] offline, the history says so, and loads when the network is back', async () => {
   const plan = await mount(SHORT)
   const { history } = plan
   await history.open()
@@ -87,22 +87,25 @@ test('[W15] importing into a plan saves the previous text as a version', async (
 test.each([
   { language: 'zh-Hant', history: '歷史' },
   { language: 'en', history: 'History' },
-] as const)('on a dark phone in $language, the history fits and has large touch targets', async (words) => {
-  const id = await backend().createPlan(SHORT)
-  await saveVersion(id, '初稿')
-  const plan = await mountPlan(id, { ...PHONE, dark: true, language: words.language })
-  const { history } = plan
-  await plan.panel.open(words.history)
-  await history.versions.waitFor()
-  await expectAccessible(plan)
-  await history.versions.click()
-  await history.noChanges.waitFor()
-  await expectAccessible(history)
-  await expect.poll(() => minHeight(history.versionButtons)).toBeGreaterThanOrEqual(44)
-  await expect.poll(() => plan.overflow()).toBe(0)
-})
+] as const)(
+  '[soak] on a dark phone in $language, the history fits and has large touch targets',
+  async (words) => {
+    const id = await backend().createPlan(SHORT)
+    await saveVersion(id, '初稿')
+    const plan = await mountPlan(id, { ...PHONE, dark: true, language: words.language })
+    const { history } = plan
+    await plan.panel.open(words.history)
+    await history.versions.waitFor()
+    await expectAccessible(plan)
+    await history.versions.click()
+    await history.noChanges.waitFor()
+    await expectAccessible(history)
+    await expect.poll(() => minHeight(history.versionButtons)).toBeGreaterThanOrEqual(44)
+    await expect.poll(() => plan.overflow()).toBe(0)
+  },
+)
 
-test('[W15] Escape does not close the dialog while a restore is running', async () => {
+test('[soak][W15] Escape does not close the dialog while a restore is running', async () => {
   const plan = await mount(SHORT)
   const { history, editor } = plan
   await saveVersion(plan.id, '全稿')

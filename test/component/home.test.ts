@@ -15,22 +15,25 @@ const SCREENS = [
   { screen: 'phone', options: { ...PHONE, height: 664 } },
 ]
 
-test.each(SCREENS)('$screen: plans are copied, deleted together and restored', async ({ options }) => {
-  await backend().createPlan(TITLE)
-  const app = await mountPath('/', options)
-  const { home } = app
-  await home.copyPlan(TITLE)
-  await home.selectPlans('山茶')
-  await expectAccessible(home)
-  await home.deleteSelected()
-  await home.shows('已将 2 份计划移到回收站')
-  await expect.poll(() => app.focusedText()).toBe('全部文档')
-  await app.remount('/')
-  await home.restorePlan(TITLE)
-  await expectAccessible(home.trash)
-  await home.trash.close()
-  await expect.poll(() => home.planTitles.allInnerTexts()).toEqual([TITLE])
-})
+test.each(SCREENS)(
+  '[variant %$] $screen: plans are copied, deleted together and restored',
+  async ({ options }) => {
+    await backend().createPlan(TITLE)
+    const app = await mountPath('/', options)
+    const { home } = app
+    await home.copyPlan(TITLE)
+    await home.selectPlans('山茶')
+    await expectAccessible(home)
+    await home.deleteSelected()
+    await home.shows('已将 2 份计划移到回收站')
+    await expect.poll(() => app.focusedText()).toBe('全部文档')
+    await app.remount('/')
+    await home.restorePlan(TITLE)
+    await expectAccessible(home.trash)
+    await home.trash.close()
+    await expect.poll(() => home.planTitles.allInnerTexts()).toEqual([TITLE])
+  },
+)
 
 test('the chair erases a comment in the trash, and empties it', async () => {
   const plan = await backend().createPlan(TITLE)
@@ -51,23 +54,26 @@ test('the chair erases a comment in the trash, and empties it', async () => {
   await home.trash.shows('回收站是空的')
 })
 
-test.each(SCREENS)('$screen: a search hit opens at its words or its comment', async ({ options }) => {
-  const plan = await backend().createPlan(
-    `${TITLE}\n${'认真做好日常工作。\n'.repeat(50)}组织教师到山茶公园散步。`,
-  )
-  await (await backend().user('member')).comment(plan, '去山茶公园太远了')
-  const app = await mountPath('/', options)
-  const { home } = app
-  await home.searchBox.fill('山茶公园')
-  await home.shows('找到 1 份计划')
-  await expectAccessible(home)
-  await home.hyperlink('散步').click()
-  await expect.poll(() => isReachable(app.editor.block('散步'))).toBe(true)
-  await expect.poll(() => app.highlighted()).toBe('山茶公园')
-  await app.page.goBack()
-  await home.hyperlink('太远了').click()
-  await app.comments.thread().shows('太远了')
-})
+test.each(SCREENS)(
+  '[variant %$] $screen: a search hit opens at its words or its comment',
+  async ({ options }) => {
+    const plan = await backend().createPlan(
+      `${TITLE}\n${'认真做好日常工作。\n'.repeat(50)}组织教师到山茶公园散步。`,
+    )
+    await (await backend().user('member')).comment(plan, '去山茶公园太远了')
+    const app = await mountPath('/', options)
+    const { home } = app
+    await home.searchBox.fill('山茶公园')
+    await home.shows('找到 1 份计划')
+    await expectAccessible(home)
+    await home.hyperlink('散步').click()
+    await expect.poll(() => isReachable(app.editor.block('散步'))).toBe(true)
+    await expect.poll(() => app.highlighted()).toBe('山茶公园')
+    await app.page.goBack()
+    await home.hyperlink('太远了').click()
+    await app.comments.thread().shows('太远了')
+  },
+)
 
 test('unsynced work is searched and copied offline, and survives deleting and restoring its plan', async () => {
   await backend().createPlan('这台设备没有打开过的夜宵安排')
@@ -134,7 +140,7 @@ test('each item of 等我处理 leads to its place, and a reply is removed once 
   await expect.poll(() => inbox.count()).toBe(2)
 })
 
-test('a first start leads with importing, also beside the sample; then with the plan and its next step', async () => {
+test('[soak] a first start leads with importing, also beside the sample; then with the plan and its next step', async () => {
   const app = await mountPath('/')
   const { home } = app
   await home.button('先看看示例').waitFor()
@@ -161,7 +167,7 @@ test('a first start leads with importing, also beside the sample; then with the 
   }
 })
 
-test('a plan in force shows its progress, and its due work hides the note that nothing waits', async () => {
+test('[soak] a plan in force shows its progress, and its due work hides the note that nothing waits', async () => {
   const chair = await backend().user('chair')
   await adopt(chair, await chair.plan(`${TITLE}\n一、月程安排\n一月份：\n1、走访退休教师`))
   const { home } = await mountPath('/')
@@ -171,7 +177,7 @@ test('a plan in force shows its progress, and its due work hides the note that n
   await expectAccessible(home, { inBothSchemes: true })
 })
 
-test('the page of a missing plan offers the languages and a way home', async () => {
+test('[soak] the page of a missing plan offers the languages and a way home', async () => {
   const app = await mountPath(`/plan/${'x'.repeat(22)}`, NARROW)
   await app.heading('打不开这份计划').waitFor()
   await expectAccessible(app)

@@ -36,7 +36,7 @@ test('images are pasted, dropped, resized, printed and moved to another plan; li
   await expect.poll(() => colleague.editor.imagesPlaced('right', 30).count()).toBe(1)
 })
 
-test('a plan pasted over one of two adjacent images replaces only that image', async () => {
+test('[soak] a plan pasted over one of two adjacent images replaces only that image', async () => {
   const plan = await mount(SCHOOL_YEAR)
   const { editor } = plan
   await editor.clickEnd('教工书画展')
@@ -48,7 +48,7 @@ test('a plan pasted over one of two adjacent images replaces only that image', a
   await expect.poll(() => editor.content()).toMatch(/教工书画展.*慰问职工20人/u)
 })
 
-test('offline, the tab of files prints an image, and its JSON brings it to a new plan on another device', async () => {
+test('[soak] offline, the tab of files prints an image, and its JSON brings it to a new plan on another device', async () => {
   const plan = await mount(SCHOOL_YEAR)
   await plan.tab.setOffline(true)
   await plan.editor.transferImage('drop', geotagged('jpg', 8))

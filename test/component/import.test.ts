@@ -50,7 +50,7 @@ test('a .doc lists what it loses, and a workbook keeps the chosen columns while 
 })
 
 test.each([1440, 390])(
-  'a pasted table follows its column types and strikethrough, %i px wide',
+  '[variant %$] a pasted table follows its column types and strikethrough, %i px wide',
   async (width) => {
     const plan = await mount('云岭中学工会工作计划\n办好食堂。', { width })
     const { editor, toolbar } = plan
@@ -68,7 +68,7 @@ test.each([1440, 390])(
   },
 )
 
-test('columns can be chosen for one of several plans', async () => {
+test('[soak] columns can be chosen for one of several plans', async () => {
   const { importDialog: dialog } = await mountPath('/')
   const plans = ['一', '二'].map(
     (number) =>

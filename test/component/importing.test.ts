@@ -34,7 +34,7 @@ test('an import goes to the cursor or to the end of the plan, and is scrolled in
     .toBe(lines.indexOf('青杨路小学工会委员会'))
 })
 
-test('an import inside a plan can become a new plan, whose note is shown once and has no undo', async () => {
+test('[soak] an import inside a plan can become a new plan, whose note is shown once and has no undo', async () => {
   const plan = await mount('2026年工作计划\n一、工作目标\n1、新建兴趣小组6个。')
   const { id, pasteNote } = plan
   await preview(plan, '河湾街道工会2027年工作计划\n一、目标\n1、新建活动室2间。')
@@ -95,7 +95,7 @@ test('of several plans in one text, the chosen ones are imported in order, witho
   await expect.poll(() => app.editor.lines()).not.toContain('上一篇：无')
 })
 
-test('the web clutter that an import removes can be restored', async () => {
+test('[soak] the web clutter that an import removes can be restored', async () => {
   const app = await mountPath('/')
   await preview(app, '设为首页 | 网站地图\n海棠小学工会工作计划\n一、月程安排\n三月份：\n1、春游')
   await app.importDialog.button('恢复').click()
@@ -104,7 +104,7 @@ test('the web clutter that an import removes can be restored', async () => {
   await app.editor.block('设为首页').waitFor()
 })
 
-test('imported plans keep their previewed names and their original text as a version', async () => {
+test('[soak] imported plans keep their previewed names and their original text as a version', async () => {
   const app = await mountPath('/')
   const body =
     '一、工作目标\n1、新建书屋2个，举办讲座4场。\n二、措施\n今年要举办技能培训班4期，让大家都能参加。'
@@ -120,7 +120,7 @@ test('imported plans keep their previewed names and their original text as a ver
   await app.history.shows('导入的原文')
 })
 
-test('an import at the end lands before the signature', async () => {
+test('[soak] an import at the end lands before the signature', async () => {
   const plan = await mount('2027年工作计划\n一、总体要求\n坚持服务职工。\n柳湾学校工会\n2027年1月5日')
   await preview(plan, '女工部安排\n举办女职工讲座。')
   await plan.importDialog.submit()

@@ -120,7 +120,7 @@ test('[J11] correcting the text from 会议模式 shows nothing internal, and le
   await plan.shows('核对码')
 })
 
-test('a locked text is drawn without the suggestions that were left open', async () => {
+test('[soak] a locked text is drawn without the suggestions that were left open', async () => {
   const plan = await mount(PLAN)
   await plan.comments.suggest('20家', '30家')
   await plan.comments.suggested('30家').waitFor()
@@ -132,7 +132,7 @@ test('a locked text is drawn without the suggestions that were left open', async
   await expect.poll(() => plan.page.locator('.suggestion-removed').count()).toBe(0)
 })
 
-test('Ctrl+Alt+M without a cursor comments on the whole text, and a composed name is the one mentioned', async () => {
+test('[soak] Ctrl+Alt+M without a cursor comments on the whole text, and a composed name is the one mentioned', async () => {
   await backend().user('member')
   const plan = await mount(PLAN, { role: 'delegate' })
   const { comments } = plan

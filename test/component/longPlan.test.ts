@@ -140,7 +140,7 @@ test('[T3][T14] a new plugin keeps the document, the outline centres a distant s
   expect(await lazyChunks()).toBe(0)
 })
 
-test('[T14] the scroll position is kept when a colleague’s edit switches the plan to chunks', async () => {
+test('[soak][T14] the scroll position is kept when a colleague’s edit switches the plan to chunks', async () => {
   const plan = await mount(tallLines(1_499), { role: 'member' })
   const { editor } = plan
   const top = async (): Promise<number> => (await boxOf(editor.block(line(700)))).y
@@ -157,7 +157,7 @@ test('[T14] the scroll position is kept when a colleague’s edit switches the p
   await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThan(2)
 })
 
-test('[T14] a click between two blocks puts the cursor next to it', async () => {
+test('[soak][T14] a click between two blocks puts the cursor next to it', async () => {
   const months = Array.from(
     { length: BLOCKS / 2 },
     (_, n) => `${(n % 12) + 1}月份：\n1、${line(n)}\n2、慰问职工${n}次`,
@@ -170,7 +170,7 @@ test('[T14] a click between two blocks puts the cursor next to it', async () => 
   await expect.poll(() => plan.editor.block(`始${line(3)}`).count()).toBe(1)
 })
 
-test('[T14] Ctrl+End scrolls to the end where single blocks are laid out lazily', async () => {
+test('[soak][T14] Ctrl+End scrolls to the end where single blocks are laid out lazily', async () => {
   const plan = await mount(tallLines(900), { role: 'member' })
   const last = plan.editor.block(line(899))
   await clickLineEnd(plan, line(1))
@@ -183,7 +183,7 @@ test('[T14] Ctrl+End scrolls to the end where single blocks are laid out lazily'
 const VISITS = Array.from({ length: BLOCKS }, (_, index) => `走访职工No${index}号。`)
 const SEARCHED = `工会2027年工作计划\n${VISITS.join('\n')}`
 
-test('a reader finds text that is out of view, and cannot replace it', async () => {
+test('[soak] a reader finds text that is out of view, and cannot replace it', async () => {
   const plan = await mount(SEARCHED, { ...NARROW, role: 'delegate' })
   const { findBar } = plan
   await plan.press('ControlOrMeta+f')

@@ -76,7 +76,7 @@ test('keys lead from a passage to its card, on to the others, and back to the te
   await expect.poll(() => editor.lines()).toContain('新建基层工会组织20家。')
 })
 
-test('cards stay level while a colleague types above, when a picture loads, and at 200% zoom', async () => {
+test('[soak] cards stay level while a colleague types above, when a picture loads, and at 200% zoom', async () => {
   const plan = await mount(PLAN, LAPTOP)
   const colleague = await plan.openAs('member')
   await commentOn(plan.id, '第一车间', '带上慰问品')
@@ -100,7 +100,7 @@ test('cards stay level while a colleague types above, when a picture loads, and 
   expect((await boxOf(plan.beside.cards)).right).toBeLessThan((await boxOf(plan.scroller)).right)
 })
 
-test('a reply stays still while a colleague types above it, replies, and deletes its passage', async () => {
+test('[soak] a reply stays still while a colleague types above it, replies, and deletes its passage', async () => {
   const plan = await mount(PLAN, LAPTOP)
   const colleague = await plan.openAs('member')
   const thread = await commentOn(plan.id, '技能培训', '改到九月')
@@ -133,7 +133,7 @@ test('a reply stays still while a colleague types above it, replies, and deletes
   expect(await chosen.replyBox.inputValue()).toBe('我看可以')
 })
 
-test('a form low on the screen keeps its buttons in view when it becomes a suggestion', async () => {
+test('[soak] a form low on the screen keeps its buttons in view when it becomes a suggestion', async () => {
   const { comments, beside } = await mount(PLAN, LAPTOP)
   await comments.start('第一车间')
   await beside.field('建议修改文字').check()
@@ -141,7 +141,7 @@ test('a form low on the screen keeps its buttons in view when it becomes a sugge
   await expect.poll(() => isReachable(beside.button('发表'))).toBe(true)
 })
 
-test('thirty comments on one paragraph are folded, and each can be reached', async () => {
+test('[soak] thirty comments on one paragraph are folded, and each can be reached', async () => {
   const plan = await mount(PLAN, LAPTOP)
   const { beside } = plan
   for (let count = 1; count <= 30; count++) await commentOn(plan.id, '工会组织', `第${count}条`)
@@ -198,7 +198,7 @@ test('[J11] a delegate’s margin has no internal thread', async () => {
   await expect.poll(() => beside.cards.allInnerTexts()).toEqual([expect.stringContaining('偏高')])
 })
 
-test('a long plan draws the cards near the screen, and Next reaches the others', async () => {
+test('[soak] a long plan draws the cards near the screen, and Next reaches the others', async () => {
   const lines = Array.from(
     { length: 400 },
     (_, line) => `走访${line}号职工，${'听取意见。'.repeat(line % 20)}`,

@@ -42,7 +42,7 @@ test('details typed once reach the papers; without the server, the zip says what
   await materials.status.text('未包含：公示').waitFor()
 })
 
-test('a named vote is shown as online until the chair enters its place', async () => {
+test('[soak] a named vote is shown as online until the chair enters its place', async () => {
   const { id, materials, dialog } = await mount(PLAN)
   const chair = await backend().user('chair')
   const ballot = await openBallot(chair, PlanId.parse(id), [chair])
@@ -57,7 +57,7 @@ test('a named vote is shown as online until the chair enters its place', async (
   expect(await materials.meeting.text('在线').count()).toBe(0)
 })
 
-test('in WeChat, a delegate gets their files by link', async () => {
+test('[soak] in WeChat, a delegate gets their files by link', async () => {
   const plan = await mount(PLAN, { ...PHONE, role: 'delegate' })
   const { materials } = plan
   await plan.stub('navigator', 'userAgent', 'Mozilla/5.0 Chrome/120.0 MicroMessenger/8.0')

@@ -74,7 +74,7 @@ test('the room reads to the end, decides a suggestion, freezes, votes by phone a
   expect(new URL(plan.page.url()).pathname).toBe(`/plan/${plan.id}`)
 })
 
-test('where phones cannot connect, the room is told so, counts paper ballots and sees a failure', async () => {
+test('[soak] where phones cannot connect, the room is told so, counts paper ballots and sees a failure', async () => {
   const voters = [await backend().user('chair'), await backend().user('member')] as const
   const id = PlanId.parse(await backend().createPlan(PLAN))
   await openBallot(voters[0], id, voters)

@@ -56,7 +56,7 @@ test('[J7] a month has a comment button with its count, and keeps its comments w
     .toEqual(['一月份', '加上春节慰问', '五月份', '安排太满', '改在周五'])
 })
 
-test('a delegate comments on a month from a phone', async () => {
+test('[soak] a delegate comments on a month from a phone', async () => {
   const chair = await mount(SCHOOL_YEAR)
   await startConsultation(chair.id)
   const phone = await chair.openAs('delegate', PHONE)

@@ -56,7 +56,7 @@ test('a row that a colleague gives an owner during the preview keeps that owner'
   await expect.poll(() => plan.table.focused()).toBe('读书会，请周敏准备书目 owners')
 })
 
-test('in 建议模式, accepted names become suggestions', async () => {
+test('[soak] in 建议模式, accepted names become suggestions', async () => {
   const plan = await mountTable(PLAN)
   await plan.suggesting.start()
   await plan.table.button('3项可填入负责人').click()
@@ -66,7 +66,7 @@ test('in 建议模式, accepted names become suggestions', async () => {
   await expect.poll(() => countOf(plan)).toEqual(['3项可填入负责人'])
 })
 
-test('[R17] one click takes one of several names, or adds a name to the owner that was read', async () => {
+test('[soak][R17] one click takes one of several names, or adds a name to the owner that was read', async () => {
   const plan = await mountTable(
     '2027年工会工作计划\n三月份：\n1、采风（黄山，吴静）\n2、棋赛，王芳负责，李红帮忙\n3、换床垫（后勤）',
   )

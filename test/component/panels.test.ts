@@ -4,7 +4,7 @@ import { violations } from '../harness/axe.ts'
 import { boxOf, hasFocus, isReachable } from '../pages/controls.ts'
 import { mount, NARROW, PHONE } from './harness/mount.ts'
 
-test('on a phone, a goal found in prose is filled in in a sheet', async () => {
+test('[soak] on a phone, a goal found in prose is filled in in a sheet', async () => {
   const plan = await mount(
     '2026年工作计划\n一、措施\n今年要举办技能培训班4期，让大家都能参加，越办越好。',
     NARROW,
@@ -61,7 +61,7 @@ test('[R4] an item’s months, owner and 待定 are set from its row, which move
   await expect.poll(() => editor.content()).toContain('¶会员例会¶召开教职工代表大会（负责人：张某）¶')
 })
 
-test('a new item does not inherit 下旬 from the month’s last heading', async () => {
+test('[soak] a new item does not inherit 下旬 from the month’s last heading', async () => {
   const plan = await mount(SCHOOL_YEAR)
   await plan.table.openPanel()
   await plan.table.add('添加到4月', '读书会')
@@ -73,7 +73,7 @@ test('a new item does not inherit 下旬 from the month’s last heading', async
     .toEqual(expect.arrayContaining(['四月份：', '四月下旬：']))
 })
 
-test('on a phone, in English, the month picker fits on screen wherever its row is', async () => {
+test('[soak] on a phone, in English, the month picker fits on screen wherever its row is', async () => {
   const { page, table, monthPicker } = await mount(SCHOOL_YEAR, { ...PHONE, language: 'en' })
   await table.openTab()
   const row = table.row('表彰先进教育工作者')
@@ -110,7 +110,7 @@ test('the check groups findings of one kind, and a missing title links to the to
   await expect.poll(async () => (await editor.lines())[0]).toBe('甲工作目标')
 })
 
-test('on a phone, 检查 shows the number of findings, and a recurring item how often it is due', async () => {
+test('[soak] on a phone, 检查 shows the number of findings, and a recurring item how often it is due', async () => {
   const { check, table, panel, shell } = await mount(
     '云河小学工会2026年工作计划\n一、月程安排\n三月份：\n1、每周开展一次健身活动\n2、春游（待定）\n二、制度\n每月召开一次委员例会。\n每天开放阅览室。',
     NARROW,
@@ -135,7 +135,7 @@ test('quick fixes move an item to the month it names, and make the first line th
   await check.text('计划没有标题').waitFor({ state: 'hidden' })
 })
 
-test('conflicting figures link to both blocks, and a festival item moves to the festival’s month', async () => {
+test('[soak] conflicting figures link to both blocks, and a festival item moves to the festival’s month', async () => {
   const plan = await mount(
     '2026年工作计划\n一、工作目标\n1、新建基层工会组织20家。\n二、主要措施\n全年新建基层工会组织15家。\n三、月程安排\n三月份：\n1、春游\n八月份：\n1、庆祝“三八”妇女节',
   )

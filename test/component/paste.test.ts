@@ -83,7 +83,7 @@ test('[T4] copied blocks get new ids when pasted', async () => {
   expect(new Set(ids).size).toBe(ids.length)
 })
 
-test('in a table cell a pasted plan stays plain text', async () => {
+test('[soak] in a table cell a pasted plan stays plain text', async () => {
   const plan = await mountEmpty()
   await plan.type('/bg')
   await plan.insertMenu.option('表格').waitFor()
@@ -177,7 +177,7 @@ test('[T1] a paste removes web page clutter, says so, and can restore it or be u
   await note.root.waitFor({ state: 'detached' })
 })
 
-test('[T1] web page clutter is also removed from pasted HTML', async () => {
+test('[soak][T1] web page clutter is also removed from pasted HTML', async () => {
   const { editor, pasteNote } = await mountEmpty()
   await editor.pasteWithKeys({
     text: '工会2026年工作计划',
@@ -230,7 +230,7 @@ test('[T13][T7] marks and links survive a paste, also in tables and lists; headi
   await expect.poll(() => editor.lines()).toEqual(lines)
 })
 
-test('[T13] marks also survive when the structure is read from the plain text', async () => {
+test('[soak][T13] marks also survive when the structure is read from the plain text', async () => {
   const { editor } = await mountEmpty()
   await editor.paste({
     html: '<p>一、工作<b>目标</b></p><p>新发展&nbsp; <b>会员</b>20名。</p><p>详见<a href="https://example.org/">网页</a></p>',
@@ -260,7 +260,7 @@ test('[T12] a pasted title replaces a blank plan’s default title, and undo res
   await expect.poll(() => editor.lines()).toEqual(before)
 })
 
-test('[T2][T10] a plan imported after a pasted table keeps its own numbers and leaves the table intact', async () => {
+test('[soak][T2][T10] a plan imported after a pasted table keeps its own numbers and leaves the table intact', async () => {
   const { editor, importDialog } = await mount(SCHOOL_YEAR)
   await editor.root.press('ControlOrMeta+End')
   await editor.paste({
@@ -285,7 +285,7 @@ test('[T2][T10] a plan imported after a pasted table keeps its own numbers and l
   ])
 })
 
-test('[T10] a long text, deeply nested lists and a 50,000-cell table are rejected, but deeply nested divs are read', async () => {
+test('[soak][T10] a long text, deeply nested lists and a 50,000-cell table are rejected, but deeply nested divs are read', async () => {
   const plan = await mount('办好食堂。')
   const { editor } = plan
   await editor.clickEnd('办好食堂')

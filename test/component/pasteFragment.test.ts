@@ -81,7 +81,7 @@ test.each([
   ['its words', ['Shift+End'], ['5 ', '5 走访老职工。']],
   ['its whole line', ['Shift+ArrowDown'], ['5 走访老职工。']],
 ])(
-  'an item cut by %s and pasted after another month’s last is that month’s next',
+  '[variant %$] an item cut by %s and pasted after another month’s last is that month’s next',
   async (_how, keys, may) => {
     const plan = await mount(PLAN)
     const { editor } = plan
@@ -96,7 +96,7 @@ test.each([
   },
 )
 
-test('an item cut with the line end before it joins the month where it is pasted', async () => {
+test('[soak] an item cut with the line end before it joins the month where it is pasted', async () => {
   const plan = await mount(PLAN)
   const { editor } = plan
   await editor.selectBetween('走访老职工。', '慰问一线。', 5)
@@ -109,7 +109,7 @@ test('an item cut with the line end before it joins the month where it is pasted
     .toEqual(['5 举办趣味运动会，奖品800元。', '5 慰问一线。', '5 走访老职工。'])
 })
 
-test('items pasted at the start of a month’s first item come under its heading', async () => {
+test('[soak] items pasted at the start of a month’s first item come under its heading', async () => {
   const plan = await mount(PLAN)
   const { editor } = plan
   const [first, second] = await items(plan)
@@ -123,7 +123,7 @@ test('items pasted at the start of a month’s first item come under its heading
   await expect.poll(() => editor.monthHeadings().allInnerTexts()).toEqual(['五月份：', '六月份：'])
 })
 
-test('a line and its table pasted into a paragraph or a list leave the text behind the cursor below the table', async () => {
+test('[soak] a line and its table pasted into a paragraph or a list leave the text behind the cursor below the table', async () => {
   const table = node('table', {}, row(cell('项目'), cell('金额')), row(cell('春游'), cell('800')))
   const list = node('bulletList', {}, item('专款专用。'))
   const plan = await mount(

@@ -26,7 +26,7 @@ test('an invitation link shows its role, is cleared when the role changes, and i
   await share.revoke('已加入 0 人，最多 1 人')
 })
 
-test('the share dialog fits a phone in English', async () => {
+test('[soak] the share dialog fits a phone in English', async () => {
   await backend().user('delegate')
   const { share } = await mount(PLAN, { ...NARROW, language: 'en' })
   await share.open()
@@ -65,20 +65,23 @@ test.each([
   await expect.poll(() => plan.comments.root.innerText()).not.toContain('定稿')
 })
 
-test.each([1440, 390])('at %i px, the account menu and its dialogs are accessible', async (width) => {
-  const { account, dialog, confirmation } = await mountPath('/', { width })
-  await account.open()
-  await expectAccessible(account, { inBothSchemes: true })
-  await account.pickFromMenu('在另一台设备上打开')
-  await account.loginQrCode.waitFor()
-  await expectAccessible(dialog, { inBothSchemes: true })
-  await dialog.close()
-  await account.pick('退出登录')
-  // There may be no other chair to give them a link.
-  await confirmation.shows('您是主席。退出前请先在另一台设备上登录')
-  await expectAccessible(confirmation, { inBothSchemes: true })
-  await confirmation.escape()
-})
+test.each([1440, 390])(
+  '[variant %$] at %i px, the account menu and its dialogs are accessible',
+  async (width) => {
+    const { account, dialog, confirmation } = await mountPath('/', { width })
+    await account.open()
+    await expectAccessible(account, { inBothSchemes: true })
+    await account.pickFromMenu('在另一台设备上打开')
+    await account.loginQrCode.waitFor()
+    await expectAccessible(dialog, { inBothSchemes: true })
+    await dialog.close()
+    await account.pick('退出登录')
+    // There may be no other chair to give them a link.
+    await confirmation.shows('您是主席。退出前请先在另一台设备上登录')
+    await expectAccessible(confirmation, { inBothSchemes: true })
+    await confirmation.escape()
+  },
+)
 
 test('the language can be changed on the plan page, also on a phone', async () => {
   const desk = await mount(PLAN)
@@ -102,7 +105,7 @@ test('the chair corrects a name, and is told if somebody has it already', async 
   await committee.actionsOf('黎老师').waitFor()
 })
 
-test('listed names are in the one list with their role, and undisputed claims are approved together', async () => {
+test('[soak] listed names are in the one list with their role, and undisputed claims are approved together', async () => {
   await backend().user('member')
   const app = await mountPath('/committee', NARROW)
   const { committee, confirmation } = app
@@ -123,7 +126,7 @@ test('listed names are in the one list with their role, and undisputed claims ar
   await expect.poll(() => committee.overflow()).toBe(0)
 })
 
-test('a consultation counts those on the roster who have not come', async () => {
+test('[soak] a consultation counts those on the roster who have not come', async () => {
   const plan = await mount(PLAN)
   await asChair('POST', '/roster', { names: ['杨帆', '朱琳', '何静'] })
   await startConsultation(plan.id)

@@ -8,7 +8,7 @@ const PLAN = '青杨路小学工会委员会2027年工作计划\n一、工作目
 const colourOf = (avatar: Locator): Promise<string> =>
   avatar.evaluate((own) => getComputedStyle(own).backgroundColor)
 
-test('one’s own avatar has the colour that the others see', async () => {
+test('[soak] one’s own avatar has the colour that the others see', async () => {
   const chair = await mount(PLAN)
   const member = await chair.openAs('member')
   expect(await colourOf(member.header.button('李老师').locator('span'))).toBe(
@@ -16,7 +16,7 @@ test('one’s own avatar has the colour that the others see', async () => {
   )
 })
 
-test('on a phone, the offline status takes no room from the title or the text', async () => {
+test('[soak] on a phone, the offline status takes no room from the title or the text', async () => {
   const plan = await mount(PLAN, PHONE)
   const title = plan.header.root.getByRole('heading')
   await plan.sync.says('已保存')

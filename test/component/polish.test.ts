@@ -45,7 +45,7 @@ test('a section is copied without the clipboard API and pasted back; a colleague
   await expect.poll(() => editor.content()).toMatch(/12户，由王敏负责.*用心建好/u)
 })
 
-test('a restructured summary becomes one version; its facts are listed until the chair settles them', async () => {
+test('[soak] a restructured summary becomes one version; its facts are listed until the chair settles them', async () => {
   const plan = await backend().createPlan(THEMED_PLAN.replaceAll('2026', '2024'))
   await adopt(await backend().user('chair'), plan)
   const screen = await mountPath(`/plan/${plan}/progress`)

@@ -74,7 +74,7 @@ test.each([true, false])(
   },
 )
 
-test('a long title is printed in lines that end between its phrases', async () => {
+test('[soak] a long title is printed in lines that end between its phrases', async () => {
   const { page, editor } = await mount('青杨路小学工会2026—2027学年度第一学期工作计划\n一、目标\n办好食堂。')
   await editor.block('办好食堂').waitFor()
   const lines = await printedText(page)
@@ -82,7 +82,7 @@ test('a long title is printed in lines that end between its phrases', async () =
 })
 
 test.each([true, false])(
-  'an English plan has plain page numbers (margin boxes: %s)',
+  '[soak] an English plan has plain page numbers (margin boxes: %s)',
   async (hasMarginBoxes) => {
     const items = Array.from({ length: 60 }, (_, index) => `${index + 1}. Stall ${index + 1} at the fair`)
     const plan = await mount(`PTA work plan 2027\nCalendar\nJune:\n${items.join('\n')}`)

@@ -11,7 +11,7 @@ test.each([
   ['at a desk', 120, {}],
   ['on a phone', 120, PHONE],
   ['in a long plan', 400, {}],
-])('[T14] the paragraph being read stays in place %s', async (_, count, options) => {
+])('[variant %$][T14] the paragraph being read stays in place %s', async (_, count, options) => {
   const plan = await mount(Array.from({ length: count }, (__, n) => line(n)).join('\n'), options)
   const { editor, page, scroller } = plan
   const { doc } = await plan.backend.connect(plan.id)
@@ -61,7 +61,7 @@ test.each([
   ['just above', 230, 60],
   ['across several screens', 100, 95],
 ])(
-  'in a long plan it stays when a section is deleted %s, and when a merge arrives',
+  '[variant %$] in a long plan it stays when a section is deleted %s, and when a merge arrives',
   async (_, start, length) => {
     const plan = await mount(Array.from({ length: 400 }, (__, n) => line(n)).join('\n'))
     const { editor, page } = plan

@@ -19,29 +19,32 @@ test.each([
   ['at a desk', 120, {}],
   ['on a narrow screen', 120, NARROW],
   ['in a long plan', 400, {}],
-])('[T16] a restore keeps the focus, the selection and the scroll position %s', async (_, count, options) => {
-  const plan = await mount(Array.from({ length: count }, (__, n) => line(n)).join('\n'), options)
-  const { editor } = plan
-  const backup = backend().app.snapshot()
-  await editor.clickEnd('第3段')
-  await plan.page.keyboard.insertText('备份之后写的话'.repeat(20))
-  await expect.poll(() => storedText(plan.id)).toContain('备份之后写的话')
-  await plan.status('saved').waitFor({ state: 'attached' })
-  await editor.clickEnd('第70段')
-  await editor.selectAfter('第70段：开展', '职工')
-  const top = async (): Promise<number> => (await boxOf(editor.block('第70段'))).y
-  const before = await top()
+])(
+  '[variant %$][T16] a restore keeps the focus, the selection and the scroll position %s',
+  async (_, count, options) => {
+    const plan = await mount(Array.from({ length: count }, (__, n) => line(n)).join('\n'), options)
+    const { editor } = plan
+    const backup = backend().app.snapshot()
+    await editor.clickEnd('第3段')
+    await plan.page.keyboard.insertText('备份之后写的话'.repeat(20))
+    await expect.poll(() => storedText(plan.id)).toContain('备份之后写的话')
+    await plan.status('saved').waitFor({ state: 'attached' })
+    await editor.clickEnd('第70段')
+    await editor.selectAfter('第70段：开展', '职工')
+    const top = async (): Promise<number> => (await boxOf(editor.block('第70段'))).y
+    const before = await top()
 
-  await restore(plan, backup)
-  await expect.poll(() => editor.content()).not.toContain('备份之后写的话')
-  await plan.ready()
-  expect(await editor.selectedText()).toBe('职工')
-  await expect.poll(top).toBeCloseTo(before, -1)
-  await plan.page.keyboard.insertText('文体')
-  await expect.poll(() => storedText(plan.id)).toContain('第70段：开展文体活动。')
-})
+    await restore(plan, backup)
+    await expect.poll(() => editor.content()).not.toContain('备份之后写的话')
+    await plan.ready()
+    expect(await editor.selectedText()).toBe('职工')
+    await expect.poll(top).toBeCloseTo(before, -1)
+    await plan.page.keyboard.insertText('文体')
+    await expect.poll(() => storedText(plan.id)).toContain('第70段：开展文体活动。')
+  },
+)
 
-test('[T16] the cursor of a paragraph that the restore took goes to the one before', async () => {
+test('[soak][T16] the cursor of a paragraph that the restore took goes to the one before', async () => {
   const plan = await mount('第一段。\n第二段。')
   const backup = backend().app.snapshot()
   await plan.editor.clickEnd('第一段')
@@ -89,7 +92,7 @@ test('[T16] a restore keeps the task table’s grouping and cursor, and the word
 })
 
 test.each(['the store works again', 'she does without it'])(
-  '[O3] a text that a full store cannot put aside stays read-only under one notice, until %s',
+  '[variant %$][O3] a text that a full store cannot put aside stays read-only under one notice, until %s',
   async (until) => {
     const plan = await mount('第一段。\n第二段。', NARROW)
     const backup = backend().app.snapshot()

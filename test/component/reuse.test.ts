@@ -33,7 +33,7 @@ test('last year’s file becomes the only draft in one step, and its ordinals ar
   await expect.poll(() => app.home.planTitles.allInnerTexts()).toEqual([expect.stringContaining(`${YEAR}年`)])
 })
 
-test('a later import of an old plan has the same default as the first', async () => {
+test('[soak] a later import of an old plan has the same default as the first', async () => {
   await backend().createPlan(`${YEAR}年工作计划`)
   const app = await mountPath('/')
   await app.importDialog.open()
@@ -43,7 +43,7 @@ test('a later import of an old plan has the same default as the first', async ()
   await app.editor.find('h1', `${YEAR}年工会工作计划`).waitFor()
 })
 
-test('a blank plan can take an old one as its next draft', async () => {
+test('[soak] a blank plan can take an old one as its next draft', async () => {
   const { importDialog, editor, reuse } = await mount('')
   await importDialog.open()
   await importDialog.textbox.fill(LAST_YEARS)
@@ -68,7 +68,7 @@ test('the summary’s priorities are offered, and only a ticked one enters the n
   await expect.poll(() => app.editor.content()).toMatch(/运动会¶重点工作¶办好职工夜校。$/u)
 })
 
-test('an old term’s plan is still offered as a model after its import, for the coming terms', async () => {
+test('[soak] an old term’s plan is still offered as a model after its import, for the coming terms', async () => {
   const app = await mountPath('/')
   const text =
     '2008—2009学年度下学期工会工作计划\n一、工作措施\n争取4月前后建成书屋。\n二、月程安排\n三月份：\n委员例会'

@@ -10,7 +10,7 @@ const BOTH = { inBothSchemes: true }
 describe.each([
   { screen: 'desktop', size: {} },
   { screen: 'phone', size: NARROW },
-])('$screen: no WCAG 2.2 AA violation, light or dark, in', ({ size }) => {
+])('[variant %$] $screen: no WCAG 2.2 AA violation, light or dark, in', ({ size }) => {
   test('the home page and the import dialog', async () => {
     await backend().createPlan(SCHOOL_YEAR)
     const { home, importDialog } = await mountPath('/', size)
@@ -70,7 +70,7 @@ test('on a tablet, the outline and the panels are accessible drawers that Escape
   await panel.root.waitFor({ state: 'hidden' })
 })
 
-test('on a small phone, an empty plan is accessible, and the dialogs of 更多 keep their close button in view', async () => {
+test('[soak] on a small phone, an empty plan is accessible, and the dialogs of 更多 keep their close button in view', async () => {
   const plan = await mount('工会工作计划', { ...PHONE, width: 360, height: 480 })
   await expectAccessible(plan, BOTH)
   for (const name of ['分享', '导入']) {
@@ -80,7 +80,7 @@ test('on a small phone, an empty plan is accessible, and the dialogs of 更多 k
   }
 })
 
-test('at 320 px, outline rows are touch-sized, and a comment and the home page are accessible', async () => {
+test('[soak] at 320 px, outline rows are touch-sized, and a comment and the home page are accessible', async () => {
   const plan = await mount('一、工作目标\n二、主要措施', { ...PHONE, width: 320, height: 640 })
   const { comments } = plan
   await plan.panel.open('大纲')

@@ -71,7 +71,7 @@ test('a new comment starts on the selection, or else the section with the cursor
   await expectAccessible(plan, { inBothSchemes: true })
 })
 
-test('a delegate’s comment starts in the section that she clicked, and a heading’s menu starts one for a member', async () => {
+test('[soak] a delegate’s comment starts in the section that she clicked, and a heading’s menu starts one for a member', async () => {
   const member = await mount(PLAN)
   const delegate = await member.openAs('delegate')
   await delegate.editor.block('每季度').click()
@@ -89,7 +89,7 @@ test('a delegate’s comment starts in the section that she clicked, and a headi
   await expect.poll(() => member.comments.listing()).toEqual(['二、保障措施', '请细化'])
 })
 
-test('on a phone, a count opens its first thread, which leads to the form, and an empty form is not kept', async () => {
+test('[soak] on a phone, a count opens its first thread, which leads to the form, and an empty form is not kept', async () => {
   const chair = await mount(SCHOOL_YEAR)
   await startConsultation(chair.id)
   for (const text of ['甲', '乙', '丙', '丁', '戊']) await commentOn(chair.id, '以教职工为本', text)
@@ -175,7 +175,7 @@ test('a reader gets only the counts; a private copy, paper and a locked text hav
   await expect.poll(() => comments.sectionButtons.count()).toBe(0)
 })
 
-test('in a long plan the buttons follow their headings, and the keyboard reaches those far from the screen', async () => {
+test('[soak] in a long plan the buttons follow their headings, and the keyboard reaches those far from the screen', async () => {
   const sections = Array.from({ length: 9 }, (_, index) => [
     `${'一二三四五六七八九'.charAt(index)}、第${index + 1}车间`,
     ...Array.from({ length: index === 0 ? 1 : 45 }, (_line, line) => `走访${index + 1}组${line}号职工。`),
@@ -197,7 +197,7 @@ test('in a long plan the buttons follow their headings, and the keyboard reaches
   await expect.poll(() => hasFocus(comments.draft)).toBe(true)
 })
 
-test('a section comment that is being written survives a restore', async () => {
+test('[soak] a section comment that is being written survives a restore', async () => {
   const plan = await mount(PLAN)
   const { comments } = plan
   const backup = plan.backend.app.snapshot()

@@ -23,16 +23,19 @@ test.for([
   ['zh-Hans', /发现损坏.*标为“未通过检查”.*另存的一份没有成功/u],
   ['zh-Hant', /發現損壞.*標為「未通過檢查」/u],
   ['en', /The data is damaged.*named as unverified.*The second copy failed/u],
-] as const)('[O3] the chair is told of damage on the day, in %s on a phone', async ([language, sentence]) => {
-  const recent = { lastGoodAt: Date.now() - DAY, isOverdue: false }
-  vi.spyOn(backend().app.ops.backups, 'status').mockResolvedValue({
-    ...recent,
-    isDaily: true,
-    failure: 'damaged',
-    unverifiedAt: Date.now(),
-    copy: { ...recent, failure: 'missing' },
-  })
-  const screen = await mountPath('/', { ...PHONE, language })
-  await screen.text(sentence).waitFor()
-  expect(await screen.overflow()).toBe(0)
-})
+] as const)(
+  '[variant %$][O3] the chair is told of damage on the day, in %s on a phone',
+  async ([language, sentence]) => {
+    const recent = { lastGoodAt: Date.now() - DAY, isOverdue: false }
+    vi.spyOn(backend().app.ops.backups, 'status').mockResolvedValue({
+      ...recent,
+      isDaily: true,
+      failure: 'damaged',
+      unverifiedAt: Date.now(),
+      copy: { ...recent, failure: 'missing' },
+    })
+    const screen = await mountPath('/', { ...PHONE, language })
+    await screen.text(sentence).waitFor()
+    expect(await screen.overflow()).toBe(0)
+  },
+)

@@ -53,7 +53,7 @@ test('the addresses of 登记会议结果 and of the former goals and months pan
   }
 })
 
-test('an empty plan leads with import, and then with consultation', async () => {
+test('[soak] an empty plan leads with import, and then with consultation', async () => {
   const plan = await mount('')
   await plan.shell.startStep('导入已有的计划')
   await plan.importDialog.textbox.fill(PLAN)
@@ -75,7 +75,7 @@ test('an address starts a step once, and only for someone who may take it', asyn
   await plan.panel.root.getByRole('heading', { name: '检查' }).waitFor()
 })
 
-test('an adopted amendment has its title at the top, and the first version’s progress leads to it', async () => {
+test('[soak] an adopted amendment has its title at the top, and the first version’s progress leads to it', async () => {
   const chair = await backend().user('chair')
   const first = await backend().createPlan(PLAN)
   await adopt(chair, first)

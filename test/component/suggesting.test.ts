@@ -122,7 +122,7 @@ test.each(['desk', 'android'] as const)(
   },
 )
 
-test('a phone stays at its place in the text when 建议模式 is switched on and off', async () => {
+test('[soak] a phone stays at its place in the text when 建议模式 is switched on and off', async () => {
   const lines = Array.from({ length: 80 }, (_, index) => `走访第${index}车间的困难职工。`)
   const plan = await mount(importDoc(lines.join('\n\n')), { role: 'delegate', ...PHONE })
   const block = plan.editor.block('第50车间')
@@ -139,7 +139,7 @@ test('a phone stays at its place in the text when 建议模式 is switched on an
   await expect.poll(top).toBeCloseTo(before, -1)
 })
 
-test('number signs after an item start a heading in the private copy', async () => {
+test('[soak] number signs after an item start a heading in the private copy', async () => {
   const plan = await mount('工会2027年工作计划\n三月份：\n1、春游', { role: 'member' })
   await plan.suggesting.start()
   await plan.editor.clickEnd('春游')
@@ -147,7 +147,7 @@ test('number signs after an item start a heading in the private copy', async () 
   await expect.poll(() => plan.editor.find('h2').allInnerTexts()).toEqual(['经费'])
 })
 
-test('a suggestion over the author’s share is kept with the limit, and long ones are folded', async () => {
+test('[soak] a suggestion over the author’s share is kept with the limit, and long ones are folded', async () => {
   const plan = await mount('工会2027年工作计划\n三月份：\n1、春游', { role: 'delegate' })
   const id = PlanId.parse(plan.id)
   const author = (await (await backend().user('delegate')).me()).user.id

@@ -23,7 +23,7 @@ test('the head compares the total with the stated budget, and leads to what is m
   await expect.poll(() => plan.editor.lines()).toContain('春节送温暖（负责人：李明；经费：4000元）')
 })
 
-test('saving a doubted sum as it is counts it, and 全年 keeps a frequency', async () => {
+test('[soak] saving a doubted sum as it is counts it, and 全年 keeps a frequency', async () => {
   const plan = await mountTable(
     '2027年工作计划\n一、主要措施\n每季度召开一次例会。\n二、月度安排\n三月份：\n1、义卖，预计可收900元',
   )
@@ -47,7 +47,7 @@ test('a row that was wrongly read from prose is dropped, and its words stay', as
   await expect.poll(() => table.groupNames()).toEqual(['目标', '3月'])
 })
 
-test('a new title says which row goes with the old words, and keeps its own cells', async () => {
+test('[soak] a new title says which row goes with the old words, and keeps its own cells', async () => {
   const plan = await mountTable(
     '2027年工作计划\n一、主要措施\n张婷预计在8月15日前回收问卷400份，印刷费5000元。',
   )
@@ -61,7 +61,7 @@ test('a new title says which row goes with the old words, and keeps its own cell
   await expect.poll(() => table.row('做问卷调查').cell('budget').textContent()).toBe('5,000元')
 })
 
-test('a new title says that it does not keep a doubted sum', async () => {
+test('[soak] a new title says that it does not keep a doubted sum', async () => {
   const plan = await mountTable('2027年工作计划\n一、月度安排\n三月份：\n1、义卖，预计可收900元')
   await plan.table.row('义卖').edit('title')
   await plan.press('ControlOrMeta+a')
@@ -86,7 +86,7 @@ test('five items get one owner in at most eight clicks, and one undo takes that 
   await expect.poll(() => editor.xml()).toBe(before)
 })
 
-test('an item that lasts all year has its own heading in the text, as on paper', async () => {
+test('[soak] an item that lasts all year has its own heading in the text, as on paper', async () => {
   const { table, editor } = await mountTable()
   await table.row('志愿服务').set('time', '全年')
   // Without the setting `fields`, the paper keeps 全年 for work that repeats.
@@ -107,7 +107,7 @@ test('a group moves to another month, and its text with it', async () => {
   await expect.poll(() => table.groupNames()).toEqual(['目标', '2月', '3月', '4月'])
 })
 
-test('a move in bulk changes every row, keeps an occasion, and names a day that is lost', async () => {
+test('[soak] a move in bulk changes every row, keeps an occasion, and names a day that is lost', async () => {
   const { table, editor } = await mountTable(
     '2027年工作计划\n一、月度安排\n三月份：\n1、妇女节慰问\n2、3月8日举办插花课',
   )
@@ -185,7 +185,7 @@ test('an input method starts in a cell that is not open, and its Enter does not 
 test.each([
   ['a selected cell', []],
   ['an open cell', ['F2', 'Shift+ArrowLeft', 'Shift+ArrowLeft']],
-])('cancelling a composition in %s keeps the words that it replaced', async (_name, keys) => {
+])('[variant %$] cancelling a composition in %s keeps the words that it replaced', async (_name, keys) => {
   const plan = await mountTable()
   const { table, editor } = plan
   const before = await editor.lines()
@@ -200,7 +200,7 @@ test.each([
   expect(await editor.lines()).toEqual(before)
 })
 
-test('by owner, Enter works down the rows without one, as each leaves for its owner', async () => {
+test('[soak] by owner, Enter works down the rows without one, as each leaves for its owner', async () => {
   const plan = await mountTable()
   const { table } = plan
   await table.groupBy('owner')
@@ -230,7 +230,7 @@ test('leaving a cell saves it, and the time cell takes a month or a frequency', 
   await expect.poll(() => editor.content()).toContain('发展新会员（目标：45人；')
 })
 
-test('a bare figure replaces the whole sum, whatever scale the text had', async () => {
+test('[soak] a bare figure replaces the whole sum, whatever scale the text had', async () => {
   const { table, editor } = await mountTable(
     '2027年工作计划\n一、工作目标\n1、印发手册（目标：1万册；经费：3万元）',
   )
@@ -239,7 +239,7 @@ test('a bare figure replaces the whole sum, whatever scale the text had', async 
   await expect.poll(() => editor.lines()).toContain('印发手册（目标：8000册；经费：5000元）')
 })
 
-test('a new row takes the month, the owner or the section of its group', async () => {
+test('[soak] a new row takes the month, the owner or the section of its group', async () => {
   const plan = await mountTable()
   const { table, editor } = plan
   await table.add('添加到10月', '重阳登高')
@@ -253,7 +253,7 @@ test('a new row takes the month, the owner or the section of its group', async (
   await expect.poll(() => table.group('一、工作目标').titles()).toEqual(['发展新会员', '建成书屋1间'])
 })
 
-test('an empty plan says so, and its first row starts a schedule', async () => {
+test('[soak] an empty plan says so, and its first row starts a schedule', async () => {
   const { table, editor } = await mountTable('2027年工作计划')
   await table.text('还没有目标和工作').waitFor()
   await table.startRow('添加到3月')
@@ -305,7 +305,7 @@ test('on a phone it is a list, whose cells open within the screen', async () => 
   expect(await page.getByRole('main').evaluate((main) => main.scrollWidth)).toBe(390)
 })
 
-test('on a phone, every tapped row of a long list is selected, however tall the rows are', async () => {
+test('[soak] on a phone, every tapped row of a long list is selected, however tall the rows are', async () => {
   const items = Array.from(
     { length: 70 },
     (_, at) => `${at + 1}、走访第${at + 1}车间${'，听取意见'.repeat(at % 7)}`,
@@ -315,7 +315,7 @@ test('on a phone, every tapped row of a long list is selected, however tall the 
   await table.bar.text('已选8项').waitFor()
 })
 
-test('retyping a cell confirms a doubted sum, and moves an item to the day that its sentence has', async () => {
+test('[soak] retyping a cell confirms a doubted sum, and moves an item to the day that its sentence has', async () => {
   const plan = await mountTable(
     '2027年工作计划\n一、月度安排\n三月份：\n1、义卖，预计收入900元\n2、组织全体职工4月17日去植树',
   )
@@ -333,7 +333,7 @@ test('retyping a cell confirms a doubted sum, and moves an item to the day that 
   await expect.poll(() => editor.lines()).toContain('义卖，预计收入900元（经费：900元）')
 })
 
-test('the title of an item with several lines is edited in its cell, and its other lines stay', async () => {
+test('[soak] the title of an item with several lines is edited in its cell, and its other lines stay', async () => {
   const plan = await mountTable(
     '一、活动安排\n1、一分会:\n活动时间:10月9日\n活动地点:东湖\n2、二分会:\n活动时间:10月11日\n活动地点:西山',
   )

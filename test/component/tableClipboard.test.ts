@@ -74,7 +74,7 @@ test('each pasted value goes into its own cell, down and across groups, as one u
   await expectOneUndo(plan, before)
 })
 
-test('one value fills a range, a copied budget keeps its working, and a cut clears', async () => {
+test('[soak] one value fills a range, a copied budget keeps its working, and a cut clears', async () => {
   const { table, editor, page } = await mountTable()
   await table.row('慰问女职工').select('budget')
   await table.copy('ControlOrMeta+x')
@@ -87,7 +87,7 @@ test('one value fills a range, a copied budget keeps its working, and a cut clea
     .toEqual(expect.arrayContaining(['召开职工大会（经费：100元×40人）', '志愿服务（经费：100元×40人）']))
 })
 
-test('a merged owner holds for each of its rows, a merged sum counts once, and a header row is passed over', async () => {
+test('[soak] a merged owner holds for each of its rows, a merged sum counts once, and a header row is passed over', async () => {
   const { table, editor } = await mountTable()
   await table.row('召开职工大会').select('owners')
   await table.paste({
@@ -107,7 +107,7 @@ test('a merged owner holds for each of its rows, a merged sum counts once, and a
     )
 })
 
-test('a number that its column shows rounded is taken from the plain text', async () => {
+test('[soak] a number that its column shows rounded is taken from the plain text', async () => {
   const { table } = await mountTable()
   const cases = [
     ['1235', '1234.56', '1,234.56元'],
@@ -124,7 +124,7 @@ test('a number that its column shows rounded is taken from the plain text', asyn
   }
 })
 
-test('an open cell takes one cell without its quotation marks, and passes several on to the table', async () => {
+test('[soak] an open cell takes one cell without its quotation marks, and passes several on to the table', async () => {
   const plan = await mountTable()
   const { table, editor } = plan
   await table.row('春游').edit('owners')
@@ -141,7 +141,7 @@ test('an open cell takes one cell without its quotation marks, and passes severa
   expect(await table.focused()).toBe('召开职工大会 owners')
 })
 
-test('rows pasted at ＋ become entries of that group, unless they have a month of their own', async () => {
+test('[soak] rows pasted at ＋ become entries of that group, unless they have a month of their own', async () => {
   const plan = await mountTable()
   const { table, editor } = plan
   const before = await editor.lines()
@@ -231,7 +231,7 @@ test('a delegate copies cells, and can neither cut nor paste', async () => {
   expect(await editor.lines()).toEqual(before)
 })
 
-test('a new title replaces only the words that the cell showed, and ticked rows are copied whole', async () => {
+test('[soak] a new title replaces only the words that the cell showed, and ticked rows are copied whole', async () => {
   const { table, editor } = await mountTable(
     '2027年工会工作计划\n一、主要措施\n5月举办职工运动会，经费3000元。\n',
   )
@@ -272,7 +272,7 @@ test('costs take a title and a sum, over their rows and at their ＋, and nothin
   expect(await editor.lines()).toContain('合计1800元')
 })
 
-test('[R18] a paste over the item of a scheme says that the plan’s title changed with it', async () => {
+test('[soak][R18] a paste over the item of a scheme says that the plan’s title changed with it', async () => {
   const { table } = await mountTable('秋游方案\n一、活动时间：10月16日\n二、活动地点：西湖')
   await table.row('秋游').select('title')
   await table.paste(column('登山比赛'))

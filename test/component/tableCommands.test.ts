@@ -104,7 +104,7 @@ test('rows in running text get one question, whose answers remove their words or
 test.each([
   ['a desk', { width: 1440 }],
   ['a phone', PHONE],
-])('on %s the question’s buttons fit, in English too', async (_name, size) => {
+])('[soak] on %s the question’s buttons fit, in English too', async (_name, size) => {
   const { table } = await mountTable(WITH_PROSE, { ...size, language: 'en' })
   await table.row('运动会').choose('Delete')
   const cancel = table.deleteQuestion.button('Cancel')
@@ -112,7 +112,7 @@ test.each([
   expect((await boxOf(cancel)).x).toBeGreaterThan((await boxOf(table.deleteQuestion.root)).x + 8)
 })
 
-test('the question names a row that would go with the deleted words', async () => {
+test('[soak] the question names a row that would go with the deleted words', async () => {
   const { table } = await mountTable('2027年工作计划\n一、月度安排\n三月份：\n1、办好春游，参与率达到90%')
   await table.group('3月').checkbox.click()
   await table.bar.button('删除').click()
@@ -144,7 +144,7 @@ test('the items of a month are reordered by keys and by dragging, and stay in th
   expect(await table.group('4月').titles()).toEqual(['春游', '生日慰问'])
 })
 
-test('a row is dropped even if another cell has just come under the pointer', async () => {
+test('[soak] a row is dropped even if another cell has just come under the pointer', async () => {
   const { table } = await mountTable()
   const target = table.row('召开职工大会')
   const { mouse } = table.root.page()
@@ -158,7 +158,7 @@ test('a row is dropped even if another cell has just come under the pointer', as
   await expect.poll(() => table.group('3月').titles()).toEqual(['慰问女职工', '志愿服务', '召开职工大会'])
 })
 
-test('a phone reorders through the menu, and an order that the text cannot hold is refused', async () => {
+test('[soak] a phone reorders through the menu, and an order that the text cannot hold is refused', async () => {
   const { table } = await mountTable(WITH_PROSE.replace('5月举办', '4月举办'), PHONE)
   await table.row('志愿服务').choose('上移')
   await expect.poll(() => table.group('3月').titles()).toEqual(['慰问女职工', '志愿服务', '召开职工大会'])

@@ -72,7 +72,7 @@ test('on a desk a click selects, and the cell is edited in place without a butto
 })
 
 test.each([1, 2])(
-  '%i clicks reach the cell that was pressed, though leaving another moves the rows',
+  '[variant %$] %i clicks reach the cell that was pressed, though leaving another moves the rows',
   async (clicks) => {
     const plan = await mountTable()
     const { table, editor } = plan
@@ -90,7 +90,7 @@ test.each([1, 2])(
   },
 )
 
-test('a tick is not lost when leaving a cell moves its row to another month, or adds one', async () => {
+test('[soak] a tick is not lost when leaving a cell moves its row to another month, or adds one', async () => {
   const plan = await mountTable()
   const { table } = plan
   await table.row('召开职工大会').cell('time').click()
@@ -104,7 +104,7 @@ test('a tick is not lost when leaving a cell moves its row to another month, or 
   expect(await table.ticked()).toEqual(['春游', '生日慰问'])
 })
 
-test('by owner, Shift-click ticks only the rows between the clicks', async () => {
+test('[soak] by owner, Shift-click ticks only the rows between the clicks', async () => {
   const { table } = await mountTable(
     '2027年工作计划\n一、月度安排\n三月份：\n1、春游（负责人：陈静、王芳）\n2、体检（负责人：陈静）\n3、走访（负责人：王芳）\n4、培训（负责人：王芳）',
   )
@@ -117,7 +117,7 @@ test('by owner, Shift-click ticks only the rows between the clicks', async () =>
   expect(new Set(await table.ticked())).toEqual(new Set(['春游', '走访', '培训']))
 })
 
-test('a tick, the cursor and a range stay with their goals when a colleague writes one before them', async () => {
+test('[soak] a tick, the cursor and a range stay with their goals when a colleague writes one before them', async () => {
   const plan = await mountTable('2027年工作计划\n一、工作目标\n今年，发展新会员30人，建成职工书屋2间。')
   const { table } = plan
   const colleague = await plan.openAs('member')
@@ -162,7 +162,7 @@ test('a name replaces the owner, Ctrl adds one, and initials find one', async ()
   expect(await table.row('春游').cell('owners').textContent()).toBe('孙丽')
 })
 
-test('on a phone, ＋ adds a second owner', async () => {
+test('[soak] on a phone, ＋ adds a second owner', async () => {
   const { table } = await mountTable(TABLE_PLAN, PHONE)
   await table.row('春节送温暖').cell('owners').tap()
   await table.editor.button('再加一位').tap()

@@ -97,7 +97,7 @@ test('Enter after a new cost opens the next, and the costs are added to the task
     .toContain('报刊：600元,尚未安排的经费：16400元')
 })
 
-test('costs that are too small to include the tasks may still repeat one', async () => {
+test('[soak] costs that are too small to include the tasks may still repeat one', async () => {
   const { table } = await mountTable(BOTH.replace('经费：3000元', '经费：16000元'))
   await table.button('有，去删掉重复的').click()
   await expect.poll(() => table.grid.locator(':focus').textContent()).toContain('其他经费')
@@ -106,7 +106,7 @@ test('costs that are too small to include the tasks may still repeat one', async
   expect(await table.button('更改').count()).toBe(0)
 })
 
-test('a sum that was only partly read is typed in its offer', async () => {
+test('[soak] a sum that was only partly read is typed in its offer', async () => {
   const plan = await mountTable('2027年工作计划\n一、经费预算\n饮水：80元/5桶/周')
   const { table } = plan
   await table.button('填写总额…').click()
@@ -137,7 +137,7 @@ test('bare figures are counted or typed in their offers, and a wrong result is c
   await table.root.locator('.leftovers').waitFor({ state: 'detached' })
 })
 
-test('a sum in an unknown currency is counted only by typing it, also after it was left out', async () => {
+test('[soak] a sum in an unknown currency is counted only by typing it, also after it was left out', async () => {
   const plan = await mountTable(
     'Plan 2027\nSchedule\nMay: Quiz, ₦800\nBudget\nPrizes: £50\nHall: KSh 5,000',
     {
@@ -162,7 +162,7 @@ test('a sum in an unknown currency is counted only by typing it, also after it w
   await table.root.locator('.leftovers').waitFor({ state: 'detached' })
 })
 
-test('a task’s sum that was only partly read is typed in its row', async () => {
+test('[soak] a task’s sum that was only partly read is typed in its row', async () => {
   const plan = await mountTable('Plan 2027\nSchedule\nMay: Audit, £3 200', { language: 'en' })
   const { table } = plan
   expect(await table.row('Audit').answers()).toEqual(['Enter the total…', 'Do not count'])
@@ -174,7 +174,7 @@ test('a task’s sum that was only partly read is typed in its row', async () =>
   await table.button(/to decide/u).waitFor({ state: 'detached' })
 })
 
-test('counting a sum leaves its wrong arithmetic open until that is answered', async () => {
+test('[soak] counting a sum leaves its wrong arithmetic open until that is answered', async () => {
   const { table } = await mountTable('2027年工作计划\n一、其他事项\n车票：20张×40元=900元')
   await table.button(/^经费$/u).click()
   await table.button('合计没错').click()
@@ -204,7 +204,7 @@ test('the total budget is typed and cleared in the head, and overspending leads 
   await table.row('春游').root.waitFor()
 })
 
-test('a sum that may be the budget is offered once, and the head leads to it', async () => {
+test('[soak] a sum that may be the budget is offered once, and the head leads to it', async () => {
   const plan = await mountTable(
     '2027年工作计划\n一、总体要求\n女工委全年预算1.5万元。\n二、月度安排\n三月份：\n1、春游（经费：3000元）',
   )
@@ -227,7 +227,7 @@ test('in 建议模式 a cost’s new sum is marked, and the question is left to 
     .toEqual(['2,500元建议修改，原为3000元'])
 })
 
-test('in 建议模式 a renamed cost and a new one in the same sentence are each marked as what they are', async () => {
+test('[soak] in 建议模式 a renamed cost and a new one in the same sentence are each marked as what they are', async () => {
   const plan = await mountTable('2027年工作计划\n一、经费预算\n节日慰问品12000元，活动室器材3000元。')
   const { table, suggesting } = plan
   await suggesting.start()
@@ -254,7 +254,7 @@ test('a colleague’s new sum for the same cost is shown before it is replaced',
   await expect.poll(() => colleague.table.group('其他经费').sum.textContent()).toBe('14,500元')
 })
 
-test('a cost’s cell shows the sentence as it will read', async () => {
+test('[soak] a cost’s cell shows the sentence as it will read', async () => {
   const { table } = await mountTable(BOTH)
   await table.row('器材').edit('title')
   await table.input.fill('球台')

@@ -17,22 +17,25 @@ test.each([
   ['typed', '5'],
   ['picked', '5月'],
   ['pasted', '5月'],
-])('a month that is %s where the cell asks for one goes beside the words', async (way, month) => {
-  const plan = await mountTable(IN_PROSE)
-  const { table, editor } = plan
-  const row = table.row('秋游')
-  await row.text('哪个月？').first().waitFor()
-  if (way === 'typed') await row.set('time', month)
-  else if (way === 'picked') {
-    await row.edit('time')
-    await table.editor.button(month).click()
-  } else {
-    await row.select('time')
-    await table.paste(fromWorkbook([[month]]))
-  }
-  await table.group('5月').row('秋游').root.waitFor()
-  expect(await editor.content()).toContain('组织秋游（时间：第3周（5月））')
-})
+])(
+  '[variant %$] a month that is %s where the cell asks for one goes beside the words',
+  async (way, month) => {
+    const plan = await mountTable(IN_PROSE)
+    const { table, editor } = plan
+    const row = table.row('秋游')
+    await row.text('哪个月？').first().waitFor()
+    if (way === 'typed') await row.set('time', month)
+    else if (way === 'picked') {
+      await row.edit('time')
+      await table.editor.button(month).click()
+    } else {
+      await row.select('time')
+      await table.paste(fromWorkbook([[month]]))
+    }
+    await table.group('5月').row('秋游').root.waitFor()
+    expect(await editor.content()).toContain('组织秋游（时间：第3周（5月））')
+  },
+)
 
 test('filling and moving keep each row’s words, and only typing over a month beside them removes them', async () => {
   const plan = await mountTable(ITEMS)
@@ -58,7 +61,7 @@ test('filling and moving keep each row’s words, and only typing over a month b
   expect(await editor.content()).not.toContain('第3周')
 })
 
-test('a row that is added under 未定月份 is not asked for its month', async () => {
+test('[soak] a row that is added under 未定月份 is not asked for its month', async () => {
   const { table, editor } = await mountTable(ITEMS)
   await table.row('春游').checkbox.click()
   await table.setSelected('month', '未定月份')

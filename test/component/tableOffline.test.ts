@@ -70,7 +70,7 @@ async function apart(
 }
 
 test.each(layouts)(
-  'offline, a paste, a deletion and a decision merge with edits of other rows (%s)',
+  '[variant %$] offline, a paste, a deletion and a decision merge with edits of other rows (%s)',
   async (layout) => {
     const [plan, colleague] = await mountBoth(layout)
     const { table } = plan
@@ -103,7 +103,7 @@ test.each(layouts)(
 )
 
 test.each(layouts)(
-  'offline, filling, clearing and reordering merge with edits of the same rows’ other cells (%s)',
+  '[variant %$] offline, filling, clearing and reordering merge with edits of the same rows’ other cells (%s)',
   async (layout) => {
     const [plan, colleague] = await mountBoth(layout)
     const { table } = plan
@@ -151,7 +151,7 @@ test('two changes of costs made apart both count, and the 合计 follows them', 
 })
 
 test.each(layouts)(
-  '[W15] a restored version has its own rows and decisions, and takes new commands (%s)',
+  '[variant %$][W15] a restored version has its own rows and decisions, and takes new commands (%s)',
   async (layout) => {
     const [plan, colleague] = await mountBoth(layout)
     const { table, history } = plan

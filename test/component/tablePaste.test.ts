@@ -79,7 +79,7 @@ test('the sums of a filtered sheet go to their own rows, also of one title, as o
   await expectLines(plan, before, {})
 })
 
-test('a sorted table changes nothing, in any grouping and wherever its header is', async () => {
+test('[soak] a sorted table changes nothing, in any grouping and wherever its header is', async () => {
   const plan = await mountTable(PLAN)
   const { table, editor } = plan
   const before = await editor.lines()
@@ -104,7 +104,7 @@ test('a sorted table changes nothing, in any grouping and wherever its header is
   await expectLines(plan, before, { '30人': '40人', '800元': '900元', '1300元': '1400元', '700元': '750元' })
 })
 
-test('a row that was deleted in the sheet is named and kept, and the sheet’s total is not pasted', async () => {
+test('[soak] a row that was deleted in the sheet is named and kept, and the sheet’s total is not pasted', async () => {
   const plan = await mountTable(PLAN)
   const { table, editor } = plan
   const preview = table.pastePreview
@@ -153,7 +153,7 @@ test('she can say that a rename is a new row, and that a new row is a rename', a
   await expectLines(plan, before, {})
 })
 
-test('without its month, a title that two rows have is asked about', async () => {
+test('[soak] without its month, a title that two rows have is asked about', async () => {
   const plan = await mountTable(PLAN)
   const { table, editor } = plan
   const preview = table.pastePreview
@@ -166,14 +166,14 @@ test('without its month, a title that two rows have is asked about', async () =>
   await expectLines(plan, before, { '700元': '0.2万元' })
 })
 
-test('a new title is not taken for a rename only because some row has its sum', async () => {
+test('[soak] a new title is not taken for a rename only because some row has its sum', async () => {
   const { table } = await mountTable(PLAN)
   await table.row('组织春游').select('title')
   await table.paste({ text: '内容\t经费\n慰问女职工\t4000\n新春团拜\t700' })
   await expect.poll(() => table.pastePreview.answers()).toEqual(['新春团拜 → 添加为新的一项'])
 })
 
-test('rows that the table has are not doubled by a paste at ＋, unless they are for its month', async () => {
+test('[soak] rows that the table has are not doubled by a paste at ＋, unless they are for its month', async () => {
   const { table } = await mountTable(PLAN)
   await table.startRow('添加到9月')
   await table.paste({ text: '慰问女职工\t3月\t王芳\t4000\n组织春游\t\t陈静\t500' })
@@ -257,7 +257,7 @@ test('a sheet that would replace a colleague’s newer value shows that first, a
   expect(await editor.lines()).toContain('合计1500元')
 })
 
-test('in suggesting mode the paste is a suggestion for its own row', async () => {
+test('[soak] in suggesting mode the paste is a suggestion for its own row', async () => {
   const plan = await mountTable(PLAN)
   const { table, suggesting } = plan
   await suggesting.start()
@@ -269,7 +269,7 @@ test('in suggesting mode the paste is a suggestion for its own row', async () =>
     .toEqual(['750元建议修改，原为700元'])
 })
 
-test('a title reaches a row that is not drawn', async () => {
+test('[soak] a title reaches a row that is not drawn', async () => {
   const items = Array.from({ length: 205 }, (_, at) => `${at + 1}、走访第${at + 1}分会`)
   const { table, editor } = await mountTable(`2027年工作计划\n一、月度安排\n三月份：\n${items.join('\n')}`)
   expect(await table.rows.count()).toBe(200)

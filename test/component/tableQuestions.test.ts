@@ -35,7 +35,7 @@ test('[R5][R6] Alt+Q leads to each doubt, which is answered in its row by keyboa
   await focus(plan).toBe('完成调研35项 title')
 })
 
-test('[R5][R9] two figures of one block are settled apart, by a button and by the form', async () => {
+test('[soak][R5][R9] two figures of one block are settled apart, by a button and by the form', async () => {
   const plan = await mountTable(
     '2026年工作计划\n一、工作目标\n1、筹集慰问金600010000元。\n2、完成调研35项，编印简报46期。',
   )
@@ -47,7 +47,7 @@ test('[R5][R9] two figures of one block are settled apart, by a button and by th
   await text(plan).toContain('完成调研3—5项，编印简报6期')
 })
 
-test('[R5] a heading that may start with a list number, and a missing month, take one click each', async () => {
+test('[soak][R5] a heading that may start with a list number, and a missing month, take one click each', async () => {
   const plan = await mountTable(`${SCHEDULE}三、四月份：\n1、春游\n五月份：\n1、劳动竞赛\n2、体检`)
   const { table } = plan
   await table.row('春游').answer('4月')
@@ -60,7 +60,7 @@ test('[R5] a heading that may start with a list number, and a missing month, tak
   await table.button(/处待确认/u).waitFor({ state: 'detached' })
 })
 
-test('[R5] a line that names another time is moved, divided or kept in one click', async () => {
+test('[soak][R5] a line that names another time is moved, divided or kept in one click', async () => {
   const { table } = await mountTable(
     `${SCHEDULE}三月：\n1、5月中旬举办歌会\n2、暑期开办托管班\n3、举办讲座，10月组织登山\n四月：\n1、棋赛`,
   )
@@ -72,7 +72,7 @@ test('[R5] a line that names another time is moved, divided or kept in one click
   await table.button(/处待确认/u).waitFor({ state: 'detached' })
 })
 
-test('[R12] a row that reads like a remark is dropped or kept in one click', async () => {
+test('[soak][R12] a row that reads like a remark is dropped or kept in one click', async () => {
   const plan = await mountTable(`${SCHEDULE}三月：\n1、棋赛\n2、家属也可以来\n3、会员可以借书`)
   const { table } = plan
   await table.row('家属').answer('保留原文，不再计入')
@@ -82,7 +82,7 @@ test('[R12] a row that reads like a remark is dropped or kept in one click', asy
   await text(plan).toContain('家属也可以来')
 })
 
-test('[R12] a sentence that gave a goal and an item keeps either row, or both', async () => {
+test('[soak][R12] a sentence that gave a goal and an item keeps either row, or both', async () => {
   const { table } = await mountTable(
     '2027年工作计划\n一、重点工作\n3月底前建成两间休息室。4月底前购置图书300册。5月底前新建3个书屋。',
   )
@@ -105,7 +105,7 @@ test('[R12] choosing between a goal and an item cannot lose their sum', async ()
   expect(await table.row('costing').answers()).toEqual(['Only work', 'Keep both rows'])
 })
 
-test('[R5] one answer settles all empty date cells of a table', async () => {
+test('[soak][R5] one answer settles all empty date cells of a table', async () => {
   const { table } = await mountTable(
     'Plan 2027\nMonth | Task | Lead\nMarch | Quiz | Ann\n | Walk | Raj\n | Dance | Raj',
     { language: 'en' },
@@ -148,17 +148,20 @@ test('a row’s kind changes in its menu, and that of ticked rows in one undo st
 test.each([
   ['a desk', {}],
   ['a phone', PHONE],
-])('on %s a paste that leaves a question ends on the table, and can be undone there', async (_name, size) => {
-  const plan = await mount('', size)
-  const { editor, pasteNote, table } = plan
-  await editor.root.click()
-  await editor.paste({ text: DOUBTFUL })
-  await table.row('完成调研').button('3-5').waitFor()
-  expect(await violations(plan.page)).toEqual([])
-  await pasteNote.button('撤销').click()
-  await editor.root.waitFor()
-  await text(plan).not.toContain('调研')
-})
+])(
+  '[variant %$] on %s a paste that leaves a question ends on the table, and can be undone there',
+  async (_name, size) => {
+    const plan = await mount('', size)
+    const { editor, pasteNote, table } = plan
+    await editor.root.click()
+    await editor.paste({ text: DOUBTFUL })
+    await table.row('完成调研').button('3-5').waitFor()
+    expect(await violations(plan.page)).toEqual([])
+    await pasteNote.button('撤销').click()
+    await editor.root.waitFor()
+    await text(plan).not.toContain('调研')
+  },
+)
 
 test('an import ends on the table only if it has anything to decide', async () => {
   const app = await mountPath('/')
@@ -194,7 +197,7 @@ test('the badge, 检查, the table and the last look give one count, and 检查 
 })
 
 test.each([/^检查/u, /^意见/u])(
-  'beside %s the table stays, with its total in view and each sum on one line',
+  '[soak] beside %s the table stays, with its total in view and each sum on one line',
   async (name) => {
     const more = Array.from(
       { length: 20 },
@@ -217,7 +220,7 @@ test.each([/^检查/u, /^意见/u])(
   },
 )
 
-test('[R14] overspending leads 检查, and a finding about a field leads to its cell', async () => {
+test('[soak][R14] overspending leads 检查, and a finding about a field leads to its cell', async () => {
   const plan = await mount(TABLE_PLAN.replace('负责人：王芳；', ''))
   const { check } = plan
   await check.open()
@@ -237,7 +240,7 @@ test('[R5] 检查 offers the plan’s years for a masked one, and one answer fil
   await text(plan).toContain('继续抓好20xx年的教师培训工作')
 })
 
-test('[R14] the unclear sums of ticked rows are counted in one step, but not a grant that is left unticked or a rate', async () => {
+test('[soak][R14] the unclear sums of ticked rows are counted in one step, but not a grant that is left unticked or a rate', async () => {
   const plan = await mountTable(
     `${SCHEDULE}三月份：\n1、插花1200元\n2、申请补助2万元\n3、观鸟800元\n4、慰问职工，每人200元\n5、棋赛（经费：500元）`,
   )

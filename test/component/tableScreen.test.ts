@@ -38,7 +38,7 @@ const OWN_WORDS = `青杨路小学工会2027年工作计划
 另有上级补助5000元。`
 
 test.each(LANGUAGES)(
-  'the head is one line with one count beside a panel, and two on a phone: %s',
+  '[variant %$] the head is one line with one count beside a panel, and two on a phone: %s',
   async (language) => {
     const plan = await mountTable(OWN_WORDS, { ...LAPTOP, language })
     await plan.check.open()
@@ -59,7 +59,7 @@ test.each(LANGUAGES)(
 )
 
 test.each(['check', 'comments'] as const)(
-  'with the panel %s, the screen shows at most 30 controls outside the table’s rows',
+  '[variant %$] with the panel %s, the screen shows at most 30 controls outside the table’s rows',
   async (name) => {
     const plan = await mountTable(OWN_WORDS, LAPTOP)
     for (const quote of ['植树', '春游', '运动会', '重阳登高']) await commentOn(plan.id, quote, '请提前通知')
@@ -75,7 +75,7 @@ test.each(['check', 'comments'] as const)(
   },
 )
 
-test('the counts in the menu lead to a sum below the rows, and to the likely owners', async () => {
+test('[soak] the counts in the menu lead to a sum below the rows, and to the likely owners', async () => {
   const { table } = await mountTable(OWN_WORDS, LAPTOP)
   await table.followCount('笔未计入')
   await expect.poll(() => hasFocus(table.leftover('上级补助').root)).toBe(true)
@@ -84,7 +84,7 @@ test('the counts in the menu lead to a sum below the rows, and to the likely own
   await expect.poll(() => table.focused()).toMatch(/读书会.* owners/u)
 })
 
-test('recurring work is added from the menu through its form', async () => {
+test('[soak] recurring work is added from the menu through its form', async () => {
   const { table, correction } = await mountTable()
   await table.startRow('添加到全年或定期')
   await correction.focusedInput.waitFor()
@@ -93,7 +93,7 @@ test('recurring work is added from the menu through its form', async () => {
   await table.group('全年或定期').row('例会').root.waitFor()
 })
 
-test('rows have month bars unless the groups are months, and an empty cell names its column', async () => {
+test('[soak] rows have month bars unless the groups are months, and an empty cell names its column', async () => {
   const { table } = await mountTable()
   const cell = table.row('春游').cell('owners')
   const hint = (): Promise<string> => cell.evaluate((own) => getComputedStyle(own, '::before').content)
@@ -126,7 +126,7 @@ test('a group counts the open comments on its month or section, and opens them',
   await table.group('一、工作目标').heading.button('1条意见').waitFor()
 })
 
-test('the last look names work without an owner, and each of its rows leads to its place in the table', async () => {
+test('[soak] the last look names work without an owner, and each of its rows leads to its place in the table', async () => {
   const { adoption, table } = await mount(OWN_WORDS.replace('，报名费50元', ''), LAPTOP)
   for (const [warning, place] of [
     ['金额没有确定', table.row('体检').cell('title')],

@@ -81,7 +81,7 @@ test('offline, two fields of one row merge, and two sums for one cell are a conf
   await plan.conflicts.card('7000').root.waitFor()
 })
 
-test('a delegate reads the table on a phone, and her comment shows on its row', async () => {
+test('[soak] a delegate reads the table on a phone, and her comment shows on its row', async () => {
   const plan = await mountTable()
   await startConsultation(plan.id)
   const { table, comments, shell } = await plan.openAs('delegate', PHONE)
@@ -152,7 +152,7 @@ async function conflictingCell() {
   return plan
 }
 
-test('a cell that cannot be saved stays in view when the grouping is changed', async () => {
+test('[soak] a cell that cannot be saved stays in view when the grouping is changed', async () => {
   const plan = await conflictingCell()
   await plan.table.groupBy('owner')
   await expect.poll(() => plan.table.editor.alert().textContent()).toContain('经费：7000元')
@@ -170,7 +170,7 @@ test('leaving the tab gives back the words of a cell that could not be saved', a
 })
 
 test.each(['a cell', 'the form'])(
-  'freezing the plan gives back what was being typed in %s',
+  '[variant %$] freezing the plan gives back what was being typed in %s',
   async (place) => {
     const plan = await mountTable()
     const { table, correction: form } = plan

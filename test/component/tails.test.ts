@@ -11,15 +11,18 @@ const quietText = async ({ editor }: MountedPlan): Promise<string> =>
 test.each([
   [CHINESE, '（负责人：王芳；经费：300元）'],
   [ENGLISH, '(Lead: Tom; Budget: £500)'],
-])('a labelled tail is quieter than its sentence, also for a reader: %#', async (source, tail) => {
-  const plan = await mount(source, { role: 'delegate' })
-  await expect.poll(() => quietText(plan)).toBe(tail)
-  const colours = await plan.editor
-    .find('.tail')
-    .first()
-    .evaluate((span) => [span, span.closest('p') ?? span].map((one) => getComputedStyle(one).color))
-  expect(colours[0]).not.toBe(colours[1])
-})
+])(
+  '[variant %$] a labelled tail is quieter than its sentence, also for a reader: %#',
+  async (source, tail) => {
+    const plan = await mount(source, { role: 'delegate' })
+    await expect.poll(() => quietText(plan)).toBe(tail)
+    const colours = await plan.editor
+      .find('.tail')
+      .first()
+      .evaluate((span) => [span, span.closest('p') ?? span].map((one) => getComputedStyle(one).color))
+    expect(colours[0]).not.toBe(colours[1])
+  },
+)
 
 test('an input method composes inside a tail and after it', async () => {
   const plan = await mount(CHINESE)

@@ -59,7 +59,7 @@ test('a reply keeps its place and focus while colleagues resolve, delete the pas
   await expect.poll(() => comments.threads.count()).toBe(1)
 })
 
-test('a reason survives a change of tab and a colleague’s answer', async () => {
+test('[soak] a reason survives a change of tab and a colleague’s answer', async () => {
   const plan = await mount(PLAN, { role: 'member' })
   await startConsultation(plan.id)
   const id = await commentOn(plan.id, '工会组织', '太少')
@@ -79,7 +79,7 @@ test('a reason survives a change of tab and a colleague’s answer', async () =>
   await typeOn('不足')
 })
 
-test('a reason in 会议模式 survives a colleague’s answer', async () => {
+test('[soak] a reason in 会议模式 survives a colleague’s answer', async () => {
   const plan = await mount(PLAN)
   const id = await commentOn(plan.id, '工会组织', '太少')
   await plan.remount(`/plan/${plan.id}/meeting`)

@@ -60,7 +60,7 @@ test('four buttons, by keyboard, record that five agreed and download the adopte
   expect(await adoption.code()).toBe(await sealedCode(plan))
 })
 
-test('a congress of 40 stays one, and its plan needs a title', async () => {
+test('[soak] a congress of 40 stays one, and its plan needs a title', async () => {
   await backend().user('delegate')
   const plan = await mount('三月：\n1.办跳绳比赛\n春游3000元，图书2000元，合计6000元。')
   const { form } = plan.adoption
@@ -102,7 +102,7 @@ test('only this plan’s guests are offered a vote, one by one, and none who is 
   await expect.poll(() => adoption.form.text('吴别处').count()).toBe(0)
 })
 
-test('a printed adopted plan carries the date and the code, and a later 文号 can be added to its file', async () => {
+test('[soak] a printed adopted plan carries the date and the code, and a later 文号 can be added to its file', async () => {
   const plan = await mount(PLAN)
   const code = codeOf((await adopt(await backend().user('chair'), PlanId.parse(plan.id))).fingerprint)
   await plan.shows('2026年1月8日通过')
@@ -206,7 +206,7 @@ test('a withdrawn round shows its reason; the next keeps its rule and teller, wh
   expect(await wordText(await adoption.downloadAdopted())).toContain(await sealedCode(plan))
 })
 
-test('the meeting’s details are typed once, also offline, and the next plan starts from its body', async () => {
+test('[soak] the meeting’s details are typed once, also offline, and the next plan starts from its body', async () => {
   await backend().user('delegate')
   const plan = await mountCommittee()
   const { adoption } = plan
@@ -230,7 +230,7 @@ test('the meeting’s details are typed once, also offline, and the next plan st
   await expect.poll(() => form.field('会议名称').inputValue()).toBe('青杨路小学教职工代表大会')
 })
 
-test('the form takes the stored meeting, even if the record loads after the form opens', async () => {
+test('[soak] the form takes the stored meeting, even if the record loads after the form opens', async () => {
   const id = await backend().createPlan(PLAN)
   await post(await backend().user('chair'), id, {
     kind: 'meeting-planned',
@@ -247,7 +247,7 @@ test('the form takes the stored meeting, even if the record loads after the form
   await expect.poll(() => app.adoption.form.field('会议名称').inputValue()).toBe('五届二次教代会')
 })
 
-test('an amendment’s form takes the original’s rule, even if that loads after the form opens', async () => {
+test('[soak] an amendment’s form takes the original’s rule, even if that loads after the form opens', async () => {
   const original = await backend().createPlan(PLAN)
   const rule = PRESETS['village-representatives'].rule
   await adopt(await backend().user('chair'), original, { rule, eligible: 7 })
@@ -266,7 +266,7 @@ test('an amendment’s form takes the original’s rule, even if that loads afte
   await form.shows('同意6票，反对1票')
 })
 
-test('a word changed in a table is one row of the table of amendments, placed by its month', async () => {
+test('[soak] a word changed in a table is one row of the table of amendments, placed by its month', async () => {
   const original = await backend().createPlan(
     docOfFile(`${PLAN}\n三、活动\n| 月份 | 内容 |\n|---|---|\n| 三月 | 举办跳绳比赛 |\n| 四月 | 春游 |`),
   )
@@ -323,7 +323,7 @@ test('a device with an outdated text votes only on a frozen copy that it has ver
   await plan.shows('您投了：同意（待同步）')
 })
 
-test('an English phone shows that adoption is final, names the meeting in Chinese and can undo offline', async () => {
+test('[soak] an English phone shows that adoption is final, names the meeting in Chinese and can undo offline', async () => {
   const plan = await mountCommittee({ ...PHONE, width: 320, height: 640, language: 'en' })
   const { form } = plan.adoption
   await plan.adoption.openRecordForm()

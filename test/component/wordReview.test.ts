@@ -45,7 +45,7 @@ test('the home page takes a reviewed file to its plan, where a colleague accepts
   await desk.shows('没有新的修改或批注')
 })
 
-test('a reviewed file of another, frozen plan can be previewed but not imported', async () => {
+test('[soak] a reviewed file of another, frozen plan can be previewed but not imported', async () => {
   const frozen = await backend().createPlan(SOURCE)
   const file = await serverFile(`/plans/${frozen}/export/docx`)
   await adopt(await backend().user('chair'), frozen)

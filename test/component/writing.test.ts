@@ -103,7 +103,7 @@ test('a new plan opens with the cursor and a placeholder below its title', async
   await expect.poll(() => editor.titles()).toHaveLength(1)
 })
 
-test('the buttons for a goal and an item stay below an introduction until the plan has both', async () => {
+test('[soak] the buttons for a goal and an item stay below an introduction until the plan has both', async () => {
   const plan = await mountNewPlan()
   const { editor, prompts, correction } = plan
   await expect.poll(() => editor.hasFocus()).toBe(true)
@@ -120,7 +120,7 @@ test('the buttons for a goal and an item stay below an introduction until the pl
   await prompts.root.waitFor({ state: 'detached' })
 })
 
-test('a click below the text puts the cursor at its end, without waiting for a frame', async () => {
+test('[soak] a click below the text puts the cursor at its end, without waiting for a frame', async () => {
   const plan = await mount('青杨路小学工会2026年工作计划')
   await plan.stub('window', 'requestAnimationFrame', () => 0)
   for (const text of ['写在下面', '，接着写']) {
@@ -132,7 +132,7 @@ test('a click below the text puts the cursor at its end, without waiting for a f
   await expect.poll(() => plan.editor.titles()).toEqual(['青杨路小学工会2026年工作计划'])
 })
 
-test('reopening a plan with typed links logs no warning', async () => {
+test('[soak] reopening a plan with typed links logs no warning', async () => {
   const plan = await mount('一段')
   for (let count = 0; count < 2; count++) {
     await plan.editor.clickEnd('一段')

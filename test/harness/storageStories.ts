@@ -106,7 +106,7 @@ export function testStorageFaults<Browser extends StoryBrowser>({
     return story
   }
 
-  test('[L7] a store that takes seven seconds to open is waited for', async () => {
+  test('[soak][L7] a store that takes seven seconds to open is waited for', async () => {
     const story = await nextVisit('slow open')
     await expect.poll(() => story.browser.evaluate(() => globalThis.storageFault.hasWaited)).toBe(true)
     await story.browser.says(SAVED)
@@ -125,7 +125,7 @@ export function testStorageFaults<Browser extends StoryBrowser>({
     await expectConflict(story)
   })
 
-  test('[L7] working online without the store leaves its edits to be merged on the next visit', async () => {
+  test('[soak][L7] working online without the store leaves its edits to be merged on the next visit', async () => {
     const story = await nextVisit('failed open')
     await story.browser.press('不存本机，联网继续')
     await story.browser.says(SAVED)
@@ -135,7 +135,7 @@ export function testStorageFaults<Browser extends StoryBrowser>({
     await expectConflict(story)
   })
 
-  test('[L7] without IndexedDB, edits made during a cut are merged from memory', async () => {
+  test('[soak][L7] without IndexedDB, edits made during a cut are merged from memory', async () => {
     const story = await cutOff('no IndexedDB')
     await write25(story)
     await typeMore(story)
@@ -153,7 +153,7 @@ export function testStorageFaults<Browser extends StoryBrowser>({
       await expectMerge(story)
     })
 
-    test(`[L7] ${name}, and then 25 is typed`, async () => {
+    test(`[soak][L7] ${name}, and then 25 is typed`, async () => {
       const story = await cutOff()
       await strike(story.browser, story)
       await write25(story)

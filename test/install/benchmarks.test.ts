@@ -23,7 +23,7 @@ function endGroup(pid: number | undefined): void {
 }
 
 test.runIf(canRun).for(Object.keys(BENCHES))(
-  'npm run bench -- %s --quick prints its figures',
+  '[soak] npm run bench -- %s --quick prints its figures',
   async (name) => {
     const child = spawn('npm', ['run', '--silent', 'bench', '--', name, '--quick'], {
       cwd: source('.'),

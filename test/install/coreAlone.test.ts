@@ -17,6 +17,7 @@ import { source } from '../harness/programs.ts'
 import { MAIN_JOURNEYS } from '../runner/sets.ts'
 
 const SIDES = ['client', 'server', 'shared']
+const MAIN_JOB = 'test/browser/mainJob.test.ts'
 
 function copyTree(): string {
   const root = mkdtempSync(join(tmpdir(), 'gongni-core-'))
@@ -34,7 +35,9 @@ function copyTree(): string {
 /** Runs a script with Node, as if from a shell: this run's own settings would point it at the full server. */
 function run(cwd: string, ...args: string[]): Promise<{ isOk: boolean; output: string }> {
   const env = Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^(VITEST|NODE_ENV$|GONGNI_TEST_BUNDLE$)/u.test(name)),
+    Object.entries(process.env).filter(
+      ([name]) => !/^(VITEST|NODE_ENV$|GONGNI_TEST_(BUNDLE|SHARE)$)/u.test(name),
+    ),
   )
   // The copy is removed when the test ends.
   env['GONGNI_TEST_FAILURES'] ??= source('test-failures/core')
@@ -62,7 +65,10 @@ test('the linter refuses an import from the core to a plugin, and between plugin
   expect([...new Set(refused)].sort()).toEqual(Object.keys(imports).slice(0, -1).sort())
 })
 
-test('without its plugins the core type-checks, builds and passes the main journeys', async () => {
+test.each([
+  ['the main job', [MAIN_JOB]],
+  ['the other main journeys', MAIN_JOURNEYS.filter((file) => file !== MAIN_JOB)],
+])('[variant %$] without its plugins the core type-checks, builds and passes %s', async (_name, journeys) => {
   const root = copyTree()
   const plugins = globSync(
     [...SIDES, 'test'].map((side) => `${side}/plugins/*/`),
@@ -84,7 +90,7 @@ test('without its plugins the core type-checks, builds and passes the main journ
     output: '',
   })
   // The runner builds the client and the server first.
-  const { isOk, output } = await run(root, 'test/run.ts', ...MAIN_JOURNEYS)
+  const { isOk, output } = await run(root, 'test/run.ts', ...journeys)
   expect(isOk, output).toBe(true)
   expect(output).toMatch(/^[1-9]\d* passed, 0 failed, 0 skipped$/mu)
 })

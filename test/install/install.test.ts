@@ -73,7 +73,7 @@ async function expectLibraryToWork(office: string): Promise<void> {
 
 const gitUrl = (): string => `git+${pathToFileURL(workspace.source).href}`
 
-test('installed from a git URL, it is a library for a strict TypeScript program', async () => {
+test('[soak] installed from a git URL, it is a library for a strict TypeScript program', async () => {
   const project = workspace.project('from git')
   await workspace.run(project, 'npm', 'install', '--ignore-scripts=false', gitUrl())
   await expectLibraryToWork(project)

@@ -48,7 +48,11 @@ const isMain = (file: string): boolean =>
   (/^test\/(unit|simulation\/scripts)\/(?!cli\/|workers\/)/u.test(file) && !SLOW_UNITS.includes(file))
 
 /** These need Wine, Firefox or fcitx5, or repeat a story in WebKit. Only `npm run soak` runs them. */
-export const SOAK_PROJECTS: readonly string[] = ['wine', 'webkit-faults', 'firefox']
+export const SOAK_PROJECTS = {
+  wine: 'test/install/windows.test.ts',
+  'webkit-faults': 'test/webkit/storageFaults.test.ts',
+  firefox: 'test/firefox/*.test.ts',
+}
 
 /** Takes a path from the project's root, with forward slashes. */
 export type TestSet = (file: string) => boolean

@@ -1,4 +1,6 @@
 /** What `npm run soak` runs. */
+import { markedFiles } from './shares.ts'
+
 export type Item = {
   item: number
   what: string
@@ -8,6 +10,8 @@ export type Item = {
   scenarios: number
   /** Whether its files run in parallel. */
   isParallel?: boolean
+  /** Whether it runs only the tests that CI leaves out, with CI's seed and counts. */
+  isRestOfCi?: boolean
   /** The item's relative share of the time. */
   weight: number
 }
@@ -184,6 +188,16 @@ export const ITEMS: readonly Item[] = [
     scenarios: 1,
     isParallel: true,
     weight: 20,
+  },
+  // This one is bounded but comes last, because it would use up the time of the random scenarios.
+  {
+    item: 30,
+    what: 'what CI leaves out: our own tools, other languages and screen sizes, and further cases',
+    files: markedFiles(),
+    scenarios: 0,
+    isParallel: true,
+    isRestOfCi: true,
+    weight: 1,
   },
 ]
 

@@ -1,6 +1,8 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { SOAK_PROJECTS } from '../runner/sets.ts'
+import { shareOf } from '../runner/shares.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 const read = (file: string) => readFileSync(join(ROOT, file), 'utf8')
@@ -14,9 +16,17 @@ test('each rule has its own number and names the files that implement it', () =>
   expect(rules.filter(([line]) => !/ → `.+\.tsx?`$/u.test(line)).map(([, number]) => number)).toEqual([])
 })
 
+const linesOfTests = (exclude: string[] = []): string[] =>
+  globSync('test/**/*.test.{ts,tsx}', { cwd: ROOT, exclude }).flatMap((file) => read(file).split('\n'))
+
+const citedIn = (lines: string[]): Set<string> =>
+  new Set(lines.flatMap((line) => line.match(/(?<=\[)[A-Z]\d+(?=\])/gu) ?? []))
+
 test('tests cite every rule, and no unknown one', () => {
-  const cited = globSync('test/**/*.test.{ts,tsx}', { cwd: ROOT }).flatMap(
-    (file) => read(file).match(/(?<=\[)[A-Z]\d+(?=\])/gu) ?? [],
-  )
-  expect(new Set(cited)).toEqual(new Set(numbers))
+  expect(citedIn(linesOfTests())).toEqual(new Set(numbers))
+})
+
+test('every rule keeps a test in CI', () => {
+  const lines = linesOfTests(Object.values(SOAK_PROJECTS)).filter((line) => shareOf(line) === 'ci')
+  expect(citedIn(lines)).toEqual(new Set(numbers))
 })

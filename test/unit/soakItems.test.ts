@@ -3,7 +3,9 @@ import { expect, test } from 'vitest'
 import { source } from '../harness/programs.ts'
 import { ITEMS, soakPath } from '../runner/soakItems.ts'
 
-const listed = ITEMS.flatMap(({ files }) => files.map((name) => source(soakPath(name))))
+const listed = ITEMS.filter(({ isRestOfCi }) => !isRestOfCi).flatMap(({ files }) =>
+  files.map((name) => source(soakPath(name))),
+)
 
 test('every file of the soak exists', () => {
   expect(listed.filter((file) => !existsSync(file))).toEqual([])

@@ -132,7 +132,7 @@ test('npm run demo leads by its instructions from a typed goal to the adopted pa
   expect(await page.context().cookies()).toEqual([])
 })
 
-test('in a narrow window and in Chinese, the page’s button does each step', async () => {
+test('[soak] in a narrow window and in Chinese, the page’s button does each step', async () => {
   const demo = await startDemo(
     [process.execPath, program('server/cli/gongni.ts'), 'demo', '--lang', 'zh'],
     {},
@@ -165,7 +165,7 @@ test('in a narrow window and in Chinese, the page’s button does each step', as
   await expect.poll(() => screen.overflow()).toBe(0)
 })
 
-test('a comment that the visitor begins while the demo still arranges the screen stays open', async () => {
+test('[soak] a comment that the visitor begins while the demo still arranges the screen stays open', async () => {
   const demo = await startDemo(
     [process.execPath, program('server/cli/gongni.ts'), 'demo', '--lang', 'en'],
     {},

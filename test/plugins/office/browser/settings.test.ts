@@ -62,7 +62,7 @@ test('a chair finds 设置 in her menu, opens the office network, chooses a back
   await expect.poll(() => existsSync(join(desktop.data, 'running.json'))).toBe(false)
 })
 
-test('with an old browser, a plain page opens the office network, hands over to a phone and stops the server', async () => {
+test('[soak] with an old browser, a plain page opens the office network, hands over to a phone and stops the server', async () => {
   const desktop = new LinuxDesktop()
   onTestFinished(() => desktop.remove())
   // Stands for the office address, which the test's computer may lack.

@@ -18,7 +18,7 @@ const PLAN = ['2024年工会工作计划', '一、工作目标', '1、新建兴�
   '\n',
 )
 
-test('a phone that has only seen the home page catches up on 30 items offline and has its summary in at most 15 taps', async () => {
+test('[soak] a phone that has only seen the home page catches up on 30 items offline and has its summary in at most 15 taps', async () => {
   const plan = await chair.createPlan(PLAN)
   await adopt(chair, plan)
   const phone = await visit(member, '/', { ...PHONE, height: 700 })
