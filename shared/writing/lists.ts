@@ -28,7 +28,7 @@ export function wordsOfEntry(entry: Entry, own: Placed): Span {
   const apart = entriesOf(entry).filter((one) => !overlap(one, own))
   const sentence = sentencesIn(text).findLast(({ start }) => start < own.end) ?? own
   // A goal in a later clause of a task has its date from that task's words.
-  const sharers = entriesOf(entry).filter((one) => apart.includes(one) || one.start < own.start)
+  const sharers = entriesOf(entry).filter((one) => !overlap(one, own) || one.start < own.start)
   const shared = sharers.flatMap(({ spans }) => Object.values(spans).flat())
   const values = Object.values(own.spans)
     .flat()
@@ -93,6 +93,9 @@ export function joints(
   const second = sample?.starts[1] ?? 0
   const between = sample?.text.slice(0, second - markerBefore(sample.text, second).length) ?? ''
   const separator = SEPARATOR_BEFORE.exec(between)?.[0] ?? ''
-  const onNewLine = { at: text.trimEnd().length, joint: `\n${next}` }
-  return separator === '' ? [onNewLine] : [{ at: endOfWords(text), joint: separator + next }, onNewLine]
+  const onNewLine = { at: text.trimEnd().length, joint: '\n' }
+  const places = separator === '' ? [onNewLine] : [{ at: endOfWords(text), joint: separator }, onNewLine]
+  // Before 5人制足球赛, "2." needs a space, or it reads as 2.5. After "99." the reader knows no next number.
+  const markers = number === null ? [next] : [next, `${next} `, '']
+  return markers.flatMap((one) => places.map(({ at, joint }) => ({ at, joint: joint + one })))
 }

@@ -114,7 +114,9 @@ function append(
       // The words come first, because a cell's text has no empty lines to insert them in.
       insert(at)
       if (joint !== '') copy.apply({ type: 'edit', block, from: at, to: at, text: joint })
-      return itemsIn(copy, block).length === list.starts.length + 1
+      const { starts } = listIn(copy, block)
+      // A number that is read as part of the words would change the item's title.
+      return starts.length === list.starts.length + 1 && starts.some((start) => start >= at + joint.length)
     }),
   )
   return isAdded ? itemsIn(copy, block).at(-1) : undefined
