@@ -1,6 +1,6 @@
 /**
- * A task's time may stand in its row's time cell, in one above that, or in a label that overrides both. A change of one
- * cell can therefore clash with a colleague's edit of another, so it stores the times that it expects.
+ * Finds clashes over a task's time between edits of different table cells. For example, a suggestion changes a time cell
+ * from May to June, while a colleague writes "(Due: July)" in the task's own cell.
  */
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Change, TaskTime } from '#shared/text/merge/storedChange.ts'
@@ -9,7 +9,9 @@ import { follow } from './follow.ts'
 import { type PlanRow, rowsIn } from './rows.ts'
 import { blockIn, type Version } from './version.ts'
 
-/** The tasks of a text's tables, under their own cell and under the one that gives their time. */
+type Tasks = NonNullable<Change['tasks']>
+
+/** A version's tasks, by their own cell and by their time cell. An empty time cell below "May" stands for that cell. */
 const tasksByCell = memoizeWeak((version: Version) => {
   const timeCells = new Map(
     version.text.sources().map(({ block, context }) => [block.id, context.cell?.timeCell]),
@@ -32,7 +34,10 @@ const tasksOf = (version: Version, cell: string): PlanRow[] => [
   ),
 ]
 
-/** `followed` says what the rows of `base`, for which the change was made, are in the `wanted` text. */
+/**
+ * Stores in a change the time of each task of its cell, before and after: "Picnic", from May to June.
+ * `followed` maps the rows of `base` to those of `wanted`, the text after the change.
+ */
 export function withTimes(
   change: Change,
   base: Version,
@@ -40,7 +45,8 @@ export function withTimes(
   followed: () => ReadonlyMap<PlanRow, PlanRow>,
 ): Change {
   const { cell, tasks = { repeated: [], renamed: [] } } = change
-  const [before = [], after = []] = cell === null ? [] : [tasksOf(base, cell), tasksOf(wanted, cell)]
+  if (cell === null) return change
+  const [before, after] = [tasksOf(base, cell), tasksOf(wanted, cell)]
   if (before.length + after.length === 0) return change
   const pairs = followed()
   const kept = [...pairs].flatMap(([old, row]) => (after.includes(row) ? old : []))
@@ -59,37 +65,62 @@ export function withTimes(
 
 const isKnown = (time: string, { from, to }: TaskTime): boolean => time === from || time === to
 
-/** Editing a task in the table leaves a verdict. The change that was to delete it may then be refused, and leave it with this cell's time. */
+/**
+ * Whether a member edited a task in the task table, which leaves a verdict. A new time alone does not show that: a draft
+ * may delete the picnic and change its time cell to June, and the second suggestion may be accepted first.
+ */
 const wasEdited = ({ entry, version }: PlanRow): boolean =>
   !!entry && ENTRY_KEYS.some((keyOf) => version.verdicts[keyOf(entry)] === 'right')
 
-/** A time that a colleague gave a task, and that the change would override, delete, not reach, or pass on to another task. */
-export function clashingTime({ cell, tasks }: Change, today: Version, result: Version): string | undefined {
-  const { times, isTimeCell, repeated = [] } = tasks ?? {}
-  if (cell === null || times === undefined) return undefined
-  const byTitle = Map.groupBy(rowsIn(today), ({ cells }) => cells.title)
+const rowsByTitle = memoizeWeak((version: Version) =>
+  Map.groupBy(rowsIn(version), ({ cells }) => cells.title),
+)
 
+/** A colleague's time for a task that the change redates or deletes: July, if the change has the picnic go from May to June. */
+function overriddenTime({ times = [], isTimeCell, repeated }: Tasks, today: Version): string | undefined {
   for (const one of times) {
-    const [task, other] = repeated.includes(one.title) ? [] : (byTitle.get(one.title) ?? [])
-    if (!task || other || isKnown(task.cells.time, one)) continue
+    const [task, other] = rowsByTitle(today).get(one.title) ?? []
+    if (!task || other || isKnown(task.cells.time, one) || repeated.includes(one.title)) continue
     const isRedated = one.to !== null && one.to !== one.from
-    // The draft's own change of the time cell may be accepted first, and that is no edit of the task that it deletes.
     if (isTimeCell ? isRedated : one.to === null && wasEdited(task)) return task.cells.time
   }
+  return undefined
+}
 
+/** Whether the change's author foresaw a task's time today: she saw it in May, or deletes it and nobody has edited it. */
+const mayRedate = (task: PlanRow, times: readonly TaskTime[]): boolean =>
+  times.some((one) => (one.to === null ? !wasEdited(task) : isKnown(task.cells.time, one)))
+
+/** Whether a new task gets the time that its author meant. One added for May does not, if its row now says June. */
+const isAddedAsMeant = (task: PlanRow, times: readonly TaskTime[] | undefined): boolean =>
+  times?.some(({ from, to }) => from !== null || to === task.cells.time) ?? true
+
+/** The time of a task that the change dates by accident: May, if a colleague added a quiz below the cell that becomes June. */
+function unexpectedTime(
+  cell: string,
+  times: readonly TaskTime[],
+  today: Version,
+  result: Version,
+): string | undefined {
   const earlier = new Map(Array.from(follow(today, result), ([old, row]) => [row, old]))
-  // A task that today's text lacks by its title may have been renamed.
-  const renamed = times.filter(({ title, from, to }) => from !== null && to !== null && !byTitle.has(title))
+  const byTitle = Map.groupBy(times, ({ title }) => title)
+  // If today's text has no "Picnic", the picnic's stored times may be those of any task with an unknown title.
+  const renamed = times.filter(
+    ({ title, from, to }) => from !== null && to !== null && !rowsByTitle(today).has(title),
+  )
   for (const row of tasksOf(result, cell)) {
     const old = earlier.get(row)
     if (old?.cells.time === row.cells.time) continue
-    const own = times.filter(({ title }) => title === (old ?? row).cells.title)
-    const isExpected = old
-      ? (own.length > 0 ? own : renamed).some((one) =>
-          one.to === null ? !wasEdited(old) : isKnown(old.cells.time, one),
-        )
-      : own.length === 0 || own.some(({ from, to }) => from !== null || to === row.cells.time)
-    if (!isExpected) return (old ?? row).cells.time
+    const { title, time } = (old ?? row).cells
+    const own = byTitle.get(title)
+    const isExpected = old ? mayRedate(old, own ?? renamed) : isAddedAsMeant(row, own)
+    if (!isExpected) return time
   }
   return undefined
+}
+
+/** The time to ask about before a change turns `today` into `result`, such as a colleague's July. Undefined if none clashes. */
+export function clashingTime({ cell, tasks }: Change, today: Version, result: Version): string | undefined {
+  if (cell === null || tasks?.times === undefined) return undefined
+  return overriddenTime(tasks, today) ?? unexpectedTime(cell, tasks.times, today, result)
 }

@@ -1,6 +1,6 @@
 /**
- * A change stores only its own cells, but a task can leave them for another month's. A like title elsewhere may as well be
- * a task that recurs, so a change also stores which of its titles were repeated.
+ * Lets a stored change follow a task into another table cell. For example, a budget is suggested for the picnic in
+ * May's cell, and a colleague moves the picnic to June's cell before the suggestion is accepted.
  */
 import { isRenamedKey, leadsTo, renamedKey, type Verdicts } from '#shared/plan/verdicts.ts'
 import { matchRows, matchRowsWithEvidence, type Row } from '#shared/reading/table/matchRows.ts'
@@ -21,7 +21,7 @@ const titleOf = ({ entry }: PlanRow): string => entry?.title ?? ''
 const storedCells = ({ cell, from }: Stored): string[] =>
   cell === null ? from.filter(isTable).flatMap(blockIdsOf) : [cell]
 
-/** The tasks in the cells that a change stores, and those in the rest of their table. */
+/** The tasks in a change's cells, such as May's, and the `others` in the same table. */
 function tasksOf(change: Stored, version: Version): { own: PlanRow[]; others: PlanRow[] } {
   const cells = new Set(storedCells(change))
   const tableOf = (id: string): number | undefined => blockIn(version).get(id)?.cell?.table
@@ -33,27 +33,25 @@ function tasksOf(change: Stored, version: Version): { own: PlanRow[]; others: Pl
   return { own, others }
 }
 
-/** Those of `rows` that have the title of a lost task, or were renamed from it. */
+/** The `rows` that the `lost` tasks became: "Picnic" in another cell, or "Barbecue" if a member renamed it to that. */
 function becomeOf(lost: readonly Row[], rows: readonly PlanRow[], { verdicts }: Version): PlanRow[] {
   const matches = matchRowsWithEvidence(lost, rows, 'title')
+  const renames = Object.keys(verdicts).filter(isRenamedKey)
   const isRenamed = (row: PlanRow): boolean =>
-    lost.some(({ cells: { title = '' } }) =>
-      leadsTo(Object.keys(verdicts).filter(isRenamedKey), title, titleOf(row)),
-    )
+    lost.some(({ cells: { title = '' } }) => leadsTo(renames, title, titleOf(row)))
   return rows.filter((row) => matches.get(row)?.by === 'title' || isRenamed(row))
 }
 
-/** The tasks of the table that has this cell. */
 function tasksInTable(version: Version, cell: string): PlanRow[] {
   const { own, others } = tasksOf({ cell, from: [] }, version)
   return [...own, ...others]
 }
 
-/** How to find a cell again by the one task that it is about. `header` is the table's first cell. */
+/** A cell's address by its task, such as column 3 beside "Picnic". `header` is the first cell, and names the table. */
 function rowOf(cell: string, base: Version): NonNullable<Change['tasks']>['row'] {
   const [place, line] = [blockIn(base).get(cell)?.cell, lineOf(base, cell).map(({ id }) => id)]
   const header = base.text.blocks.find((block) => block.cell?.table === place?.table)?.id
-  // A merged cell, or one that lists a month's tasks, is not one task's.
+  // An owner's cell that spans two rows, or a cell that lists all of May's tasks, belongs to no single task.
   if (!place || !header || place.rows || monthCellsOf(new WorkingCopy(base.text, () => header), place.table))
     return undefined
   const tasks = tasksInTable(base, cell)
@@ -63,7 +61,7 @@ function rowOf(cell: string, base: Version): NonNullable<Change['tasks']>['row']
   return { title: task.cells.title, column: place.column, header }
 }
 
-/** The change for the cell that its task has today. */
+/** Redirects a change to its task's cell today: a new owner for the picnic goes to the row that the picnic moved to. */
 export function inTodaysCell(change: Change, today: Version): Change {
   const { cell, tasks: { row } = {} } = change
   if (cell === null || row === undefined) return change
@@ -73,7 +71,10 @@ export function inTodaysCell(change: Change, today: Version): Change {
   return own ? { ...change, cell: own.id } : change
 }
 
-/** `base` is the text that the change was made for, and `followed` says what its rows certainly become. */
+/**
+ * Stores in a change which titles in its cells it renames, and which other cells repeat. If May and June both had
+ * "Meeting", June's must not later be taken for May's. `followed` maps the rows of `base` to those after the change.
+ */
 export function withTasks(change: Change, base: Version, followed?: ReadonlyMap<PlanRow, PlanRow>): Change {
   const { own, others } = tasksOf(change, base)
   const row = change.cell === null ? undefined : rowOf(change.cell, base)
@@ -85,7 +86,10 @@ export function withTasks(change: Change, base: Version, followed?: ReadonlyMap<
   return { ...change, tasks: { ...change.tasks, repeated, renamed, ...(row && { row }) } }
 }
 
-/** Outside a table, a change stores only what the task table says of the rows in its blocks. `wanted` has those verdicts. */
+/**
+ * Stores in a change of paragraphs which rows its author renamed or deleted in the task table. The words alone do not
+ * show whether "Picnic" became "Barbecue", or was deleted for it. `wanted` is the text after the change.
+ */
 export function withRenames(
   change: Change,
   base: Version,
@@ -103,11 +107,14 @@ export function withRenames(
   return renamed.length > 0 ? { ...change, tasks: { repeated: [], renamed } } : change
 }
 
-/** Whether a change's words may be in another cell if they are gone from its own. */
+/** Whether a change stores its cells' tasks, so that a picnic which has left May's cell can be sought in June's. */
 export const canFollowTasks = (change: Change): boolean =>
   change.tasks !== undefined && storedCells(change).length > 0
 
-/** `known` is today's text with the changes' cells as they were, so it has a task twice if that has left them since. */
+/**
+ * Deletes the second copy of each moved task from `known`, which is today's text with the changes' cells as they were.
+ * If the picnic has moved from May to June, `known` has it in both, and June's is deleted.
+ */
 export function withoutMovedTasks(
   changes: readonly Change[],
   known: Version,
@@ -131,7 +138,7 @@ export function withoutMovedTasks(
   return versioner.apply(known, { steps, verdicts: {} })
 }
 
-/** The verdicts by which a merge knows the tasks that these changes rename. */
+/** The changes' renames as verdicts, which tell the row merge that "Barbecue" is the former "Picnic". */
 export const renamesOf = (changes: readonly Change[]): Verdicts =>
   Object.fromEntries(
     changes
