@@ -162,9 +162,10 @@ export class WorkingCopy {
     const { block, start, quote } = reading
     // Another entry may be added before this one's full stop.
     const words = this.passageNow({ block, start, end: start + endOfWords(quote) }, since)
-    const alike = this.entriesIn(words.block).filter((one) => kindOf(one.reading) === kindOf(reading))
-    const readings = alike.map((one) => one.reading)
-    return alike[indexAtWords(readings, words, index)]
+    const { goals = [], monthly = [] } = this.read().sourceOf(words.block)?.reading ?? {}
+    const alike = kindOf(reading) === 'goal' ? goals : monthly
+    const at = indexAtWords(alike, words, index)
+    return alike[at] && { reading: alike[at], index: at, since: this.steps.length }
   }
 
   /** The words of an entry that was found in the text as it is now. */

@@ -3,6 +3,7 @@ import { withoutLabelled } from '#shared/plan/fields.ts'
 import { verdictKey } from '#shared/plan/verdicts.ts'
 import { COUNTS_NO_THING } from '../reader/items/goalDeadlines.ts'
 import { namesWork } from '../reader/items/workWords.ts'
+import { countLeading } from '../reader/text/spanSearch.ts'
 import type { ReadPlan } from './leftovers.ts'
 import type { TaskRow } from './table.ts'
 
@@ -15,8 +16,11 @@ const countsThings = ({ entry }: TaskRow): boolean =>
 const isDated = ({ entry }: TaskRow): boolean =>
   'task' in entry && entry.months.length > 0 && entry.recurrence === null
 
-const startsIn = ({ entry }: TaskRow, { entry: other }: TaskRow): boolean =>
-  other.start <= entry.start && entry.start < other.start + other.quote.length
+/** Those of a block's `rows`, which are in text order, that start in an entry's words. */
+function startingIn(rows: readonly TaskRow[], { start, quote }: TaskRow['entry']): TaskRow[] {
+  const countBefore = (offset: number): number => countLeading(rows, ({ entry }) => entry.start < offset)
+  return rows.slice(countBefore(start), countBefore(start + quote.length))
+}
 
 /** 5月购置图书300册，并举办读书会: the item is more than its goal. */
 const hasOtherWork = (item: TaskRow, goal: TaskRow): boolean =>
@@ -34,7 +38,7 @@ export function duplicateQuestionsOf(
     ({ block }) => block,
   )
   for (const item of prose.filter(isDated)) {
-    const [goal, other] = goals.get(item.block)?.filter((one) => startsIn(one, item)) ?? []
+    const [goal, other] = startingIn(goals.get(item.block) ?? [], item.entry)
     if (goal === undefined || other !== undefined || !countsThings(goal) || hasOtherWork(item, goal)) continue
     const keptKey = verdictKey({ block: item.block, quote: item.cells.title, metric: 'duplicate' })
     const isKept = [keptKey, verdictKey(goal.entry)].some((key) => front?.verdicts?.[key] === 'right')

@@ -136,13 +136,14 @@ function isOffered(
   { kind, isNotes, isShort }: Setting,
 ): boolean {
   const words = block.text.slice(start, end)
-  const isListed =
+  // `lookOf` parses the whole line, and most sentences are decided without it.
+  const isListed = (): boolean =>
     (block.kind === 'listItem' || lookOf(block.text).marker !== '') && start <= markerLength(block.text)
   // Where the headings are missing, goals and tasks stand in the preamble too.
   if (
     kind === 'preamble' &&
     isShort &&
-    (isListed || AIM.test(words) || (isNote(words) && words.search(COMMITMENT) === 0))
+    (isListed() || AIM.test(words) || (isNote(words) && words.search(COMMITMENT) === 0))
   )
     return true
   if (FRAMING.has(kind)) return sign === 'definite' && isNotes
@@ -151,7 +152,7 @@ function isOffered(
   if (!isNotes || kind === 'budget') return false
   return (
     sign === 'promise' ||
-    isListed ||
+    isListed() ||
     (isShort &&
       (AIM.test(words) || (kind === 'measures' && hasOtherLabel(words) && DESCRIPTION.test(words)))) ||
     ((kind === 'measures' || isShort) &&

@@ -2,7 +2,7 @@
 import type { Block, Front } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { LeftOutSum, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
-import { overlap } from '../reader/fields/spans.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { type Gap, isQuoted, type Passage, passageOf } from '../reader/gaps/gap.ts'
 import { gapsOf } from '../reader/gaps/gaps.ts'
 import { markerLength } from '../reader/items/proseTask.ts'
@@ -10,6 +10,7 @@ import { mayBeForeign } from '../reader/sums/looseFigures.ts'
 import { clausesOf, type Span } from '../reader/text/clauses.ts'
 import { type LiveBlock, withoutStruck } from '../reader/text/struck.ts'
 import { figuresIn } from '../reader/values/figures.ts'
+import { overlapping } from '../reader/text/spanSearch.ts'
 import { datedHeadings } from './datedHeadings.ts'
 import { entryOffers } from './entryOffers.ts'
 import { lostItems } from './lostItems.ts'
@@ -57,12 +58,17 @@ function allSums({ costs = [], budget }: Plan): Sum[] {
   return [...costs, ...budget.subtotals, ...budget.leftOut, ...(budget.stated ? [budget.stated] : [])]
 }
 
+const clausesIn = memoizeWeak(({ text }: LiveBlock) => ({
+  sentence: clausesOf(text, 'sentence'),
+  comma: clausesOf(text, 'comma'),
+}))
+
 /** The sentence around a sum, or its clause if the sentence is long or has other figures. */
 function wordsAround(block: LiveBlock, sum: Sum): Passage {
   const { text, offsets } = block
   const own = spanOf({ ...sum, start: offsets?.indexOf(sum.start) ?? sum.start })
   const around = (at: 'sentence' | 'comma'): Span => {
-    const touched = clausesOf(text, at).filter((span) => overlap(span, own))
+    const touched = overlapping(clausesIn(block)[at], own)
     const start = touched[0]?.start ?? own.start
     return {
       start: Math.min(own.start, start + markerLength(text.slice(start))),
@@ -81,8 +87,7 @@ function sumFinder({ plan, blocks }: ReadPlan) {
   const texts = new Map(blocks.map(({ id, text }) => [id, text]))
   const sums = Map.groupBy(allSums(plan), ({ block }) => block)
   const entries = Map.groupBy([...plan.goals, ...plan.monthly], ({ block }) => block)
-  const sumsIn = (passage: Passage): Sum[] =>
-    sums.get(passage.block)?.filter((sum) => overlap(spanOf(sum), passage)) ?? []
+  const sumsIn = (passage: Passage): Sum[] => overlapping(sums.get(passage.block) ?? [], passage)
   /** A gap's `passage` takes the place of the sum's own clause. */
   const lineOf = (sum: SumLine['sum'], passage?: Passage): SumLine => {
     const { block, start, title, quote } = sum

@@ -7,6 +7,7 @@ import { bareWords, dice, gramsOf } from '#shared/plan/similarity.ts'
 import { at } from '#shared/text/merge/node.ts'
 import { quoteSpan, type Reading } from '../reader/fields/spans.ts'
 import type { Span } from '../reader/text/clauses.ts'
+import { overlapping } from '../reader/text/spanSearch.ts'
 import type { Cells } from './cells.ts'
 
 /** A cell, `block` or `kind` is compared only if both sides have it. A row from a spreadsheet has only some cells. */
@@ -161,9 +162,17 @@ export const matchRows = <Old extends Row, New extends Row>(
 ): Map<New, Old> =>
   new Map(Array.from(matchRowsWithEvidence(before, after, weakest), ([row, { old }]) => [row, old]))
 
+const indexedSpans = memoizeWeak((readings: readonly Reading[]) =>
+  readings.map((reading, index) => ({ ...quoteSpan(reading), index })),
+)
+
 /** The index of the reading that has an entry's `words`, or -1. `index` is the one that the entry had. */
 export function indexAtWords(readings: readonly Reading[], words: Span, index: number): number {
-  const rows = readings.map((reading, at) => ({ cells: {}, words: quoteSpan(reading), index: at }))
+  const rows = overlapping(indexedSpans(readings), words).map((span) => ({
+    cells: {},
+    words: span,
+    index: span.index,
+  }))
   const [row] = matchRows([{ cells: {}, words, index }], rows).keys()
   return row?.index ?? -1
 }

@@ -133,16 +133,20 @@ export const entriesOf = memoizeWeak((entry: Entry): Placed[] => {
   return readEntries(block, context).entries
 })
 
-export const placedOf = (entry: Entry): Placed | undefined =>
-  entriesOf(entry).filter(({ reading }) => kindOf(reading) === entry.kind)[entry.index]
+const byKind = memoizeWeak((entries: readonly Placed[]) =>
+  Map.groupBy(entries, ({ reading }) => kindOf(reading)),
+)
+
+/** The goals or the items of the entry's text. */
+export const ofKind = (entry: Entry, kind: EntryKind): readonly Placed[] =>
+  byKind(entriesOf(entry)).get(kind) ?? []
+
+export const placedOf = (entry: Entry): Placed | undefined => ofKind(entry, entry.kind)[entry.index]
 
 /** Another entry of the same text. */
 export function entryOf(entry: Entry, placed: Placed): Entry {
   const kind = kindOf(placed.reading)
-  const index = entriesOf(entry)
-    .filter(({ reading }) => kindOf(reading) === kind)
-    .indexOf(placed)
-  return { ...entry, kind, index }
+  return { ...entry, kind, index: ofKind(entry, kind).indexOf(placed) }
 }
 
 /** Whether a member has said that this entry of the text is none. It has no row, so it needs no fields. */
@@ -153,8 +157,7 @@ export const readingOf = (entry: Entry): Reading | undefined => placedOf(entry)?
 
 /** Whether the entry is all of its block. */
 export const isWholeBlock = (entry: Entry): boolean =>
-  entry.block.kind === entry.kind &&
-  entriesOf(entry).filter(({ reading }) => kindOf(reading) === entry.kind).length <= 1
+  entry.block.kind === entry.kind && ofKind(entry, entry.kind).length <= 1
 
 /** In a row of plain text, the words of the task's cell. */
 export function taskInLine(entry: Entry): Span | undefined {

@@ -9,6 +9,7 @@ import { kindOf, overlap, sentenceAround } from '#shared/reading/reader/fields/s
 import type { EntryKind, FieldValues } from '#shared/reading/reader/fields/values.ts'
 import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
 import type { Span } from '#shared/reading/reader/text/clauses.ts'
+import { overlapping } from '#shared/reading/reader/text/spanSearch.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { entryMark, spanAfter, withMark } from './blockText.ts'
 import {
@@ -18,6 +19,7 @@ import {
   entryOf,
   isRejected,
   isWholeBlock,
+  ofKind,
   placedOf,
   readingOf,
   sentenceOf,
@@ -46,9 +48,6 @@ const withMarks = (entry: Entry, marks: readonly MarkedWords[]): Entry => ({
   block: marks.map((words) => entryMark(words, words.kind)).reduce(withMark, entry.block),
 })
 
-const ofKind = (entry: Entry, kind: EntryKind): Placed[] =>
-  entriesOf(entry).filter(({ reading }) => kindOf(reading) === kind)
-
 const wordsOf = (one: Placed, edit: TextEdit): MarkedWords => ({
   ...spanAfter(one, edit),
   kind: kindOf(one.reading),
@@ -61,14 +60,15 @@ const alikeIn = (entry: Entry, words: Span): Placed[] =>
   ofKind(entry, entry.kind).filter((one) => overlap(one, words))
 
 /** The entries outside the new words that the rules did not find before. */
-const newcomers = (entry: Entry, next: Entry, title: Span, edit: TextEdit): Placed[] =>
-  entriesOf(next).filter(
+function newcomers(entry: Entry, next: Entry, title: Span, edit: TextEdit): Placed[] {
+  const known = entriesOf(entry)
+    .filter((old) => old !== placedOf(entry))
+    .map((old) => wordsOf(old, edit))
+  return entriesOf(next).filter(
     (one) =>
-      !overlap(one, title) &&
-      ofKind(entry, kindOf(one.reading)).every(
-        (old) => old === placedOf(entry) || !overlap(spanAfter(old, edit), one),
-      ),
+      !overlap(one, title) && overlapping(known, one).every(({ kind }) => kind !== kindOf(one.reading)),
   )
+}
 
 /** Where the labels of these entries' values start. */
 const labelsOf = (entries: readonly Placed[]): number[] =>
@@ -131,8 +131,8 @@ function successors(
       (Math.max(end, words.end) - Math.min(start, words.start))
     const { index } = entryOf(entry, one)
     const distanceOf = (other: Placed): number => Math.abs(entryOf(next, other).index - index)
-    const [best] = ofKind(next, kindOf(one.reading))
-      .filter((other) => left.has(other) && overlap(other, words))
+    const [best] = overlapping(ofKind(next, kindOf(one.reading)), words)
+      .filter((other) => left.has(other))
       .toSorted((a, b) => shareOf(b) - shareOf(a) || distanceOf(a) - distanceOf(b))
     if (best === undefined) continue
     pairs.set(one, best)

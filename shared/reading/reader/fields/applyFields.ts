@@ -8,6 +8,7 @@ import { recordOf } from '../items/records.ts'
 import { hasOtherLabel } from '../phrases/details.ts'
 import type { TimeConventions } from '../values/time.ts'
 import { hasBalancedBrackets } from '../values/time/tokens.ts'
+import { overlapping } from '../text/spanSearch.ts'
 import { assignFields } from './assignFields.ts'
 import { isProse, type Placed, placeAll, readAround, type Readings, withLabelledEntries } from './placed.ts'
 import { hasSentence, isFieldOf } from './readFields.ts'
@@ -75,10 +76,13 @@ function asQuoted({ reading, spans }: Placed, block: Block, whole: Readings): Re
     return { ...reading, start: 0, quote: block.text, task: hasBalancedBrackets(task) ? task : reading.task }
   }
   if (block.kind === 'goal' || spans.target?.[0]?.label !== undefined) return reading
+  const near = { start: reading.start - 1, end: reading.start + 1 }
   const same =
     'metric' in reading
-      ? whole.goals.find(({ start, value }) => start === reading.start && value === reading.value)
-      : whole.monthly.find(
+      ? overlapping(whole.goals, near).find(
+          ({ start, value }) => start === reading.start && value === reading.value,
+        )
+      : overlapping(whole.monthly, near).find(
           ({ start, quote, months }) =>
             [start, start + markerLength(quote)].includes(reading.start) &&
             months.join() === reading.months.join(),

@@ -41,16 +41,20 @@ export function unreadBudgets(blocks: readonly Block[], found: Found, asked: rea
     const isAsked = settled.has(block.id)
     const hasBudget = entries.some(({ amount, words }) => amount ?? words?.budget)
     if (hasBudget) for (const { id } of fieldLinesBelow(blocks, index)) settled.add(id)
+    const values = new Set([
+      ...goals.map(({ value }) => value),
+      ...entries.map(({ amount }) => amount?.value),
+    ])
+    const lastPriced = entries
+      .filter(({ amount }) => amount)
+      .sort((a, b) => a.start - b.start)
+      .at(-1)
     // A sum may also be a goal's target, or a part of a budget that is in doubt or was corrected.
     const isRead = ({ start, value }: Budget): boolean =>
       value === undefined
         ? hasBudget
-        : goals.some((goal) => goal.value === value) ||
-          entries.some(
-            (one) =>
-              one.amount &&
-              (one.amount.value === value || !/[。；;]/u.test(block.text.slice(one.start, start))),
-          )
+        : values.has(value) ||
+          (lastPriced !== undefined && !/[。；;]/u.test(block.text.slice(lastPriced.start, start)))
     return (isAsked ? [] : budgetsIn(block))
       .filter(({ mayBeOther }) => !mayBeOther || found.items.has(block.id))
       .filter((span) => !isRead(span) && isOpen(block, span, found))

@@ -5,6 +5,7 @@ import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { splitTasks } from '../items/schedule.ts'
 import { type Span, trimSpan } from '../text/clauses.ts'
 import type { LiveBlock } from '../text/struck.ts'
+import { overlapping } from '../text/spanSearch.ts'
 
 /**
  * Words that an answer marks. Offsets are in the block's text as written. `months` is empty if none are known.
@@ -61,8 +62,8 @@ export function passageOf(block: LiveBlock, { start, end }: Span, months: readon
 /** Whether a reading quotes a part of a passage. */
 export const isQuoted = (
   readings: readonly { start: number; quote: string }[] | undefined,
-  { start, end }: Span,
-): boolean => readings?.some((one) => one.start < end && one.start + one.quote.length > start) ?? false
+  span: Span,
+): boolean => overlapping(readings ?? [], span).length > 0
 
 /** One passage for each task in a range: each line, and each sentence of an unnumbered one. */
 export function taskPassages(

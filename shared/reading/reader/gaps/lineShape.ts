@@ -45,17 +45,21 @@ const INTRODUCES_PLAN = /(?:工作|计划|方案|要点|通知|半年)(?:安排)
 const isPlanned = (simplified: string): boolean =>
   !PAST.test(simplified) && !INTRODUCES_PLAN.test(simplified) && !DOCUMENT_DATE.test(simplified)
 
+const isWork = (sentence: string): boolean =>
+  (sentence.length <= MAX_NAME && !isDateCell(sentence)) || namesWork(sentence)
+
 const datedSentences = (text: string): LineShape['dated'] =>
   sentencesIn(text).flatMap((span) => {
     const sentence = toSimplified(text.slice(span.start, span.end))
     const months = monthsIn(sentence)
-    const isWork = (sentence.length <= MAX_NAME && !isDateCell(sentence)) || namesWork(sentence)
     const isDated = months.length > 0 && months.length <= MAX_MONTHS
     const start = span.start + markerLength(sentence)
     // 04/06/2027 is in April or in June.
     const isUnclear =
       /[A-Za-z]{2}/u.test(sentence) && numericDates(sentence).some(({ spelled }) => spelled === null)
-    return ((isDated && isWork) || isUnclear) && isPlanned(sentence) ? { start, end: span.end, months } : []
+    return ((isDated && isWork(sentence)) || isUnclear) && isPlanned(sentence)
+      ? { start, end: span.end, months }
+      : []
   })
 
 const isDetail = (body: string): boolean =>

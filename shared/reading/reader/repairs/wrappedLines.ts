@@ -7,6 +7,7 @@ import { matchesAny, type Rule } from '../text/namedRule.ts'
 import { isDetailLine } from '../phrases/details.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../text/toSimplified.ts'
+import { countLeading } from '../text/spanSearch.ts'
 
 const SENTENCE_END = /[。；;！!？?：:.)）”"』」】|｜]$/u
 const BULLET = /^[•·●■◆▪○※☆★*–—\p{Extended_Pictographic}-]/u
@@ -217,14 +218,7 @@ export function unwrap(original: string, isTask = false): Unwrapped {
   return { text, originalOffset: (offset) => offset + removedBefore(cuts, offset) }
 }
 
-/** Binary search for the last cut at or before an offset. */
+/** How much the cuts at or before an offset have removed. */
 function removedBefore(cuts: readonly Cut[], offset: number): number {
-  let low = 0
-  let high = cuts.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((cuts[middle]?.offset ?? 0) <= offset) low = middle + 1
-    else high = middle
-  }
-  return cuts[low - 1]?.removed ?? 0
+  return cuts[countLeading(cuts, (cut) => cut.offset <= offset) - 1]?.removed ?? 0
 }

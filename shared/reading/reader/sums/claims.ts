@@ -6,6 +6,7 @@ import { ceilingOf, type Goal, type Plan } from '#shared/plan/plan.ts'
 import { MAX_FIELD_LINES } from '../fields/readFields.ts'
 import type { Reading } from '../fields/spans.ts'
 import { isDoubtful } from '../fields/doubts.ts'
+import { countLeading } from '../text/spanSearch.ts'
 import { isSameBudget } from './entryCost.ts'
 import type { Line } from './lines.ts'
 import { isTotalLine } from './stated.ts'
@@ -79,12 +80,7 @@ const MAX_NEAR = 24
 
 function nearest(sums: readonly LineSum[], { block, start }: Reading): readonly LineSum[] {
   if (sums.length <= MAX_NEAR) return sums
-  let [from, to] = [0, sums.length]
-  while (from < to) {
-    const middle = (from + to) >> 1
-    if (sums[middle]?.sum.block === block && (sums[middle]?.end ?? 0) <= start) from = middle + 1
-    else to = middle
-  }
+  const from = countLeading(sums, ({ sum, end }) => sum.block === block && end <= start)
   return sums.slice(from, from + MAX_NEAR)
 }
 

@@ -1,8 +1,9 @@
 /** Which entries have a budget of their own, and how the plan's costs stand to those. */
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
-import type { Reading } from '../fields/spans.ts'
+import { quoteSpan, type Reading } from '../fields/spans.ts'
 import { currencyKey } from '../values/currencies.ts'
 import { costsNothing } from '../values/open.ts'
+import { overlapping } from '../text/spanSearch.ts'
 import { sumsOf } from './add.ts'
 import { isSameBudget } from './entryCost.ts'
 import { isTotalLine } from './stated.ts'
@@ -15,14 +16,19 @@ function hasBudget({ amount, words, fixed }: Reading): boolean {
 /** The items, then the goals. Of entries that share a budget only the first is listed. One whose year has `kept` a figure always is. */
 export function budgetedEntries({ monthly, goals, review, period }: Plan): Reading[] {
   const reviewed = new Set(review)
-  const earlier = new Map<string, Reading[]>()
-  return [...monthly, ...goals].filter((entry: Reading & { kept?: object }) => {
+  const entries = [...monthly, ...goals]
+  const byBlock = Map.groupBy(entries, ({ block }) => block)
+  const listed = new Set<Reading>()
+  return entries.filter((entry: Reading & { kept?: object }) => {
     if (reviewed.has(entry.block)) return false
-    const others = earlier.get(entry.block) ?? []
+    const inBlock = byBlock.get(entry.block) ?? []
+    const others = entry.amount ? overlapping(inBlock, quoteSpan(entry)) : inBlock
     const hasNoCost =
-      !hasBudget(entry) || others.some((one) => isSameBudget(entry, one)) || isTotalLine(entry, period)
+      !hasBudget(entry) ||
+      others.some((one) => isSameBudget(entry, one) && listed.has(one)) ||
+      isTotalLine(entry, period)
     if (hasNoCost && !entry.kept) return false
-    earlier.set(entry.block, [...others, entry])
+    listed.add(entry)
     return true
   })
 }

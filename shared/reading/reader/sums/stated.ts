@@ -10,6 +10,7 @@ import { isQualified, isSpent } from '../phrases/spending.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { MONEY_WORD, SPENDING_WORD } from '../values/budgetWords.ts'
 import { moneyIn } from '../values/proseSums.ts'
+import { countLeading } from '../text/spanSearch.ts'
 
 /** A text block, or a table row with its cells joined by spaces. */
 export type BudgetLine = { text: string; isItem: boolean; isInBudgetSection: boolean }
@@ -49,13 +50,17 @@ export function isOtherTime(text: string, { from, to }: Period): boolean {
   return OTHER_TIME.test(text) || years.some((year) => !from?.startsWith(year) && !to?.startsWith(year))
 }
 
-/** `before` is the line up to the clause. */
-function candidateIn(clause: string, before: string, isInBudgetSection: boolean): Candidate | null {
+/** `before` is the line up to the clause, and `sentence` the last sentence of that. Both are in Simplified characters. */
+function candidateIn(
+  clause: string,
+  before: string,
+  sentence: string,
+  isInBudgetSection: boolean,
+): Candidate | null {
   const [found, other] = moneyIn(clause)
   if (!found || other || found.amount.per || figureDoubt(clause, found)) return null
   if (isQualified(clause, found) || !isSpent(clause, found)) return null
   const rest = toSimplified(`${clause.slice(0, found.start)} ${clause.slice(found.end)}`)
-  const sentence = toSimplified(before.split(/[。！!]|\. /u).at(-1) ?? '')
   const unknown = [YEARS, WHOLE_PERIOD, MONEY, TOTAL, FILLER].reduce(
     (left, known) => left.replace(known, ' '),
     rest.replace(/^\s*[\d一二三四五六七八九十]{1,2}[、.．]/u, ''),
@@ -66,7 +71,7 @@ function candidateIn(clause: string, before: string, isInBudgetSection: boolean)
   const namesPeriod = hasPeriod(rest)
   const candidate = { amount: found.amount, dated, namesPeriod, isFirst: before === '' }
   // After 举办运动会， a total may be that work's, unless it says that it is the year's total budget.
-  const context = namesPeriod || isInBudgetSection ? sentence : toSimplified(before)
+  const context = namesPeriod || isInBudgetSection ? sentence : before
   if (!LEAD_IN.test(context) && !(namesPeriod && isTotal && isBudget)) return null
   if (isBudget && (namesPeriod || isTotal)) return { ...candidate, rank: 0 }
   if (namesPeriod && has(MONEY, rest) && (isTotal || isInBudgetSection)) return { ...candidate, rank: 1 }
@@ -75,9 +80,16 @@ function candidateIn(clause: string, before: string, isInBudgetSection: boolean)
 
 function candidatesIn({ text, isInBudgetSection }: Omit<BudgetLine, 'isItem'>): Candidate[] {
   if (!isInBudgetSection && !mayState(text)) return []
-  return [...text.matchAll(/(?:[^，。；;（(,.]|[,.](?=\d))+/gu)].flatMap(
-    ({ 0: clause, index }) => candidateIn(clause, text.slice(0, index), isInBudgetSection) ?? [],
+  const simplified = toSimplified(text)
+  const sentenceStarts = Array.from(
+    text.matchAll(/[。！!]|\. /gu),
+    ({ 0: stop, index }) => index + stop.length,
   )
+  return [...text.matchAll(/(?:[^，。；;（(,.]|[,.](?=\d))+/gu)].flatMap(({ 0: clause, index }) => {
+    const before = simplified.slice(0, index)
+    const from = sentenceStarts[countLeading(sentenceStarts, (start) => start <= index) - 1] ?? 0
+    return candidateIn(clause, before, before.slice(from), isInBudgetSection) ?? []
+  })
 }
 
 const inPeriod = (candidates: readonly Candidate[], period: Period): Candidate[] =>
@@ -108,9 +120,13 @@ export function statedTotal(lines: readonly BudgetLine[], period: Period): Amoun
   return new Set(amounts.map(ceilingOf)).size === 1 ? (amounts[0] ?? null) : null
 }
 
-/** How plainly a line says that a sum is the plan's total, from 0. Undefined if it does not, or only says 合计. */
-export const rankAsStated = (line: BudgetLine, sum: Amount, period: Period): number | undefined =>
-  totalsIn(line, period).find(({ amount, rank }) => rank < 2 && ceilingOf(amount) === ceilingOf(sum))?.rank
+/** How plainly a line says that each value is the plan's total, from 0. A value that it only calls 合计 has no rank. */
+export function statedRanks(line: BudgetLine, period: Period): Map<number, number> {
+  const ranks = new Map<number, number>()
+  for (const { amount, rank } of totalsIn(line, period))
+    if (rank < 2 && !ranks.has(ceilingOf(amount))) ranks.set(ceilingOf(amount), rank)
+  return ranks
+}
 
 /** 全年文体活动总费用, The annual budget: these words may be the plan's total, whatever else they name. A label in brackets is not. */
 export const mayBeOverall = (title: string): boolean =>

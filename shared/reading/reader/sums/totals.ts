@@ -5,11 +5,12 @@
  */
 import { ceilingOf, type Period } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { currencyKey } from '../values/currencies.ts'
 import type { Account } from './proposals.ts'
 import { add } from './add.ts'
-import { isOtherTime, namesOverall, rankAsStated } from './stated.ts'
+import { isOtherTime, namesOverall, statedRanks } from './stated.ts'
 
 const valueOf = ({ amount }: Account): number => ceilingOf(amount)
 const totalOf = (accounts: readonly Account[]): number => sum(accounts.map(valueOf))
@@ -29,20 +30,27 @@ function leaveOut(account: Account, reason: string): void {
 
 /** Marks the sums that a sentence calls the plan's budget. Those that disagree are left for the author. */
 export function findStated(accounts: readonly Account[], period: Period): void {
+  const ranksIn = ({ blocks, topic }: Account['line'], text: string): Map<number, number> =>
+    statedRanks(
+      { text, isItem: blocks[0]?.kind === 'monthlyItem', isInBudgetSection: topic === 'budget' },
+      period,
+    )
+  const ranksOfLine = memoizeWeak((line: Account['line']) =>
+    ranksIn(line, line.blocks.map(({ text }) => text).join(' ')),
+  )
   const rankOf = ({ found, line, amount, isDecided, entries }: Account): number | undefined => {
     const isOther =
       ['plain', 'part', 'rate', 'partial'].includes(found.shape) || ['income', 'past'].includes(line.topic)
     if (isDecided || entries.length > 0 || isOther) return undefined
     const isInBudgetSection = line.topic === 'budget'
     const hasUnit = /[^\d\s,.]/u.test(found.sum.quote)
-    const text = hasUnit
-      ? line.blocks.map((block) => block.text).join(' ')
-      : `${found.sum.title} ${amount.value}${amount.unit}`
-    const isItem = line.blocks[0]?.kind === 'monthlyItem'
+    const ranks = hasUnit
+      ? ranksOfLine(line)
+      : ranksIn(line, `${found.sum.title} ${amount.value}${amount.unit}`)
     const title = toSimplified(found.sum.title)
     const isOverall =
       isInBudgetSection && found.shape === 'overall' && namesOverall(title) && !isOtherTime(title, period)
-    return rankAsStated({ text, isItem, isInBudgetSection }, amount, period) ?? (isOverall ? 2 : undefined)
+    return ranks.get(ceilingOf(amount)) ?? (isOverall ? 2 : undefined)
   }
   const ranked = accounts.flatMap((account) => {
     const rank = account.isDecided && account.role === 'stated' ? -1 : rankOf(account)
