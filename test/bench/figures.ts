@@ -24,3 +24,10 @@ export function printFigures(title: string, figures: readonly Figures[]): void {
     console.log(`  ${name.padEnd(42)}${text(value)}${beside === undefined ? '' : text(beside)}${ratio}`)
   }
 }
+
+/** Linux updates a thread's time only every few milliseconds, or when the process's is asked for. */
+export function threadTime(): number {
+  process.cpuUsage()
+  const { user, system } = process.threadCpuUsage()
+  return (user + system) / 1000
+}

@@ -6,6 +6,7 @@ export const BENCHES: Record<string, (options: Options) => Promise<void>> = {
   fields: async (options) => (await import('./fields.ts')).fields(options),
   check: async () => (await import('./check.ts')).check(),
   growth: async () => (await import('./growth.ts')).growth(),
+  tenfold: async () => (await import('./tenfold.ts')).tenfold(),
   merge: async (options) => (await import('./merge.ts')).merge(options),
   operations: async () => (await import('./operations.ts')).operations(),
   export: async () => (await import('./export.ts')).exportBench(),

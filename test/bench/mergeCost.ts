@@ -16,7 +16,7 @@ import { testId } from '../harness/ids.ts'
 import { fork } from '../harness/merge/replicas.ts'
 import { textOf } from '../harness/operations.ts'
 import { mergeUpdate } from '../harness/rows/product.ts'
-import { quantile } from './figures.ts'
+import { quantile, threadTime } from './figures.ts'
 import { hasCosts, type Layout, planOf } from './page/tablePlans.ts'
 import { breaksLimit, sized } from './quick.ts'
 
@@ -79,13 +79,6 @@ function mergeWords(base: Y.Doc, ours: Y.Doc, update: Uint8Array): void {
 
 /** `full` is on an open page, which has read its own text before and after its edits. Before a `cold` merge, nothing was read. */
 type Cost = { blocks: number; words: number; full: number; cold: number }
-
-/** Linux updates a thread's time only every few milliseconds, or when the process's is asked for. */
-function threadTime(): number {
-  process.cpuUsage()
-  const { user, system } = process.threadCpuUsage()
-  return (user + system) / 1000
-}
 
 /** As a page does that has shown the base, and then her edits. It keeps the blocks that they left alone. */
 function readInTurn(base: Y.Doc, ours: Y.Doc): ReadText {
