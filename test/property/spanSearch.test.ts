@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { overlap } from '#shared/reading/reader/fields/spans.ts'
 import { overlapping } from '#shared/reading/reader/text/spanSearch.ts'
