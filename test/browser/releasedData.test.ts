@@ -337,3 +337,20 @@ test('[P3][L11] a member imports her recovery file of 4cc5ad1 in another browser
   await new Confirmation(page).submit()
   await expectTableEdits(member, expected.plans.draft)
 })
+
+test('[P3] lines that were typed offline in 2ca0a5b reach the server as goals, items and costs', async () => {
+  const { expected, member, context } = await upgrade('2ca0a5b')
+  const { typed } = expected.plans
+  await openPlanPage(context, member, typed)
+  await expect
+    .poll(() => typedPlan(member, typed))
+    .toMatchObject({
+      goals: [{ value: 12 }],
+      monthly: [
+        { months: [3], title: '举办插花课', owners: ['王芳'], amount: { value: 1200 } },
+        { months: [9], title: '组织登山' },
+      ],
+      costs: [{ amount: { value: 800 } }, { amount: { value: 600 } }],
+    })
+  expect(await textFor(member, typed)).toContain('服务全校教职工')
+})

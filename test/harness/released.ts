@@ -7,10 +7,18 @@ import { gongni } from './command.ts'
 import { type Person, Server } from './relayProcess.ts'
 import { tempFolder } from './tempFolder.ts'
 
-export type Release = '38e9a3d' | '14b10f7' | 'a793e3d' | 'e98e80d' | '087eeb9' | 'b4ee23c' | '4cc5ad1'
+export type Release =
+  | '38e9a3d'
+  | '14b10f7'
+  | 'a793e3d'
+  | 'e98e80d'
+  | '087eeb9'
+  | 'b4ee23c'
+  | '4cc5ad1'
+  | '2ca0a5b'
 
 /** Those whose data e98e80d's recorded answers are about. */
-export type ProbedRelease = Exclude<Release, '087eeb9' | 'b4ee23c' | '4cc5ad1'>
+export type ProbedRelease = Exclude<Release, '087eeb9' | 'b4ee23c' | '4cc5ad1' | '2ca0a5b'>
 
 export const releasedPath = (release: Release, name: string): string =>
   join(import.meta.dirname, '../fixtures/released', release, name)

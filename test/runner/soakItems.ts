@@ -124,6 +124,13 @@ export const ITEMS: readonly Item[] = [
     scenarios: 3,
     weight: 30,
   },
+  {
+    item: 29,
+    what: 'drafts that the last release edited at random, opened with today’s code',
+    files: ['property/upgrade'],
+    scenarios: 1,
+    weight: 6,
+  },
   { item: 10, what: 'first opens of a new plan', files: ['relay/createRace'], scenarios: 1, weight: 2 },
   {
     item: 12,
