@@ -10,6 +10,7 @@ import { createObservable } from '../../lib/observable.ts'
 export type TableTarget =
   | { kind: 'top' | 'next' | 'sums' | 'total' | 'combination' }
   | { kind: 'cell'; block: BlockId; quote: string; column: 'title' | 'time' | 'owners' }
+  | { kind: 'row'; row: string }
   | Decision
 
 export const tableTarget = createObservable<TableTarget | null>(null)

@@ -22,6 +22,8 @@ export type ConflictListProps = {
   user: UserId
   editable: boolean
   onGo?: (block: BlockId) => void
+  /** Given while the task table is on the screen. */
+  onGoToRow?: ((key: string) => void) | undefined
   /** Deciding removes the card, so the caller must move the focus. */
   onDecided: () => void
 }
@@ -33,7 +35,15 @@ const isDeletion = (kind: OpenConflict['kind'], base: string, version: string): 
 const keepBoth = (doc: Y.Doc, conflict: Conflict): Patch | null =>
   keepingBoth(conflict)?.patch ?? bothOwners(doc, conflict)
 
-export function ConflictList({ session, conflicts, user, editable, onGo, onDecided }: ConflictListProps) {
+export function ConflictList({
+  session,
+  conflicts,
+  user,
+  editable,
+  onGo,
+  onGoToRow,
+  onDecided,
+}: ConflictListProps) {
   const words = useMessages(reviewWords)
   const reading = useMessages(readingWords)
   const names = useUserNames(
@@ -90,6 +100,7 @@ export function ConflictList({ session, conflicts, user, editable, onGo, onDecid
             keepBoth={editable ? keepBoth : undefined}
             choose={(choice, options) => session.decideConflict(conflict.id, choice, options)}
             onGo={onGo}
+            onGoToRow={onGoToRow}
             onDecided={onDecided}
           />
         )

@@ -45,6 +45,14 @@ export default function ReviewDialog({ session, list, finalFocus, onClose }: Rev
             onClose()
             list.onGo?.(block)
           }}
+          onGoToRow={
+            list.onGoToRow &&
+            ((key) => {
+              onClose()
+              // The closing dialog would take the focus from the row.
+              requestAnimationFrame(() => list.onGoToRow?.(key))
+            })
+          }
           onDecided={() => popup.current?.focus()}
         />
       )}

@@ -23,6 +23,8 @@ import { onScreen } from '../fieldChanges/fieldChanges.ts'
 import { fieldChangeWords } from '../fieldChanges/messages.ts'
 import { contestedRow } from './contestedRow.ts'
 import { describeConflict } from './describeConflict.ts'
+import { rowDifferences } from './rowDifferences.ts'
+import { unshownValues } from './unshownValues.ts'
 import './review.css'
 
 type VersionsCardProps = {
@@ -38,6 +40,8 @@ type VersionsCardProps = {
   keepBoth?: ((doc: Y.Doc, conflict: Conflict) => Patch | null) | undefined
   choose: (choice: Choice, options: ChoiceOptions) => Promise<ChoiceResult>
   onGo?: ((block: BlockId) => void) | undefined
+  /** Takes the place of `onGo` if the conflict is about a row that the table has. */
+  onGoToRow?: ((key: string) => void) | undefined
   onDecided: () => void
 }
 
@@ -59,6 +63,7 @@ export function VersionsCard({
   keepBoth,
   choose,
   onGo,
+  onGoToRow,
   onDecided,
 }: VersionsCardProps) {
   const words = useMessages(reviewWords)
@@ -72,13 +77,14 @@ export function VersionsCard({
     () => (isAboutSum(conflict) ? sumChoiceOf(readTree(doc), conflict) : null),
     [doc, conflict],
   )
-  const { subject, isField, before, after, ...versions } = describeConflict(conflict, useLanguage(), sum)
+  const language = useLanguage()
+  const shown = describeConflict(conflict, language, sum)
+  const { subject, isField, before, after, ...versions } = shown
+  const differences = useMemo(() => rowDifferences(doc, conflict), [doc, conflict])
+  const rowKey = onGoToRow && differences.find(({ theirs }) => theirs)?.theirs?.key
   const { entry, fields } = useMemo(() => readVersions(doc, conflict.patch, onScreen()), [doc, conflict])
   // Without a changed field, `entry` is only what the blocks hold, which may be a deleted row's neighbour.
-  const row = useMemo(
-    () => (fields.length === 0 ? contestedRow(doc, conflict) : null),
-    [doc, conflict, fields],
-  )
+  const row = fields.length === 0 ? contestedRow(differences, conflict) : null
   const both = useMemo(() => keepBoth?.(doc, conflict), [keepBoth, doc, conflict])
   const changed =
     conflict.kind === 'text' || subject === '' ? fields.slice(0, 1).map(({ field }) => field) : []
@@ -124,6 +130,11 @@ export function VersionsCard({
           <div key={choice}>
             <dt id={`${id}-${choice}`}>{labels[choice]}</dt>
             {wording(versions[choice])}
+            {unshownValues(differences, shown, choice, language).map((line, index) => (
+              <dd key={index} className="review-value">
+                {line}
+              </dd>
+            ))}
             {actions[choice] !== undefined && (
               <dd className="review-choice">
                 <Button
@@ -153,7 +164,12 @@ export function VersionsCard({
         {both && (
           <Button onClick={({ detail }) => detail < 2 && decide('both', false)}>{words.keepBoth}</Button>
         )}
-        {onGo !== undefined && block !== null && (
+        {rowKey !== undefined && (
+          <Button variant="link" onClick={() => onGoToRow?.(rowKey)}>
+            {words.showRow}
+          </Button>
+        )}
+        {rowKey === undefined && onGo !== undefined && block !== null && (
           <Button variant="link" onClick={() => onGo(block)}>
             {words.show}
           </Button>

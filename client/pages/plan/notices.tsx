@@ -39,7 +39,7 @@ const NOTICES: Record<string, (context: Context) => ReactNode> = {
   storage: ({ session, title }) => <StorageNote session={session} title={title} />,
   resync: ({ session, editor, isBlocked }) => !isBlocked && <ResyncNote session={session} editor={editor} />,
   outdated: ({ session, access }) => <OutdatedNote journal={session.journal} access={access} />,
-  merge: ({ session, editor, me, editable, commenting, goTo }) => (
+  merge: ({ session, editor, me, editable, commenting, tab, goTo, goToTable }) => (
     <MergeReview
       onOpen={commenting.open}
       session={session}
@@ -47,6 +47,7 @@ const NOTICES: Record<string, (context: Context) => ReactNode> = {
       user={me.user.id}
       editable={editable}
       onGo={goTo}
+      onGoToRow={tab === 'table' ? (row) => goToTable({ kind: 'row', row }) : undefined}
     />
   ),
   changes: ({ session, me, editable, editor, goTo }) => (

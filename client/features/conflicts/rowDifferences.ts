@@ -1,0 +1,94 @@
+/** How a conflict's two choices differ in the task table. */
+import * as Y from 'yjs'
+import { type ChangedField, entryName } from '#shared/documents/fieldChanges/compareFields.ts'
+import { makeReader } from '#shared/reading/reader/read.ts'
+import { type CostRow, costRows } from '#shared/reading/table/costRows.ts'
+import { matchRows } from '#shared/reading/table/matchRows.ts'
+import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
+import type { Choice } from '#shared/record/conflicts.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
+import { UNDECIDED } from '#shared/writing/fields/fieldWords.ts'
+import { applyChoice } from '#shared/writing/merge/resolve.ts'
+
+export const ROW_FIELDS = [
+  'figure',
+  'time',
+  'recurrence',
+  'pending',
+  'owners',
+  'amount',
+] as const satisfies ChangedField[]
+
+export type Row = (TaskRow | CostRow) & { name: string; values: Record<(typeof ROW_FIELDS)[number], string> }
+
+/** One row after each choice. A choice that leaves no such row has none. */
+export type RowDifference = Partial<Record<Choice, Row>> & { name: string }
+
+type Reader = ReturnType<typeof makeReader>
+
+function rowsOf(doc: Y.Doc, reader: Reader): Row[] {
+  const { front, blocks } = blocksOfDoc(doc)
+  const { plan, text } = reader(front, blocks)
+  const table = taskTableOf(plan, text.blocks)
+  return [...table.rows, ...costRows(table)].map((row) => {
+    const { title, target: figure, time, frequency: recurrence, owners, budget: amount } = row.cells
+    const entry = 'entry' in row ? row.entry : null
+    const pending =
+      entry && 'pending' in entry && entry.pending ? (entry.words?.status ?? UNDECIDED[plan.lang]) : ''
+    return {
+      ...row,
+      name: entry ? entryName(entry) : title,
+      values: { figure, time, recurrence, pending, owners, amount },
+    }
+  })
+}
+
+type Today = { reader: Reader; rows: Row[]; state: Uint8Array }
+
+const cache = new WeakMap<Y.Doc, Today>()
+
+/** All cards share one incremental reader, until the text changes. */
+function todayOf(doc: Y.Doc): Today {
+  const known = cache.get(doc)
+  if (known !== undefined) return known
+  const reader = makeReader()
+  const today = { reader, rows: rowsOf(doc, reader), state: Y.encodeStateAsUpdate(doc) }
+  cache.set(doc, today)
+  doc.once('update', () => cache.delete(doc))
+  return today
+}
+
+/** The earlier row of each row. One whose kind has changed is known by its title. */
+function pairRows(current: readonly Row[], wanted: readonly Row[]): Map<Row, Row> {
+  const pairs = matchRows(current, wanted)
+  const paired = new Set([...pairs].flat())
+  const others = (rows: readonly Row[]) =>
+    rows.flatMap((row) => (paired.has(row) ? [] : { row, block: row.block, cells: { title: row.name } }))
+  for (const [now, old] of matchRows(others(current), others(wanted), 'likeness')) pairs.set(now.row, old.row)
+  return pairs
+}
+
+const isSame = (a: Row, b: Row): boolean =>
+  a.kind === b.kind &&
+  a.cells.title === b.cells.title &&
+  ROW_FIELDS.every((field) => a.values[field] === b.values[field])
+
+/** Makes the choice on a copy, because it may change more than the conflict's words, such as a kind or a month. */
+export function rowDifferences(doc: Y.Doc, conflict: Conflict): RowDifference[] {
+  const { reader, rows, state } = todayOf(doc)
+  const copy = new Y.Doc()
+  Y.applyUpdate(copy, state)
+  if (applyChoice(copy, conflict, 'ours', { force: true }) !== 'applied') return []
+  const wanted = rowsOf(copy, reader)
+  const pairs = pairRows(rows, wanted)
+  const kept = new Set(pairs.values())
+  return [
+    ...rows.flatMap((theirs) => (kept.has(theirs) ? [] : { name: theirs.name, theirs })),
+    ...wanted.flatMap((ours): RowDifference | [] => {
+      const theirs = pairs.get(ours)
+      if (theirs === undefined) return { name: ours.name, ours }
+      return isSame(theirs, ours) ? [] : { name: theirs.name, theirs, ours }
+    }),
+  ]
+}
