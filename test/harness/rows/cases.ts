@@ -1,7 +1,7 @@
 /** Random cases of members who edit one plan's table apart. A case depends only on its mode, layout and seed. */
 import { Writer as Random } from '../merge/words.ts'
 import { anyBase, type Base, LAYOUTS } from './base.ts'
-import { type Fault, type Judged, judgeMerge, judgeSuggestions } from './judge.ts'
+import { type Counted, type Fault, type Judged, judgeMerge, judgeSuggestions, kindsOf } from './judge.ts'
 import { type Edit, edited, startOf, type Version } from './member.ts'
 import { shuffled } from './plans.ts'
 import { type Draw, randomEdit } from './randomEdit.ts'
@@ -107,14 +107,14 @@ function replayed(
 }
 
 /** The case without the edits that this kind of fault does not need. */
-export function cutDown(whole: Case, kind: Fault['kind']): Case {
+export function cutDown(whole: Case, kind: Counted): Case {
   for (const [at, { doc, edits }] of whole.members.entries())
     for (const index of edits.keys()) {
       const version = replayed(whole, at, doc.clientID, edits.toSpliced(index, 1))
       if (version === null) continue
       const members = whole.members.with(at, version)
       const smaller = { ...whole, members, ...judged(whole.mode, whole.base, members) }
-      if (smaller.faults.some((fault) => fault.kind === kind)) return cutDown(smaller, kind)
+      if (smaller.faults.flatMap(kindsOf).includes(kind)) return cutDown(smaller, kind)
     }
   return whole
 }

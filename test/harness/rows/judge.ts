@@ -4,6 +4,7 @@ import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { fork } from '../merge/replicas.ts'
 import { budgetSections, staleTotals, wrongNumbers } from './arithmetic.ts'
 import type { Base } from './base.ts'
+import { cardOf, isOnCards } from './cards.ts'
 import { differences, type Expected, expectedOf } from './expected.ts'
 import type { Version } from './member.ts'
 import { acceptLate, chooseMine, mergeOnReturn } from './product.ts'
@@ -27,7 +28,13 @@ export const FAULTS = [
   'joined',
   'stuck',
 ] as const
-export type Fault = { kind: (typeof FAULTS)[number]; detail: string }
+export type Fault = { kind: (typeof FAULTS)[number]; detail: string; isHidden?: true }
+
+/** A lossy choice also counts as `hidden` if no card shows the value that it loses. */
+export const COUNTED = [...FAULTS, 'hidden'] as const
+export type Counted = (typeof COUNTED)[number]
+
+export const kindsOf = ({ kind, isHidden }: Fault): Counted[] => (isHidden ? [kind, 'hidden'] : [kind])
 
 export type Judged = {
   result: Version
@@ -128,12 +135,22 @@ export function judgeMerge(base: Base, ours: Version, theirs: Version): Judged {
     .join('\n')
   const isNamed = (key: string): boolean =>
     result.names.some(({ id, word }) => key.split(/: | #/u)[0] === id && cards.includes(word))
-  for (const [key, detail] of kept)
-    faults.push({ kind: after.has(key) && !isNamed(key) ? 'wrong' : 'lossy', detail })
-  for (const [key, detail] of after) {
-    const kind = clashKeys(expected).includes(key) && !isNamed(key) ? 'wrong' : 'lossy'
-    if (!kept.has(key)) faults.push({ kind, detail: `after Use mine, ${detail}` })
+  const shown = kept.size + after.size === 0 ? [] : conflicts.map((conflict) => cardOf(doc, conflict))
+  judged.questions.push(...shown.map((card) => `card ${card}`))
+  const addLoss = (key: string, detail: string, isInNeither: boolean, isShown: boolean): void => {
+    const kind = isInNeither && !isNamed(key) ? 'wrong' : 'lossy'
+    faults.push({ kind, detail, ...(kind === 'lossy' && !isShown && { isHidden: true }) })
   }
+  for (const [key, detail] of kept)
+    addLoss(key, detail, after.has(key), isOnCards(shown, key, expected.theirs, result))
+  for (const [key, detail] of after)
+    if (!kept.has(key))
+      addLoss(
+        key,
+        `after Use mine, ${detail}`,
+        clashKeys(expected).includes(key),
+        isOnCards(shown, key, expected.ours, mine),
+      )
   faults.push(...arithmeticFaults(mine, [ours, theirs, result], conflicts, 'after Use mine, '))
   const count = `${conflicts.length} conflicts for ${expected.clashes.length} clashes`
   if (conflicts.length > expected.clashes.length + expected.doubts.size)

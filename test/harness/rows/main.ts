@@ -6,7 +6,7 @@
 import { parseArgs } from 'node:util'
 import { z } from 'zod'
 import { cutDown, MODES, runCase } from './cases.ts'
-import { FAULTS } from './judge.ts'
+import { COUNTED, kindsOf } from './judge.ts'
 import { storyOf, Tally } from './report.ts'
 
 const Count = z.coerce.number().int().nonnegative()
@@ -16,7 +16,7 @@ const Options = z.object({
   seed: Count.default(1),
   cases: Count.default(200),
   show: Count.default(3),
-  kind: z.array(z.enum(FAULTS)).default([...FAULTS]),
+  kind: z.array(z.enum(COUNTED)).default([...COUNTED]),
   brief: z.boolean().default(false),
 })
 const text = { type: 'string' } as const
@@ -44,7 +44,7 @@ for (let count = 0; count < cases; count++) {
   }
   tally.add(one)
   const { faults } = one
-  const kind = kinds.find((wanted) => faults.some((fault) => fault.kind === wanted))
+  const kind = kinds.find((wanted) => faults.flatMap(kindsOf).includes(wanted))
   if (kind === undefined || failed.push(`${one.seed} ${kind}`) > show) continue
   const story = storyOf(cutDown(one, kind))
   console.log(`${brief ? story.replace(/\n(?: {4}.*| {2}.*:$)/gmu, '') : story}\n`)

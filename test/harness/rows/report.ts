@@ -1,10 +1,10 @@
 /** Counts of cases, and a failing case as a story. */
 import { linesIn } from '../operations.ts'
 import type { Case } from './cases.ts'
-import { FAULTS } from './judge.ts'
+import { COUNTED, kindsOf } from './judge.ts'
 import type { Edit, Version } from './member.ts'
 
-const COLUMNS = ['cases', 'edits', 'miswritten', 'clashing', ...FAULTS] as const
+const COLUMNS = ['cases', 'edits', 'miswritten', 'clashing', ...COUNTED] as const
 type Counts = Record<(typeof COLUMNS)[number], number>
 
 const noCounts = (): Counts => ({
@@ -18,6 +18,7 @@ const noCounts = (): Counts => ({
   numbers: 0,
   needless: 0,
   lossy: 0,
+  hidden: 0,
   joined: 0,
   stuck: 0,
 })
@@ -35,7 +36,7 @@ export class Tally {
       counts.edits += members.flatMap(({ edits }) => edits).length
       counts.miswritten += miswritten
       counts.clashing += Number(steps.some(({ clashes }) => clashes > 0))
-      for (const kind of new Set(faults.map((fault) => fault.kind))) counts[kind]++
+      for (const kind of new Set(faults.flatMap(kindsOf))) counts[kind]++
     }
   }
 
@@ -89,7 +90,7 @@ export function storyOf({ mode, layout, seed, base, members, steps, faults }: Ca
   }
   const roles = ['theirs', mode === 'late' ? 'suggested' : 'ours', 'ours, second']
   return [
-    ...faults.map(({ kind, detail }) => `${kind}: ${detail}`),
+    ...faults.map((fault) => `${kindsOf(fault).join(', ')}: ${fault.detail}`),
     '  base:',
     ...show(base),
     ...members.flatMap((member, at) =>

@@ -1,0 +1,43 @@
+/** What a conflict's card lists below each version, when the conflict is about a whole block. */
+import { expect, test } from 'vitest'
+import { createConflict, describe } from '#shared/text/merge/merging/conflict.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { planOf } from '../../harness/operations.ts'
+import { baseOf } from '../../harness/rows/base.ts'
+import { cardOf } from '../../harness/rows/cards.ts'
+import { type Edit, edited, startOf } from '../../harness/rows/member.ts'
+
+/** The lines below both versions, if choosing ours makes `edit` in the plan's last block. */
+function linesOf(plan: string, edit: Edit): string[][] {
+  const base = baseOf(planOf(plan))
+  const version = edited(base, startOf(base, 2), edit)
+  if (typeof version === 'string') throw new Error(`The edit was ${version}.`)
+  const last = readTree(base.doc).body.length - 1
+  const [from = [], to = []] = [base, version].map(({ doc }) => readTree(doc).body.slice(last))
+  const conflict = createConflict(
+    { kind: 'text', base: '', theirs: describe(from), ours: describe(to) },
+    from,
+    to,
+  )
+  const [, ...versions] = cardOf(base.doc, conflict).split(' | ')
+  return versions.map((words) => words.split('\n').slice(1))
+}
+
+const SENTENCE = '## 一、主要措施\n4月组织健步走，7月开展高温慰问。'
+
+test('a change of kind has the same words, so the card names both kinds', () => {
+  expect(linesOf(SENTENCE, { type: 'makeGoal', id: '健步走' })).toEqual([
+    ['组织健步走，类别：工作'],
+    [expect.stringMatching(/组织健步走，类别：目标$/u)],
+  ])
+})
+
+test('a task that a choice deletes is shown with the month of its heading', () => {
+  const plan = '## 一、月度安排\n3月份：\n1、举办读书会\n2、组织健步走'
+  expect(linesOf(plan, { type: 'delete', id: '健步走' })).toEqual([['组织健步走，时间：3月'], []])
+})
+
+test('a value that the words have is not repeated', () => {
+  const edit = { type: 'set', id: '健步走', field: 'budget', words: '1200元', value: '1200' } as const
+  expect(linesOf(SENTENCE, edit)).toEqual([[], []])
+})
