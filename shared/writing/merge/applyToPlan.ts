@@ -1,23 +1,22 @@
 /** Applies earlier changes to today's plan: a suggestion, a restored passage, a set-aside edit or a conflict's choice. */
-import type { Sum } from '#shared/plan/plan.ts'
 import { isRejection, isRenamedKey, type Verdicts } from '#shared/plan/verdicts.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { findBlocks } from '#shared/text/merge/applying/findBlocks.ts'
-import { describe, type Report } from '#shared/text/merge/merging/conflict.ts'
+import { describe } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
-import { idsOf, type Node, sameList, sameNode } from '#shared/text/merge/node.ts'
+import { idsOf, sameList, sameNode, type Versions } from '#shared/text/merge/node.ts'
 import { type Body, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
-import { hasEntryMarks, knownText, withoutEntryMarks } from './knownText.ts'
+import { knownText } from './knownText.ts'
 import { isSameTree, versionerFor } from './mergePlans.ts'
 import { isRagged } from './revert.ts'
-import { type Merged, RowMerge } from './rowMerge.ts'
-import { rowsIn } from './rows.ts'
+import { type Merged, mergeRows } from './rowMerge.ts'
 import { canFollowTasks, inTodaysCell, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
 import { clashingTime } from './taskTimes.ts'
 import type { Version, Versioner } from './version.ts'
+import { mergeOf } from './wanted.ts'
 
 export type PlanChange =
   | { outcome: 'applied' | 'unchanged'; tree: Tree }
@@ -35,36 +34,18 @@ function versionsOf(
   changes: readonly Change[],
   today: Version,
   versioner: Versioner,
-  { hasOwnMarks, written }: { hasOwnMarks: boolean; written: Body },
 ): { base: Version; ours: Version } | undefined {
   const { body } = today.tree
-  // A block that was deleted since has its place only in the text that the words give by force.
-  const isLost = (node: Node): boolean =>
-    !body.some((one) => hasId(one, idsOf(node))) && written.some((one) => hasId(one, idsOf(node)))
-  const hasLost = changes.every(
-    ({ cell, from, to }) => cell === null && from.length === 1 && to.length === 1 && from.every(isLost),
-  )
-  const known = changes.reduce((text, change) => knownText(change, text), hasLost ? written : body)
+  const known = changes.reduce((text, change) => knownText(change, text), body)
   if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
   // Rows that were stored before their cells were merged do not fit into today's table.
   if (known.filter(isRagged).length > body.filter(isRagged).length) return undefined
-  // A colleague's rename may have marked the words since. Where the rules find as many rows, those are what the change saw.
-  const asSeen = (text: Body): Version => {
-    const marked = versioner.withBody(today, text)
-    if (hasOwnMarks) return marked
-    const plain = versioner.withBody(today, withoutEntryMarks(text, body))
-    return rowsIn(plain).length < rowsIn(marked).length ? marked : plain
-  }
-  const seen = asSeen(known)
-  const base = withoutMovedTasks(changes, seen, today, versioner)
+  const base = withoutMovedTasks(changes, versioner.withBody(today, known), today, versioner)
   const wanted = applyChanges(
     changes.map((change) => ({ ...change, isContested: false })),
     base.tree.body,
   )
-  if (!('body' in wanted)) return undefined
-  // A wording brings those marks along, and its edit can move one onto other words.
-  const isUnmarked = !sameList(seen.tree.body, known)
-  return { base, ours: isUnmarked ? asSeen(wanted.body) : versioner.withBody(today, wanted.body) }
+  return 'body' in wanted ? { base, ours: versioner.withBody(today, wanted.body) } : undefined
 }
 
 /** Verdicts have no date, so each row that was dropped or renamed counts as a colleague's doing, apart from `own`. */
@@ -75,86 +56,79 @@ function withOwnVerdicts(version: Version, own: Verdicts = {}): Version {
   return isSame ? version : { ...version, verdicts: { ...Object.fromEntries(kept), ...own } }
 }
 
-/** Of two total budgets the reader counts neither. */
-function displaces({ text }: Version, stated: Sum): boolean {
-  const { budget } = text.plan
-  return (
-    !budget?.stated ||
-    budget.leftOut.some(({ block, start }) => block === stated.block && start === stated.start)
+/** The total budget that a change displaces by adding a second one. The reader would count neither. */
+function displacedBudget(today: Version, result: Version): string | undefined {
+  const [stated, { budget }] = [today.text.plan.budget?.stated, result.text.plan]
+  if (!stated) return undefined
+  const isLeftOut = budget?.leftOut.some(
+    ({ block, start }) => block === stated.block && start === stated.start,
   )
+  return !budget?.stated || isLeftOut ? stated.quote : undefined
 }
 
-/** Whether the rows clash in nothing but their wording. */
-function clashesOnlyInWording({ all }: RowMerge, { conflicts, subjects }: Merged): boolean {
-  const contested = all.flatMap((wanted) => wanted.contested)
-  return (
-    contested.length > 0 &&
-    [...contested, ...conflicts.map((conflict) => subjects.get(conflict))].every((one) => one === 'what')
-  )
+/** Changes as a three-way merge, in which today's text is theirs. `written` is what their words give, by force if `refusal` is set. */
+type Application = Versions<Version> & {
+  versioner: Versioner
+  changes: readonly Change[]
+  written: Tree
+  refusal: { outcome: 'missing' | 'changed'; current: string } | undefined
 }
 
-/**
- * The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`.
- * With `hasTodaysMarks`, the changes' marks were copied from `current`, and do not show what they saw.
- * With `isPhrase`, they are the choice of one phrase, which holds although another choice has reworded the same row.
- */
-export function applyToPlan(
-  stored: readonly Change[],
-  current: Tree,
-  { hasTodaysMarks = false, isPhrase = false } = {},
-): PlanChange {
+/** The plan if the changes win every clash, which they do as the side that came first. */
+function forced({ versioner, base, ours, theirs, written }: Application): Tree {
+  const merge = mergeOf(versioner, { base, ours: theirs, theirs: ours }, [theirs])
+  return mergeRows(merge, { conflicts: [], tree: written }).tree
+}
+
+function merged({ versioner, base, ours, theirs, written, refusal }: Application): Merged {
+  const merge = mergeOf(versioner, { base, ours, theirs }, [theirs])
+  if (!refusal && base.tree.body.length === theirs.tree.body.length)
+    return mergeRows(merge, { conflicts: [], tree: written })
+  const words = mergeTrees(base.tree, ours.tree, theirs.tree)
+  // Words that a guard has stopped stay out, so only a replay can bring their rows in.
+  return mergeRows(merge, refusal ? { ...words, tree: theirs.tree } : words)
+}
+
+function applyByRows(application: Application): PlanChange {
+  const { versioner, changes, theirs: today, refusal } = application
+  const { tree, conflicts, subjects, isReplayed } = merged(application)
+  const result = versioner.read(tree)
+  const isInsertion = changes.every(({ from }) => from.length === 0)
+  const [clash] = changes.flatMap(
+    (one) =>
+      (isInsertion ? displacedBudget(today, result) : undefined) ?? clashingTime(one, today, result) ?? [],
+  )
+  if (clash !== undefined) return { outcome: 'changed', current: clash, forced: tree }
+  if (conflicts.length === 0 && (!refusal || isReplayed))
+    return isSameTree(tree, today.tree)
+      ? { outcome: 'unchanged', tree }
+      : { outcome: 'applied', tree: { ...tree, front: withVerdicts(tree.front, renamesOf(changes)) } }
+  if (conflicts.some((conflict) => subjects.get(conflict) === 'row' && conflict.theirs === ''))
+    return { outcome: 'missing', current: '', forced: null }
+  const current = describe(conflicts.flatMap(({ patch }) => patch.from))
+  return { outcome: 'changed', current, ...refusal, forced: forced(application) }
+}
+
+/** Whether a replay may do what the words refuse. Words that are gone can be followed only if they are a task in a table. */
+const mayOverrule = (outcome: 'missing' | 'changed', changes: readonly Change[]): boolean =>
+  !changes.some(({ isContested }) => isContested) && (outcome === 'changed' || changes.some(canFollowTasks))
+
+/** The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`. */
+export function applyToPlan(stored: readonly Change[], current: Tree): PlanChange {
   const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
   const today = versioner.read(current)
   const changes = stored.map((change) => inTodaysCell(change, today))
   const words = applyChanges(changes, current.body)
-  const body = 'body' in words ? words.body : words.forced
+  const [body, refusal] = 'body' in words ? [words.body] : [words.forced, words]
   if (body === null) return { outcome: 'missing', current: '', forced: null }
+  const known = versionsOf(changes, today, versioner)
+  if (words.outcome === 'unchanged' && !known) return { outcome: 'unchanged', tree: current }
 
   const written = { ...current, body }
-  const hasOwnMarks = !hasTodaysMarks && changes.some(({ from }) => from.some(hasEntryMarks))
-  const known = versionsOf(changes, today, versioner, { hasOwnMarks, written: body })
-  if (words.outcome === 'unchanged' && !known) return { outcome: 'unchanged', tree: current }
-  const renames = renamesOf(changes)
   const base = withOwnVerdicts(known?.base ?? today)
-  const ours = withOwnVerdicts(known?.ours ?? versioner.read(written), renames)
-  const report = { conflicts: [], tree: written }
-  const force = (): Tree =>
-    new RowMerge(versioner, { base, ours: today, theirs: ours }, [today]).run(report).tree
-  const mergeWords = (): Report & { tree: Tree } => {
-    if ('body' in words && base.tree.body.length === current.body.length) return report
-    const merged = mergeTrees(base.tree, ours.tree, current)
-    // Words that a guard has stopped stay out, so only the table's operations can bring their rows in.
-    return 'body' in words ? merged : { ...merged, tree: current }
-  }
-
-  const isContested = changes.some((change) => change.isContested)
-  // A row that was added to a paragraph does not depend on the rows that have left it since.
-  const addsRow = rowsIn(ours).length > rowsIn(base).length && base.tree.body.length > current.body.length
-  const isGone = words.outcome === 'missing' && !changes.some(canFollowTasks) && !addsRow
-  if (!('body' in words) && (!known || isContested || isGone)) return { ...words, forced: force() }
-  const merge = new RowMerge(versioner, { base, ours, theirs: today }, [today])
-  const merged = merge.run(mergeWords())
-  const { tree, conflicts, subjects, isReplayed } =
-    isPhrase && 'body' in words && clashesOnlyInWording(merge, merged)
-      ? new RowMerge(versioner, { base: today, ours: versioner.read(written), theirs: today }, [today]).run(
-          report,
-        )
-      : merged
-  const stated = today.text.plan.budget?.stated
-  if (stated && changes.every(({ from }) => from.length === 0) && displaces(versioner.read(tree), stated))
-    return { outcome: 'changed', current: stated.quote, forced: tree }
-  const [time] = changes.flatMap((change) => clashingTime(change, today, versioner.read(tree)) ?? [])
-  if (time !== undefined) return { outcome: 'changed', current: time, forced: tree }
-  if (conflicts.length === 0 && ('body' in words || isReplayed))
-    return isSameTree(tree, current)
-      ? { outcome: 'unchanged', tree }
-      : { outcome: 'applied', tree: { ...tree, front: withVerdicts(tree.front, renames) } }
-  if (conflicts.some((conflict) => subjects.get(conflict) === 'row' && conflict.theirs === ''))
-    return { outcome: 'missing', current: '', forced: null }
-  if (!('body' in words)) return { ...words, forced: force() }
-  return {
-    outcome: 'changed',
-    current: describe(conflicts.flatMap(({ patch }) => patch.from)),
-    forced: force(),
-  }
+  const ours = withOwnVerdicts(known?.ours ?? versioner.read(written), renamesOf(changes))
+  const application = { versioner, changes, base, ours, theirs: today, written, refusal }
+  if (refusal && !(known && mayOverrule(refusal.outcome, changes)))
+    return { ...refusal, forced: forced(application) }
+  return applyByRows(application)
 }

@@ -1,138 +1,122 @@
-/** Writes, for each contested row or field, the text that choosing our version is to give. */
+/** Makes the conflicts of rows. Each stores the change that gives our version, which is written and checked here. */
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Verdicts } from '#shared/plan/verdicts.ts'
 import { type Conflict, createConflict } from '#shared/text/merge/merging/conflict.ts'
 import { mapVersions } from '#shared/text/merge/node.ts'
-import { canReplay, coverOf, isRight, keepsRemarks, type Merge } from './covers.ts'
 import { mergeDecisions } from './decisions.ts'
-import { findDeviations, hasOtherFaults } from './deviations.ts'
-import { type Dispute, idsOfRow } from './disputes.ts'
+import { withDerived } from './derived.ts'
+import { type Cover, coverOf, type Dispute } from './disputes.ts'
 import { follow } from './follow.ts'
 import { locate } from './locate.ts'
+import { patchBetween } from './patchBetween.ts'
 import { replay } from './replay.ts'
-import { revert, revertedIds } from './revert.ts'
-import { patchBetween, rowConflict } from './rowConflicts.ts'
+import { isFaithful } from './replayChecks.ts'
+import { revert } from './revert.ts'
 import { hasValueInSentence } from './rowEdits.ts'
-import { hasOnlyFields, hasSentence } from './rows.ts'
+import { describeRow, type PlanRow, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
+import { withTasks } from './tasksInCells.ts'
 import { withTimes } from './taskTimes.ts'
 import { blockIn, type Version } from './version.ts'
-import { type Contested, type Wanted, withOurs } from './wanted.ts'
+import { type Contested, idsOfRow, type Merge, versionsOf, type Wanted, withOurs } from './wanted.ts'
+import { isProse } from './ways.ts'
 
-type Start = { start: Version; rows: Wanted[] }
+/** `verdicts` are about words that only our version has, so that a dropped row comes back dropped. */
+export type Choice = { conflict: Conflict; contested: Contested; verdicts: Verdicts }
 
-/** A text with our words in a row's lines, and the rows to write again there. */
-function withOurLines(merge: Merge, version: Version, wanted: Wanted): Start & { ids: Set<string> } {
-  const own = coverOf(merge, { ids: new Set(idsOfRow(wanted)) }, 'ours').ids
-  const { ids, rows } = coverOf(
-    merge,
-    { ids: revertedIds(version.tree.body, merge.versions.ours.tree.body, own) },
-    'ours',
-  )
-  // The base has the rows that only we deleted, which would otherwise be added somewhere else.
-  const lacksRow = wanted.base && rows.some((row) => row !== wanted && row.base && row.model && !row.ours)
-  const body = revert(version.tree.body, merge.versions[lacksRow ? 'base' : 'ours'].tree.body, ids)
-  return { start: merge.versioner.withBody(version, body), rows, ids }
+const withOurBlocks = ({ versioner, versions }: Merge, version: Version, { ids }: Cover): Version =>
+  versioner.withBody(version, revert(version.tree.body, versions.ours.tree.body, ids))
+
+/** Replays a cover's rows on `start`; undefined if the result is not faithful. The totals follow when it is chosen. */
+function rewritten(
+  merge: Merge,
+  before: Version,
+  start: Version,
+  cover: Cover,
+  words: string,
+): Version | undefined {
+  const result = replay(merge, start, cover.rows)
+  return isFaithful(merge, withDerived(merge, result).version, cover, { before, words }) ? result : undefined
 }
 
-/** The texts in which our version of a contest may be written, the best first. */
-function* startsOf(merge: Merge, version: Version, wanted: Wanted, contested: Contested): Generator<Start> {
-  const line = { ids: new Set(idsOfRow(wanted)) }
-  const ourLines = (): ReturnType<typeof withOurLines>[] =>
-    canReplay(merge, line, 'theirs') ? [withOurLines(merge, version, wanted)] : []
-  const inPlace = { start: version, rows: [wanted] }
-  const { ours } = wanted
-  if (!ours || !(contested === 'row' || hasValueInSentence(wanted, contested))) {
-    yield inPlace
-    // Deleting a row that they gave a label would take the words before that label along.
-    yield* ourLines()
-    return
-  }
-  // A row or a value comes back in the words and the place that it has in our text. Among merged cells that would
-  // rewrite the whole table, which the next choice there could not follow.
-  const own = ourLines()
-  const isAddable = own.some(({ ids }) => ids.size > line.ids.size) && hasOnlyFields(ours)
-  yield* isAddable ? [inPlace, ...own] : [...own, inPlace]
+function verdictsFor(merge: Merge, version: Version, chosen: Version): Verdicts {
+  const { verdicts } = mergeDecisions(merge, chosen)
+  return Object.fromEntries(Object.entries(verdicts).filter(([key]) => !(key in version.verdicts)))
 }
 
-/** The text if our version wins one contest; undefined if that cannot be written. */
-function chosenText(
+function describe(row: PlanRow | undefined, contested: Contested): string {
+  if (row === undefined) return ''
+  if (contested === 'row') return describeRow(row)
+  return contested === 'what' ? sentenceIn(row).words : wordsIn(row, contested)
+}
+
+/** The text if we win one contest. A deleted row, or a sum that we typed in its sentence, returns in our own words if it can. */
+function chosenText(won: Merge, version: Version, wanted: Wanted, contested: Contested): Version | undefined {
+  const ids = new Set(idsOfRow(wanted))
+  const cover = coverOf(won, coverOf(won, ids).ids, version)
+  const words = versionsOf(wanted)
+    .map((row) => (contested === 'row' ? wordsOfLine(row) : sentenceIn(row).words))
+    .join()
+  const inTheirWords = (): Version | undefined => rewritten(won, version, version, cover, words)
+  const inOurWords = (): Version | undefined =>
+    rewritten(won, version, withOurBlocks(won, version, cover), cover, words)
+  const prefersOurs = contested === 'row' ? !!wanted.ours : hasValueInSentence(wanted, contested)
+  return prefersOurs ? (inOurWords() ?? inTheirWords()) : (inTheirWords() ?? inOurWords())
+}
+
+function contestChoice(
   merge: Merge,
   version: Version,
   wanted: Wanted,
   contested: Contested,
-): { text: Version; all: Wanted[] } | undefined {
-  const flipped = withOurs(wanted, contested)
-  const all = merge.all.with(merge.all.indexOf(wanted), flipped)
-  for (const { start, rows } of startsOf(merge, version, wanted, contested)) {
-    const scope = new Set(rows.map((row) => (row === wanted ? flipped : row)))
-    const result = replay(merge.versioner, start, all, scope, {
-      keepsOrder: start === version && contested !== 'due',
-    })
-    const known = [...scope, ...findDeviations(merge.all, version).map((one) => one.wanted)]
-    if (isRight(merge, result, all, scope) && !hasOtherFaults(all, result, known))
-      return { text: result, all }
-  }
-  return undefined
+): Choice | undefined {
+  const {
+    rows: [own = wanted],
+    ...won
+  } = withOurs(merge, [wanted], contested)
+  const chosen = chosenText(won, version, own, contested)
+  const change = chosen && patchBetween(version.tree.body, chosen.tree.body)
+  if (!change) return undefined
+  const [row, { ours }] = [locate(merge.all, version).get(wanted), wanted]
+  const timed = withTimes(change, version, chosen, () => follow(version, chosen))
+  const renamed = new Map(row && ours && contested === 'what' ? [[row, ours]] : [])
+  const conflict = createConflict({
+    kind: 'text',
+    block: (row ?? ours)?.block ?? null,
+    patch: row ? withTasks(timed, version, renamed) : timed,
+    ...mapVersions(wanted, (one) => describe(one, contested)),
+  })
+  return { conflict, contested, verdicts: row ? {} : verdictsFor(won, version, chosen) }
 }
 
-/** `verdicts` are for words that only choosing our version gives, so that a dropped row comes back dropped. */
-export type Contest = { conflict: Conflict; contested: Contested; verdicts: Verdicts }
-
-/** The conflicts of these rows; undefined if one of them cannot be offered. */
-export function contestsOf(merge: Merge, version: Version, rows: readonly Wanted[]): Contest[] | undefined {
-  const contests: Contest[] = []
-  const choices: Version[] = []
-  // An item's words may be contested only because a goal among them is, so they come last.
-  const open = rows
-    .flatMap((wanted) => wanted.contested.map((contested) => ({ wanted, contested })))
-    .sort((a, b) => Number(a.contested === 'what') - Number(b.contested === 'what'))
-  for (const { wanted, contested } of open) {
-    const hasOurWords = (text: Version): boolean => !!wanted.ours && hasSentence(text, wanted.ours)
-    if (contested === 'what' && !hasOurWords(version) && choices.some(hasOurWords)) continue
-    const row = locate(merge.all, version).get(wanted)
-    // The writer would add their row anew, outside the paragraph in which they kept it.
-    const home = wanted.model && blockIn(wanted.model.version).get(wanted.model.block)
-    if (contested === 'row' && home && !home.cell && home.id !== row?.block) return undefined
-    const { text: chosen, all = [] } = chosenText(merge, version, wanted, contested) ?? {}
-    const patch = chosen && patchBetween(version.tree.body, chosen.tree.body)
-    if (!patch) return undefined
-    const timed = withTimes(patch, version, chosen, () => follow(version, chosen))
-    if (contested === 'row') choices.push(chosen)
-    const { verdicts = {} } = contested === 'row' && !row ? mergeDecisions({ ...merge, all }, chosen) : {}
-    const added = Object.entries(verdicts).filter(([key]) => !(key in version.verdicts))
-    const conflict = rowConflict(wanted, contested, row, timed)
-    contests.push({ conflict, contested, verdicts: Object.fromEntries(added) })
-  }
-  return contests
-}
-
-/** The text with our words in a dispute's blocks, and with their uncontested values if those can be written there. */
-function withOurBlocks(merge: Merge, version: Version, dispute: Dispute): Version {
-  const { ids, rows } = coverOf(merge, dispute, 'ours')
-  const ours = merge.versioner.withBody(
-    version,
-    revert(version.tree.body, merge.versions.ours.tree.body, ids),
+/** One conflict for each contest of these rows, such as 500元 or 800元. Undefined if one of them cannot be written. */
+export function contestChoices(merge: Merge, version: Version, { rows }: Cover): Choice[] | undefined {
+  const choices = rows.flatMap((wanted) =>
+    wanted.contested.map((one) => contestChoice(merge, version, wanted, one)),
   )
-  if (dispute.mayBeProse || !keepsRemarks(merge, dispute, 'theirs')) return ours
-  const all = merge.all.map((one) => (rows.includes(one) ? one.contested.reduce(withOurs, one) : one))
-  const scope = new Set(all.filter((_, at) => rows.some((row) => row === merge.all[at])))
-  const result = replay(merge.versioner, ours, all, scope)
-  const known = [...scope, ...findDeviations(all, ours).map(({ wanted }) => wanted)]
-  return isRight(merge, result, all, scope, { inAnyOrder: true }) && !hasOtherFaults(all, result, known)
-    ? result
-    : ours
+  return choices.every((choice) => choice !== undefined) ? choices : undefined
 }
 
-/** One conflict for a dispute's blocks, whose card shows what each choice gives. None if both give the same. */
-export function blockConflict(merge: Merge, version: Version, dispute: Dispute): Conflict[] {
-  const chosen = withOurBlocks(merge, version, dispute)
+/**
+ * One conflict for a dispute's blocks, or none if both versions are the same. Our version also gets the values that only
+ * they changed, where those can be written. The card shows both texts whole, and so whatever a choice loses.
+ */
+export function blockChoice(merge: Merge, version: Version, { ids, cover }: Dispute): Choice[] {
+  const { rows, ...won } = withOurs(merge, cover.rows)
+  const own = withOurBlocks(merge, version, cover)
+  // Here it is our words that a replay must keep, so the sides change places.
+  const { base, ours, theirs } = merge.versions
+  const swapped = { ...won, versions: { base, ours: theirs, theirs: ours } }
+  const chosen = (!isProse(cover, merge) && rewritten(swapped, own, own, { ...cover, rows }, '')) || own
   const patch = patchBetween(version.tree.body, chosen.tree.body)
+  if (patch === null) return []
   const isShown = (id: string): boolean =>
-    dispute.ids.has(id) || blockIn(version).has(id) !== blockIn(chosen).has(id)
-  const texts = mapVersions({ base: merge.versions.base, ours: chosen, theirs: version }, ({ text }) =>
+    ids.has(id) || blockIn(version).get(id)?.text !== blockIn(chosen).get(id)?.text
+  const texts = mapVersions({ base, ours: chosen, theirs: version }, ({ text }) =>
     text.blocks.flatMap(({ id, text: words }) => (isShown(id) && words !== '' ? words : [])).join('\n'),
   )
-  const block = version.text.blocks.find(({ id }) => dispute.ids.has(id))?.id
-  const shown = block ?? BlockId.safeParse(patch?.after[0]).data ?? null
-  return patch ? [createConflict({ kind: 'text', block: shown, patch, ...texts })] : []
+  const block =
+    version.text.blocks.find(({ id }) => ids.has(id))?.id ?? BlockId.safeParse(patch.after[0]).data
+  const conflict = createConflict({ kind: 'text', block: block ?? null, patch, ...texts })
+  const [contested = 'what'] = rows.flatMap((wanted) => wanted.contested)
+  return [{ conflict, contested, verdicts: verdictsFor(won, version, chosen) }]
 }

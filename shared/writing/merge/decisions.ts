@@ -19,14 +19,13 @@ import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { addTo, mapVersions, opposite, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import { type PlacedSum, sumsOfPlan, sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
-import type { Merge } from './covers.ts'
 import { locate } from './locate.ts'
 import { overruledVerdicts } from './overruled.ts'
 import { isTouched } from './rowEdits.ts'
 import { budgetOf, lineOf, type PlanRow, wordsIn } from './rows.ts'
 import { sumConflict } from './sumChoice.ts'
 import { blockIn, isCostIn, type Version } from './version.ts'
-import type { Wanted } from './wanted.ts'
+import type { Merge, Wanted } from './wanted.ts'
 
 type KeyOf = (typeof ENTRY_KEYS)[number]
 

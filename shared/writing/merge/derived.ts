@@ -3,44 +3,52 @@ import type { Block } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
+import { createConflict, type Report } from '#shared/text/merge/merging/conflict.ts'
 import type { Step } from '../change.ts'
 import { balanceSteps, rightBalanceBlocks } from '../costs/balance.ts'
 import { replacing } from '../costs/costWords.ts'
-import type { PlacedSum } from '../costs/sums.ts'
+import { type PlacedSum, sumsOfPlan } from '../costs/sums.ts'
 import { isListed, rightTotals, totalEdits } from '../costs/totals.ts'
 import { sequencesOf, withSerial } from '../serials.ts'
 import type { Lineage } from './lineages.ts'
-import { type PlanRow, rowsIn, serialsIn } from './rows.ts'
+import { patchBetween } from './patchBetween.ts'
+import { serialsIn, sumsIn } from './rows.ts'
 import { blockIn, shownText, type Version, type Versioner } from './version.ts'
 
 const totalsIn = memoizeWeak(({ text }: Version) => rightTotals(text))
 
-const isRight = ({ version, sum }: PlanRow): boolean =>
+const addsUp = (version: Version, sum: PlacedSum | undefined): boolean =>
   totalsIn(version).right.some(({ total }) => total === sum)
 
-/** Whether a row is a total that adds up in each of `models` that has it. One that a side left wrong is words. */
-export function isDerived({ ours, theirs }: Lineage, models: readonly Version[]): boolean {
-  const rows = [ours, theirs].flatMap((row) => (row?.sum && models.includes(row.version) ? row : []))
-  return rows.length > 0 && rows.every(isRight)
+/** Whether a row is a total that adds up on each `seen` side that has it. A total that a member left wrong is merged as words. */
+export function isDerived({ ours, theirs }: Lineage, seen: readonly Version[]): boolean {
+  const rows = [ours, theirs].flatMap((row) => (row?.sum && seen.includes(row.version) ? row : []))
+  return rows.length > 0 && rows.every(({ version, sum }) => addsUp(version, sum))
 }
 
-const sumsOf = (version: Version): PlanRow[] => rowsIn(version).filter(({ sum }) => sum)
-
-function totalSteps(merged: Version, models: readonly Version[]): Step[] {
-  if (models.every((model) => totalsIn(model).right.length === 0)) return []
-  const pairs = models.flatMap((model) => [...matchRows(sumsOf(model), sumsOf(merged))])
-  const now = new Map(pairs.map(([row, old]) => [old.sum, row.sum]))
-  const wrong = new Set(pairs.flatMap(([row, old]) => (isRight(old) ? [] : [row.sum])))
+/**
+ * The edits that make the totals add up. The reader counts an unclear line such as 10条×1.5元=15元 only while the total
+ * agrees, so the sides say which sums are costs, and not the merged text with its stale total.
+ */
+function totalSteps(merged: Version, seen: readonly Version[]): Step[] {
+  if (seen.every((side) => totalsIn(side).right.length === 0)) return []
+  const now = new Map(
+    seen.flatMap((side) =>
+      Array.from(matchRows(sumsIn(side), sumsIn(merged)), ([row, old]) => [old.sum, row.sum] as const),
+    ),
+  )
   const nowOf = (sums: Iterable<PlacedSum>): PlacedSum[] => [...sums].flatMap((sum) => now.get(sum) ?? [])
-  const totals = new Set(models.flatMap((model) => nowOf(totalsIn(model).totals)))
-  const costs = new Set(pairs.flatMap(([row, old]) => (old.sum?.role === 'cost' && row.sum) || []))
-  // A row that a late change brings is in no model, and a total that lacks it may be why it does not count.
-  const known = new Set(pairs.map(([row]) => row))
-  for (const row of sumsOf(merged))
-    if (row.sum?.line.isRow && isListed(row.sum) && !known.has(row)) costs.add(row.sum)
-  const right = models
-    .flatMap((model) => totalsIn(model).right)
-    // Only a side that has a left-out row shows whether the total includes such rows.
+  const totals = new Set(seen.flatMap((side) => nowOf(totalsIn(side).totals)))
+  const wrong = new Set(
+    seen.flatMap((side) => nowOf(sumsOfPlan(side.text).filter((sum) => !addsUp(side, sum)))),
+  )
+  const costs = new Set(nowOf([...now.keys()].filter(({ role }) => role === 'cost')))
+  // A table row that a suggestion adds is on no side, and counts like the rows around it.
+  const known = new Set(now.values())
+  for (const { sum } of sumsIn(merged)) if (sum.line.isRow && isListed(sum) && !known.has(sum)) costs.add(sum)
+  const right = seen
+    .flatMap((side) => totalsIn(side).right)
+    // Only a side that has a dismissed line shows whether the total includes such lines, so that side comes first.
     .sort((a, b) => Number(b.isPart === isListed) - Number(a.isPart === isListed))
     .flatMap((way) => nowOf([way.total]).map((total) => ({ ...way, total })))
     .filter(({ total }, at, all) => !wrong.has(total) && all.findIndex((one) => one.total === total) === at)
@@ -55,11 +63,11 @@ function serialTables(version: Version): Block[][] {
 
 const isNumbered = ({ text }: Block): boolean => /\d/u.test(text)
 
-/** Numbers that count up in every model count up in the merged text. A table may start again at 1. */
-function serialSteps(merged: Version, models: readonly Version[]): Step[] {
+/** Numbers that count up on every `seen` side count up in the merged text. A table may start again at 1. */
+function serialSteps(merged: Version, seen: readonly Version[]): Step[] {
   return serialTables(merged).flatMap((cells) => {
     const ids = new Set(cells.map(({ id }) => id))
-    const twins = models.flatMap(serialTables).filter((table) => table.some(({ id }) => ids.has(id)))
+    const twins = seen.flatMap(serialTables).filter((table) => table.some(({ id }) => ids.has(id)))
     const numbered = new Set(twins.flat().flatMap((cell) => (isNumbered(cell) ? cell.id : [])))
     // A side that deleted all numbered rows says nothing about the numbers.
     const tables = twins.filter((table) => table.some(({ id }) => numbered.has(id)))
@@ -67,7 +75,7 @@ function serialSteps(merged: Version, models: readonly Version[]): Step[] {
     const counts = new Set(sequences.map((runs) => new Set(runs?.values()).size))
     const sample = cells.find(isNumbered)
     if (!sample || sequences.length === 0 || sequences.includes(null) || counts.size > 1) return []
-    const isKnown = ({ id }: Block): boolean => models.some((model) => blockIn(model).has(id))
+    const isKnown = ({ id }: Block): boolean => seen.some((side) => blockIn(side).has(id))
     let [run, last] = [1, 0]
     return cells.flatMap((cell) => {
       const own = sequences.map((runs) => runs?.get(cell.id)).find(Boolean)
@@ -88,12 +96,45 @@ export const balanceIn = memoizeWeak((version: Version): string[] =>
   hasBalance(version) ? rightBalanceBlocks(shownText(version).plan) : [],
 )
 
-/** What was right in the `models` is right in the result. */
-export function withDerived(versioner: Versioner, merged: Version, models: readonly Version[]): Version {
-  const steps = [...totalSteps(merged, models), ...serialSteps(merged, models)]
-  const totalled = versioner.apply(merged, { steps, verdicts: {} })
-  if (!hasBalance(totalled)) return totalled
-  const plans = models.map((model) => shownText(model).plan)
-  const balanced = balanceSteps(shownText(totalled), plans, versioner.newId)
-  return versioner.apply(totalled, { steps: balanced, verdicts: {} })
+type Derived = Report & { version: Version }
+
+/** The blocks of the totals and balance lines that add up. */
+export const rightBlocksIn = (version: Version): string[] => [
+  ...totalsIn(version).right.map(({ total }) => total.sum.block),
+  ...balanceIn(version),
+]
+
+/** Writes totals, and reads them again. One that does not add up then is not written: its new figure becomes a conflict. */
+function writeTotals(versioner: Versioner, start: Version, steps: Step[]): Derived {
+  const apply = (text: Version, own: Step[]): Version => versioner.apply(text, { steps: own, verdicts: {} })
+  const written = apply(start, steps)
+  const isWrong = (id: string): boolean => blockIn(written).has(id) && !rightBlocksIn(written).includes(id)
+  const failed = steps.flatMap((step) => (step.type === 'edit' && isWrong(step.block) ? step : []))
+  if (failed.length === 0) return { version: written, conflicts: [] }
+  const { version, conflicts } = writeTotals(
+    versioner,
+    start,
+    steps.filter((step) => !failed.some((one) => one === step)),
+  )
+  for (const [block, edits] of Map.groupBy(failed, (step) => step.block)) {
+    const offered = apply(version, edits)
+    const patch = patchBetween(version.tree.body, offered.tree.body)
+    const [theirs = '', ours = ''] = [version, offered].map((text) => blockIn(text).get(block)?.text)
+    if (patch) conflicts.push(createConflict({ kind: 'text', block, patch, base: theirs, theirs, ours }))
+  }
+  return { version, conflicts }
+}
+
+/** Works out each total, balance line and column of row numbers that was right on all `seen` sides. */
+export function withDerived(
+  { versioner, seen }: { versioner: Versioner; seen: readonly Version[] },
+  merged: Version,
+): Derived {
+  const numbered = versioner.apply(merged, { steps: serialSteps(merged, seen), verdicts: {} })
+  const totalled = writeTotals(versioner, numbered, totalSteps(numbered, seen))
+  if (!hasBalance(totalled.version)) return totalled
+  const plans = seen.map((side) => shownText(side).plan)
+  const steps = balanceSteps(shownText(totalled.version), plans, versioner.newId)
+  const { version, conflicts } = writeTotals(versioner, totalled.version, steps)
+  return { version, conflicts: [...totalled.conflicts, ...conflicts] }
 }

@@ -6,7 +6,7 @@ import { decidedRole } from '#shared/plan/verdicts.ts'
 import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
-import { isEdited, rewordersOf, unlabelledLine } from './rowEdits.ts'
+import { changesKind, isEdited, rewordersOf } from './rowEdits.ts'
 import {
   fieldsOf,
   hasSameValue,
@@ -18,12 +18,10 @@ import {
   wordsOfLine,
 } from './rows.ts'
 import { blockIn, type Version } from './version.ts'
-import type { Contested, Wanted } from './wanted.ts'
+import { type Contested, isUntouched, versionsOf, type Wanted } from './wanted.ts'
 
 /** `row` is the text's; undefined if it lacks the wanted one. `wording` is a sentence that is only worded differently. */
 export type Deviation = { wanted: Wanted; row: PlanRow | undefined; what: Contested | 'wording' | 'order' }
-
-const versionsOf = ({ base, ours, theirs }: Wanted): PlanRow[] => [base, ours, theirs].filter((row) => !!row)
 
 /** Whether the text has a row's block, or its sum, as a side left it. If that gives no row, the reader has changed its mind. */
 const hasWordsOf = (version: Version, row: PlanRow): boolean =>
@@ -43,7 +41,6 @@ function runsOn({ cells }: PlanRow, expected: readonly PlanRow[]): boolean {
 
 /** A line that no side has as it stands may have given the row a neighbour's words, or lost a side's new ones. */
 function otherWords(wanted: Wanted, row: PlanRow): ('what' | 'wording')[] {
-  if (wanted.hasOpenWords) return []
   const reworded = rewordersOf(wanted).flatMap((side) => wanted[side] ?? [])
   const chosen = reworded.filter((one) => reworded.length === 1 || sentenceIn(one).words === wanted.what)
   const expected = reworded.length > 0 ? chosen : versionsOf(wanted)
@@ -57,21 +54,6 @@ function otherWords(wanted: Wanted, row: PlanRow): ('what' | 'wording')[] {
   if (expected.some((one) => withoutLabelled(sentenceIn(one).words) === words)) return ['wording']
   const isOld = wanted.base !== undefined && sentenceIn(wanted.base).gist === gist
   return [isOld || gists.every((one) => similarity(one, gist) < MIN_WORDING) ? 'what' : 'wording']
-}
-
-/** Whether both sides typed in the row's sentence, which has the wanted value among their words. It may now say more. */
-function isAmongWords({ base, ours, theirs, contested }: Wanted, row: PlanRow, words: string): boolean {
-  const isTyped = (side: PlanRow | undefined): boolean =>
-    !!base &&
-    !!side &&
-    sentenceIn(side).words !== sentenceIn(base).words &&
-    unlabelledLine(side) !== unlabelledLine(base)
-  return (
-    contested.length === 0 &&
-    words !== '' &&
-    [ours, theirs].every(isTyped) &&
-    sentenceIn(row).words.includes(words)
-  )
 }
 
 /** Whether a deleted row's block has only punctuation and labelled fields left, since the other side deleted the rest. */
@@ -98,14 +80,14 @@ function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version
     return (model ? !hasWordsOf(version, model) : isLeftBare(wanted, version)) ? ['row'] : []
   if (model === undefined) return isDeleted ? ['row'] : []
   if (isUncounted(wanted, row)) return ['row']
-  if (row.entry && [wanted.base, wanted.ours, wanted.theirs].every((one) => one?.entry === row.entry))
-    return []
+  if (isUntouched(wanted, row)) return []
+  if (wanted.base && changesKind(wanted.base, model) && row.kind !== model.kind) return ['row']
   const fields = fieldsOf(row).filter((field) => {
     const source = values[field] ?? row
     if (field === 'budget' && doubtsBudget(row) && !versionsOf(wanted).some(doubtsBudget)) return true
     // Both sides may write one empty label, 负责人：—, and two of those show as a value.
     if (field === 'owners' && wordsIn(source, field) === '' && wordsIn(row, field) !== '') return true
-    return !hasSameValue(source, row, field) && !isAmongWords(wanted, row, wordsIn(source, field))
+    return !hasSameValue(source, row, field)
   })
   return [...otherWords(wanted, row), ...fields]
 }
@@ -158,6 +140,16 @@ function compare(all: readonly Wanted[], version: Version): Deviation[] {
   return [...own, ...doubles, ...misplaced]
 }
 
-/** Whether a text has a fault in any row but these. */
-export const hasOtherFaults = (all: readonly Wanted[], version: Version, known: readonly Wanted[]): boolean =>
-  findDeviations(all, version).some(({ wanted, what }) => what !== 'wording' && !known.includes(wanted))
+/** Whether a row that is not `excused` deviates in `after`, although it was right `before`. */
+export const spoilsOthers = (
+  all: readonly Wanted[],
+  before: Version,
+  after: Version,
+  excused: readonly Wanted[],
+): boolean =>
+  findDeviations(all, after).some(
+    ({ wanted, what }) =>
+      what !== 'wording' &&
+      !excused.includes(wanted) &&
+      !findDeviations(all, before).some((one) => one.wanted === wanted),
+  )

@@ -7,12 +7,11 @@ import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
 import { idsOf, ownText, sameList, sameNode, withoutSource } from '#shared/text/merge/node.ts'
 import { type Body, firstIds, hasId, isHeading } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
-import { rightTotals } from '../costs/totals.ts'
-import { balanceIn, withDerived } from './derived.ts'
+import { rightBlocksIn, withDerived } from './derived.ts'
 import { follow, isRenamedTo, type Trail, trailOf } from './follow.ts'
 import { differingCells, isTable } from './revert.ts'
-import { patchBetween } from './rowConflicts.ts'
-import { fieldsOf, hasSameValue, lineOf, type PlanRow, rowsIn, serialsIn } from './rows.ts'
+import { patchBetween } from './patchBetween.ts'
+import { fieldsOf, hasSameValue, lineOf, type PlanRow, rowsIn, rowsOfBlock, serialsIn } from './rows.ts'
 import { withRenames, withTasks } from './tasksInCells.ts'
 import { withTimes } from './taskTimes.ts'
 import { blockIn, type Version, Versioner } from './version.ts'
@@ -35,9 +34,6 @@ const blockOf = ({ cell, from, to, move }: Change): string | undefined =>
     ? firstIds(from)[0]
     : undefined)
 
-const rowsOf = (version: Version, id: string | undefined): PlanRow[] =>
-  rowsIn(version).filter(({ block }) => block === id)
-
 function applied({ versioner, old }: Draft, changes: readonly Change[]): Version | undefined {
   const result = applyChanges(changes, old.tree.body)
   return 'body' in result ? versioner.withBody(old, result.body) : undefined
@@ -46,15 +42,11 @@ function applied({ versioner, old }: Draft, changes: readonly Change[]): Version
 /** Leaves out each total and row number that accepting the other changes works out. */
 function withoutDerived(draft: Draft, changes: Change[]): Change[] {
   const { versioner, old, now } = draft
-  const derived = new Set([
-    ...serialsIn(old),
-    ...balanceIn(old),
-    ...rightTotals(old.text).right.map(({ total }) => total.sum.block),
-  ])
+  const derived = new Set([...serialsIn(old), ...rightBlocksIn(old)])
   const others = changes.filter((change) => !derived.has(blockOf(change) ?? ''))
   const rest = others.length < changes.length ? applied(draft, others) : undefined
   if (rest === undefined) return changes
-  const [worked, wanted] = [blockIn(withDerived(versioner, rest, [old])), blockIn(now)]
+  const [worked, wanted] = [blockIn(withDerived({ versioner, seen: [old] }, rest).version), blockIn(now)]
   return changes.filter((change) => {
     const id = blockOf(change) ?? ''
     return !derived.has(id) || worked.get(id)?.text !== wanted.get(id)?.text
@@ -64,7 +56,7 @@ function withoutDerived(draft: Draft, changes: Change[]): Change[] {
 /** Whether one of a block's edits, taken alone, would lose a row or give it a value that nobody wrote. */
 function misleads(draft: Draft, change: Change): boolean {
   const { old, followed } = draft
-  const rows = rowsOf(old, blockOf(change))
+  const rows = rowsOfBlock(old, blockOf(change))
   const result = rows.length > 0 ? applied(draft, [change]) : undefined
   if (result === undefined) return false
   const alone = follow(old, result)
@@ -77,7 +69,7 @@ function misleads(draft: Draft, change: Change): boolean {
 
 /** Whether rows change places in a block, or join or leave a cell. Its stops and numbers are then right only after all edits. */
 function isRelisted({ old, now, followed }: Draft, id: string): boolean {
-  const [before, after] = [rowsOf(old, id), rowsOf(now, id)]
+  const [before, after] = [rowsOfBlock(old, id), rowsOfBlock(now, id)]
   const kept = before.flatMap((row) => after.find((one) => one === followed.get(row)) ?? [])
   const inOrder = after.filter((row) => kept.includes(row))
   const isCell = blockIn(old).get(id)?.cell !== undefined
@@ -93,7 +85,7 @@ function redates(draft: Draft, edit: Change, move: Change): boolean {
     const result = applied(draft, [change])
     return result && follow(draft.old, result)
   })
-  return rowsOf(draft.old, blockOf(edit)).some(
+  return rowsOfBlock(draft.old, blockOf(edit)).some(
     (row) => differInTime(row, edited?.get(row)) || differInTime(moved?.get(row), draft.followed.get(row)),
   )
 }

@@ -5,8 +5,9 @@ import { changedKeys, sameList, sameNode, textOf } from '#shared/text/merge/node
 import type { Tree } from '#shared/text/merge/tree.ts'
 import type { ReadText } from '../workingCopy.ts'
 import { readVersions } from './replacements.ts'
-import { type Merged, RowMerge } from './rowMerge.ts'
+import { type Merged, mergeRows } from './rowMerge.ts'
 import { Versioner } from './version.ts'
+import { mergeOf } from './wanted.ts'
 
 const seedOf = (trees: readonly Tree[]): string =>
   trees.map(({ body }) => hashOf(body.map((node) => String(node.attrs['id']) + textOf(node)).join())).join()
@@ -34,5 +35,5 @@ export function mergePlans(base: Tree, own: Tree, others: Tree, known?: ReadText
     return { ...words, subjects: new Map(), isReplayed: false }
   const versioner = new Versioner(seedOf([ours, theirs]), known)
   const versions = readVersions(versioner, { base, ours, theirs }, bodies)
-  return new RowMerge(versioner, versions).run(words)
+  return mergeRows(mergeOf(versioner, versions, [versions.theirs, versions.ours]), words)
 }

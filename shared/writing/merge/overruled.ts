@@ -5,11 +5,10 @@
 import { judgedBlocks, sumVerdicts, type Verdicts, withoutRejected } from '#shared/plan/verdicts.ts'
 import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
 import { budgetsIn, type PlacedSum, sumsOfBlock } from '../costs/sums.ts'
-import type { Merge } from './covers.ts'
 import { locate } from './locate.ts'
 import { budgetOf, lineOf, type PlanRow } from './rows.ts'
 import { blockIn, isCostIn, type Version } from './version.ts'
-import type { Wanted } from './wanted.ts'
+import type { Merge, Wanted } from './wanted.ts'
 
 const sumsOfLine = ({ version, block }: PlanRow): PlacedSum[] =>
   lineOf(version, block).flatMap(({ id }) => sumsOfBlock(version.text, id))
@@ -34,10 +33,12 @@ function costsBeside(row: PlanRow): PlacedSum[] {
 }
 
 /** The sums that a row's budget overrules, apart from those that a member saw counted beside her row. */
-function overruledSums({ models }: Merge, wanted: Wanted, row: PlanRow): PlacedSum[] {
+function overruledSums(merge: Merge, wanted: Wanted, row: PlanRow): PlacedSum[] {
   const { version, block, entry } = row
   const own = sumsOfLine(row).length > 1 ? budgetOf(row) : undefined
-  const seen = [wanted.ours, wanted.theirs].flatMap((one) => (one && models.includes(one.version) ? one : []))
+  const seen = [wanted.ours, wanted.theirs].flatMap((one) =>
+    one && merge.seen.includes(one.version) ? one : [],
+  )
   if (!entry || !own || seen.length === 0) return []
   const sentence = sentenceAround(blockIn(version).get(block)?.text ?? '', quoteSpan(entry))
   const isOverruled = (one: PlacedSum): boolean => {

@@ -8,6 +8,7 @@ import type { Operation, RowRef } from '../operations.ts'
 import { write } from '../write.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
+import { changesKind } from './rowEdits.ts'
 import {
   fieldsOf,
   hasSameValue,
@@ -19,7 +20,7 @@ import {
   wordsIn,
 } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
-import type { Wanted } from './wanted.ts'
+import type { Merge, Wanted } from './wanted.ts'
 
 type Found = ReadonlyMap<Wanted, PlanRow>
 type Round = (wanted: Wanted, found: Found, version: Version) => Operation[]
@@ -48,6 +49,12 @@ const deleting: Round = (wanted, found) => {
   const row = found.get(wanted)
   if (row === undefined || wanted.model !== undefined || !wanted.isDeleted) return []
   return [isStated(row) ? { type: 'budget', words: '' } : { type: 'delete', entry: refOf(row) }]
+}
+
+const converting: Round = (wanted, found) => {
+  const [row, { base, model }] = [found.get(wanted), wanted]
+  if (!row || !base || !model || !changesKind(base, model) || row.kind === model.kind) return []
+  return [{ type: 'kind', of: refOf(row), kind: model.kind }]
 }
 
 const rewording: Round = (wanted, found) => {
@@ -101,26 +108,21 @@ const adding =
   }
 
 /** The moves that give the scope's rows the order that a side gave them. Where the writer refuses one, its neighbour may move instead. */
-function reorderings(all: readonly Wanted[], scope: ReadonlySet<Wanted>, found: Found): Operation[] {
-  return missingMoves(all, found).flatMap(({ wanted, place, other, below }): Operation[] => {
-    const [own, beside, next] = [wanted, other, below].map((one) => one && found.get(one))
-    if (!own || !beside || !(scope.has(wanted) || scope.has(other))) return []
+function reorderings(all: readonly Wanted[], scope: readonly Wanted[], found: Found): Operation[] {
+  return missingMoves(all, found).flatMap(({ wanted, place, other }): Operation[] => {
+    const [own, beside] = [found.get(wanted), found.get(other)]
+    if (!own || !beside || !(scope.includes(wanted) || scope.includes(other))) return []
+    const opposite = place === 'after' ? 'before' : 'after'
     return [
       { type: 'reorder', entry: refOf(own), place, other: refOf(beside) },
-      ...(next ? [{ type: 'reorder', entry: refOf(own), place: 'before', other: refOf(next) } as const] : []),
-      {
-        type: 'reorder',
-        entry: refOf(beside),
-        place: place === 'after' ? 'before' : 'after',
-        other: refOf(own),
-      },
+      { type: 'reorder', entry: refOf(beside), place: opposite, other: refOf(own) },
     ]
   })
 }
 
 /** Gives the wanted figure to each sum that no operation can name. */
-const figureSteps = (scope: ReadonlySet<Wanted>, found: Found): Step[] =>
-  [...scope].flatMap((wanted) => {
+const figureSteps = (scope: readonly Wanted[], found: Found): Step[] =>
+  scope.flatMap((wanted) => {
     const [row, source] = [found.get(wanted), wanted.values.budget]
     if (!row?.sum || !source?.sum || row.sum.role !== 'leftOut' || hasSameValue(source, row, 'budget'))
       return []
@@ -128,8 +130,8 @@ const figureSteps = (scope: ReadonlySet<Wanted>, found: Found): Step[] =>
   })
 
 /** The verdicts that count the scope's dismissed lines, since an operation can only name a cost. */
-function counting(scope: ReadonlySet<Wanted>, found: Found): Verdicts {
-  const sums = [...scope].flatMap((wanted) => {
+function counting(scope: readonly Wanted[], found: Found): Verdicts {
+  const sums = scope.flatMap((wanted) => {
     const row = found.get(wanted)
     return row?.sum && isDismissed(row) ? row.sum.sum : []
   })
@@ -151,13 +153,8 @@ const MAX_MOVES = 8
  * Writes the rows of `scope`, which is a part of `all`. Totals and row numbers are left as they are. The caller checks
  * the result, because the writer may refuse an operation.
  */
-export function replay(
-  versioner: Versioner,
-  start: Version,
-  all: readonly Wanted[],
-  scope: ReadonlySet<Wanted>,
-  { keepsOrder = false } = {},
-): Version {
+export function replay({ versioner, all }: Merge, start: Version, scope: readonly Wanted[]): Version {
+  if (scope.length === 0) return start
   const counted = versioner.apply(start, { steps: [], verdicts: counting(scope, locate(all, start)) })
   let version = counted
   const run = (operations: readonly Operation[]): boolean => {
@@ -169,12 +166,22 @@ export function replay(
   }
   let found = locate(all, version)
   // A new sentence may bring old values along, so the fields follow it. One field can also move another.
-  for (const round of [deleting, rewording, adding(versioner.newId), setting(true), setting(false)])
-    if (run([...scope].flatMap((wanted) => round(wanted, found, version)))) found = locate(all, version)
+  for (const round of [
+    deleting,
+    converting,
+    rewording,
+    adding(versioner.newId),
+    setting(true),
+    setting(false),
+  ])
+    if (run(scope.flatMap((wanted) => round(wanted, found, version)))) found = locate(all, version)
   version = versioner.apply(version, { steps: figureSteps(scope, found), verdicts: {} })
   found = locate(all, version)
-  const maxMoves = keepsOrder ? 0 : MAX_MOVES
-  for (let moves = 0; moves < maxMoves && reorderings(all, scope, found).some((move) => run([move])); moves++)
+  for (
+    let moves = 0;
+    moves < MAX_MOVES && reorderings(all, scope, found).some((move) => run([move]));
+    moves++
+  )
     found = locate(all, version)
   if (version === counted) return start
   return counted === start

@@ -11,17 +11,16 @@ type Ids = ReadonlySet<string>
 
 export const isTable = ({ type }: Node): boolean => type === NODES.table
 
-/** A table's and a row's are those of their cells. */
-export const blockIdsOf = (node: Node): string[] =>
-  isTable(node) || node.type === NODES.tableRow ? node.children.flatMap(blockIdsOf) : idsOf(node)
+/** These nodes, with each table or table row replaced by its cells. */
+export const blockNodes = (nodes: Body): Node[] =>
+  nodes.flatMap((node) => (isTable(node) || node.type === NODES.tableRow ? blockNodes(node.children) : node))
 
-const cellsIn = (nodes: Body): Node[] =>
-  nodes.flatMap((node) => (isTable(node) || node.type === NODES.tableRow ? cellsIn(node.children) : node))
+export const blockIdsOf = (node: Node): string[] => blockNodes([node]).flatMap(idsOf)
 
 /** The ids of the cells that two versions of a table do not both have with the same words. */
 export function differingCells(from: Body, to: Body): string[] {
   const texts = [from, to].map(
-    (nodes) => new Map(cellsIn(nodes).map((cell) => [idsOf(cell)[0] ?? '', textOf(cell)])),
+    (nodes) => new Map(blockNodes(nodes).map((cell) => [idsOf(cell)[0] ?? '', textOf(cell)])),
   )
   const ids = new Set(texts.flatMap((one) => [...one.keys()]))
   return [...ids].filter((id) => texts[0]?.get(id) !== texts[1]?.get(id))
@@ -69,7 +68,7 @@ const spanOf = ({ attrs }: Node, name: 'colspan' | 'rowspan'): number => Number(
 export function isRagged(node: Node): boolean {
   if (!isTable(node)) return false
   const width = sum(node.children[0]?.children.map((cell) => spanOf(cell, 'colspan')) ?? [])
-  const area = sum(cellsIn([node]).map((cell) => spanOf(cell, 'colspan') * spanOf(cell, 'rowspan')))
+  const area = sum(blockNodes([node]).map((cell) => spanOf(cell, 'colspan') * spanOf(cell, 'rowspan')))
   return area !== width * node.children.length
 }
 

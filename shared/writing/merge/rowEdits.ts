@@ -1,17 +1,18 @@
 /** What one side did to a row, and the sentence that two sides' rewordings give. */
 import { type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { isMarked } from '#shared/plan/readAs.ts'
 import { bareWords, similarity } from '#shared/plan/similarity.ts'
 import { PHRASES } from '#shared/reading/reader/fields/spans.ts'
 import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
 import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
-import { isRenamedTo, mayBeRenamedTo } from './follow.ts'
+import { hasNote } from './follow.ts'
 import {
   fieldsOf,
   hasSameValue,
   type PlanRow,
-  rowsIn,
+  rowsOfBlock,
   sentenceIn,
   withoutValue,
   wordsOfLine,
@@ -40,8 +41,8 @@ const withoutFigures = (labelled: string): string => {
 }
 
 const targetsBeside = ({ version, block }: PlanRow): string =>
-  rowsIn(version)
-    .flatMap((one) => (one.block === block ? one.cells.target : []))
+  rowsOfBlock(version, block)
+    .map(({ cells }) => cells.target)
     .join()
 
 /** A sentence may have the target of a goal inside it, or a date or a sum that a label has since replaced. */
@@ -63,15 +64,20 @@ export const isReworded = (base: PlanRow, row: PlanRow): boolean =>
 export const hasOtherValue = (base: PlanRow | undefined, row: PlanRow, field: FieldName): boolean =>
   base === undefined || !hasSameValue(base, row, field)
 
+/** Whether a member made a row a goal or an item. It does not count if the reader only takes her new words for one. */
+export const changesKind = (base: PlanRow, row: PlanRow | undefined): boolean =>
+  !!row?.entry && row.kind !== base.kind && isMarked(row.entry)
+
 /**
  * A month's heading changes the rows below it, but that is no edit of theirs. A move below another merged cell is one.
  * A time is compared by its words, since 5月第二周 and 5月第三周 have one value.
  */
 export const isEdited = (base: PlanRow, row: PlanRow, isDerived: boolean): boolean =>
-  (isTouched(base, row) || base.block !== row.block) &&
-  (isReworded(base, row) ||
-    base.cells.time !== row.cells.time ||
-    (!isDerived && fieldsOf(row).some((field) => hasOtherValue(base, row, field))))
+  changesKind(base, row) ||
+  ((isTouched(base, row) || base.block !== row.block) &&
+    (isReworded(base, row) ||
+      base.cells.time !== row.cells.time ||
+      (!isDerived && fieldsOf(row).some((field) => hasOtherValue(base, row, field)))))
 
 /** The sides that reworded a row. */
 export const rewordersOf = ({ base, ...sides }: Versions<PlanRow | undefined>): Side[] =>
@@ -112,27 +118,14 @@ function haveRivalWords(old: string, ours: string, theirs: string): boolean {
   return own.some((a) => others.some((b) => adjoin(a, b) && a.insert !== b.insert))
 }
 
-const rowsWithin = (row: PlanRow): PlanRow[] =>
-  rowsIn(row.version).filter(
-    (one) => one === row || (one.block === row.block && sentenceIn(row).words.includes(one.cells.title)),
-  )
-
-/** In the table a title is one field, whichever of its words each side changed. That also holds for a goal inside an item. */
-function isRenamedTwice({ base, ours, theirs }: Versions<PlanRow>): boolean {
-  return rowsWithin(base).some((old) =>
-    [ours, theirs].every((side) =>
-      rowsWithin(side).some((row) => isRenamedTo(old, row) || mayBeRenamedTo(old, row)),
-    ),
-  )
-}
-
 /** The sentence with both sides' words; null if they changed the same ones, and undefined if neither reworded it. */
 export function mergedSentence(rows: Versions<PlanRow>): string | null | undefined {
   const [side, second] = SIDES.filter((one) => isReworded(rows.base, rows[one]))
   if (side === undefined) return undefined
   const [old, own, other] = [sentenceIn(rows.base), sentenceIn(rows[side]), sentenceIn(rows[opposite(side)])]
   if (other.words === old.words || other.gist === own.gist) return own.words
-  if (isRenamedTwice(rows)) return null
+  // In the table a title is one field, whichever of its words each side changed.
+  if (SIDES.every((one) => hasNote(rows.base, rows[one].version))) return null
   const [name = ''] = old.clauses
   const names = [name, nameIn(own.clauses, name), nameIn(other.clauses, name)] as const
   if (

@@ -72,6 +72,17 @@ export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
   return [...entries, ...sums]
 })
 
+/** Every sum of a text, in the form that `matchRows` takes. Unlike the rows, these do not depend on what counts. */
+export const sumsIn = memoizeWeak(({ text }: Version) =>
+  sumsOfPlan(text).map((sum) => ({ block: sum.words.block, cells: cellsOfSum(sum.sum), sum })),
+)
+
+const rowsByBlock = memoizeWeak((version: Version) =>
+  Map.groupBy(rowsIn(version), ({ block }): string => block),
+)
+
+export const rowsOfBlock = (version: Version, id = ''): PlanRow[] => rowsByBlock(version).get(id) ?? []
+
 export const budgetOf = ({ entry, version }: PlanRow): PlacedSum | undefined =>
   entry && budgetsIn(version.text).get(entry)
 
@@ -123,12 +134,6 @@ export const sentenceIn = memoizeWeak(
   },
 )
 
-/** Whether a text has the sentence of another version's row in that row's block, wherever its labels stand. */
-export function hasSentence({ text }: Version, row: PlanRow): boolean {
-  const block = text.blocks.find(({ id }) => id === row.block)?.text ?? ''
-  return withoutLabelled(block).includes(withoutLabelled(sentenceIn(row).words))
-}
-
 /** Whether a text has another version's cost in that row's block. Beside an entry, such a sum may be no row. */
 export const hasSum = ({ text }: Version, { kind, block, cells }: PlanRow): boolean =>
   kind === 'cost' && sumsOfBlock(text, block).some(({ sum }) => hasSameCells(cellsOfSum(sum), cells))
@@ -153,6 +158,9 @@ const linesIn = memoizeWeak(({ text: { text } }: Version) => {
 
 /** The blocks that hold the words of a block's rows: the cells of its table row, or itself and its field lines. */
 export const lineOf = (version: Version, id: string): readonly Block[] => linesIn(version).get(id) ?? []
+
+export const idsOfLine = (row: PlanRow | undefined): string[] =>
+  row ? lineOf(row.version, row.block).map(({ id }) => id) : []
 
 /** The ids of the cells that number a table's rows (序号). */
 export const serialsIn = memoizeWeak(({ text }: Version): ReadonlySet<string> => {
@@ -183,18 +191,10 @@ export function wordsOfLine({ version, block }: PlanRow): string {
 }
 
 /** A row for a conflict's card: its block if it has that to itself, or else its title and its values. */
-export function describeRow(row: PlanRow | undefined): string {
-  if (row === undefined) return ''
+export function describeRow(row: PlanRow): string {
   const { version, block, cells } = row
   const [own, other] = lineOf(version, block)
-  const isAlone = other === undefined && rowsIn(version).every((one) => one === row || one.block !== block)
-  if (own && isAlone) return own.text
+  if (own && !other && rowsOfBlock(version, block).length === 1) return own.text
   const values = FIELD_NAMES.map((field) => wordsIn(row, field))
   return [cells.title, ...values.filter((words) => !cells.title.includes(words))].join(' | ')
 }
-
-/** Whether a row's cells say all that its line does, so that nothing such as a remark is lost if it is added again. */
-export const hasOnlyFields = ({ version, block, cells }: PlanRow): boolean =>
-  lineOf(version, block).every(
-    ({ id, text }) => serialsIn(version).has(id) || Object.values(cells).some((cell) => cell.includes(text)),
-  )

@@ -2,20 +2,18 @@
 import { verdictKey } from '#shared/plan/verdicts.ts'
 import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
-import { mergeNumbered } from '#shared/text/merge/merging/listNumbers.ts'
 import { idsOf, type Node, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { balanceIn } from './derived.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
-import { reshapedIds } from './reshaped.ts'
 import { isTable } from './revert.ts'
 import { isTouched } from './rowEdits.ts'
 import type { PlanRow } from './rows.ts'
 import { isAboutSum } from './sumChoice.ts'
 import { blockIn, type Version } from './version.ts'
-import { isTotal, type Wanted } from './wanted.ts'
+import { isTotal, type Merge, type Wanted } from './wanted.ts'
 
 /** A total's block without its figure. */
 function aroundSum({ version, block, sum }: PlanRow): string {
@@ -58,28 +56,11 @@ function withBaseBlocks(base: Version, side: Version, ids: readonly string[]): T
   return { ...side.tree, body: side.tree.body.map(restored) }
 }
 
-/** The base without the blocks of rows that both sides deleted. A side's new block there would count as an edit. */
-function withoutDeletedByBoth({ base, ours, theirs }: Versions<Version>, all: readonly Wanted[]): Tree {
-  const gone = new Set<unknown>(
-    all.flatMap((one) => (one.base && !one.ours && !one.theirs ? one.base.block : [])),
-  )
-  if (gone.size === 0) return base.tree
-  const sides = [ours.tree.body, theirs.tree.body]
-  const kept = new Set(
-    sides.flatMap((side) => [...side.flatMap(idsOf), ...reshapedIds(base.tree.body, side)]),
-  )
-  const stays = (node: Node): boolean =>
-    isTable(node) || !gone.has(idsOf(node)[0]) || idsOf(node).some((id) => kept.has(id))
-  if (base.tree.body.every(stays)) return base.tree
-  // A list with a gap in its typed numbers would not be counted again.
-  const bodies = { base: base.tree.body, ours: ours.tree.body, theirs: theirs.tree.body }
-  return { ...base.tree, body: mergeNumbered(bodies, (counted) => counted.base.filter(stays)) }
-}
-
-export function withoutSettled(versions: Versions<Version>, all: readonly Wanted[]): Versions<Tree> {
+/** The three texts without the edits of totals and balance lines that would clash, since derived.ts works those out. */
+export function withoutDerivedEdits({ versions, all }: Merge): Versions<Tree> {
   const { base, ours, theirs } = versions
   return {
-    base: withoutDeletedByBoth(versions, all),
+    base: base.tree,
     ours: withBaseBlocks(base, ours, [...changedTotals(all), ...followedLines(base, ours, theirs)]),
     theirs: withBaseBlocks(base, theirs, followedLines(base, theirs, ours)),
   }

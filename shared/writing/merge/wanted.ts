@@ -1,101 +1,119 @@
 /** The three-way merge of rows: which rows the merged text is to have, and whose value each field takes. */
-import { type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
-import { bareWords } from '#shared/plan/similarity.ts'
-import { opposite } from '#shared/text/merge/node.ts'
-import { isRenamedTo } from './follow.ts'
-import type { Lineage } from './lineages.ts'
-import { hasOtherValue, isEdited, isReworded, isTouched, mergedSentence } from './rowEdits.ts'
-import { fieldsOf, hasSameValue, type PlanRow, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
+import type { FieldName } from '#shared/plan/fields.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Versions } from '#shared/text/merge/node.ts'
+import { isDerived } from './derived.ts'
+import { type Lineage, lineagesOf } from './lineages.ts'
+import { changesKind, hasOtherValue, isEdited, isTouched, mergedSentence } from './rowEdits.ts'
+import { fieldsOf, hasSameValue, idsOfLine, type PlanRow, sentenceIn, wordsIn } from './rows.ts'
+import type { Version, Versioner } from './version.ts'
 
-/** What both sides changed differently. `row` is a deletion against an edit. */
+/** What a contest is about: a field, the row's sentence (`what`), or a deletion against an edit (`row`). */
 export type Contested = FieldName | 'what' | 'row'
 
 export type Wanted = Lineage & {
-  /** The row that gives its kind and place; undefined if it is to be gone. */
+  /** The side's row that gives the kind and the place; undefined if the row is to be gone. */
   model: PlanRow | undefined
-  /** The row that has each field's value. */
+  /** For each field, the side's row that gives its value. A total has none, because it follows from its parts. */
   values: Partial<Record<FieldName, PlanRow>>
-  /** Its new sentence, if a side reworded it. */
+  /** The row's new sentence, if a side reworded it. */
   what?: string
-  /** Its words only follow a contested row among them. */
-  hasOpenWords?: boolean
   contested: Contested[]
 }
+
+export type Merge = {
+  versioner: Versioner
+  versions: Versions<Version>
+  /** The sides that a member has seen whole. A side that is rebuilt from a suggestion is not among them. */
+  seen: readonly Version[]
+  all: readonly Wanted[]
+}
+
+export const versionsOf = ({ base, ours, theirs }: Lineage): PlanRow[] =>
+  [base, ours, theirs].filter((row) => !!row)
+
+/** The blocks in which a row stands, in any version. */
+export const idsOfRow = memoizeWeak((wanted: Wanted): string[] => versionsOf(wanted).flatMap(idsOfLine))
+
+export const isTotal = ({ model, values }: Wanted): boolean =>
+  model !== undefined && Object.keys(values).length === 0
 
 const allFrom = (row: PlanRow | undefined): Pick<Wanted, 'model' | 'values'> => ({
   model: row,
   values: row ? Object.fromEntries(fieldsOf(row).map((field) => [field, row])) : {},
 })
 
-/** Theirs holds where both changed one thing. A total's amount is left open, because it follows from its parts. */
-export function resolve(lineage: Lineage, isDerived: boolean): Wanted {
+/** Merges a row that a side lacks. A new row stays, and a deleted one goes, unless the other side edited it. */
+function mergeLoneRow(lineage: Lineage, isWorkedOut: boolean): Wanted {
+  const { base, ours, theirs, isDeleted, isInDoubt } = lineage
+  const left = ours ?? theirs
+  const isContested = base && left && isDeleted && (isInDoubt || isEdited(base, left, isWorkedOut))
+  const own = allFrom(base === undefined ? left : isContested ? theirs : undefined)
+  return { ...lineage, ...own, ...(isWorkedOut && { values: {} }), contested: isContested ? ['row'] : [] }
+}
+
+/** The side whose value a field takes, and whether the other side set a different one. */
+function mergeField(
+  base: PlanRow | undefined,
+  ours: PlanRow,
+  theirs: PlanRow,
+  field: FieldName,
+): { source: PlanRow | undefined; isContested: boolean } {
+  const sides = [theirs, ours].filter((row) => fieldsOf(row).includes(field))
+  const isChanged = (row: PlanRow): boolean => hasOtherValue(base, row, field)
+  const isRewritten = (row: PlanRow): boolean => !base || wordsIn(base, field) !== wordsIn(row, field)
+  const setters = sides.filter((row) => isChanged(row) || (isRewritten(row) && isTouched(base, row)))
+  // The reader takes 5月第二周 and 5月第三周 for one month, so a time is also compared by its words.
+  const hasOtherWords = field === 'due' && !!base && wordsIn(ours, field) !== wordsIn(theirs, field)
+  const isContested = setters.length === 2 && (hasOtherWords || !hasSameValue(ours, theirs, field))
+  return { source: isContested ? theirs : (sides.find(isChanged) ?? sides.find(isRewritten)), isContested }
+}
+
+/** The side that changed a row's kind, or else its place. */
+function modelOf({ base, ours, theirs }: Versions<PlanRow>): PlanRow {
+  if (changesKind(base, theirs)) return theirs
+  return ours.kind !== base.kind || ours.block !== base.block ? ours : theirs
+}
+
+/** Each field takes the value of the side that changed it, and theirs if both did. `isWorkedOut` marks a total. */
+export function mergeRow(lineage: Lineage, isWorkedOut: boolean): Wanted {
   const { base, ours, theirs } = lineage
-  if (ours === undefined || theirs === undefined) {
-    const left = ours ?? theirs
-    const isContested =
-      !!base && !!left && !!lineage.isDeleted && (!!lineage.isInDoubt || isEdited(base, left, isDerived))
-    const own = allFrom(base === undefined ? left : isContested ? theirs : undefined)
-    return { ...lineage, ...own, ...(isDerived && { values: {} }), contested: isContested ? ['row'] : [] }
-  }
-  if (base?.entry && base.entry === ours.entry && base.entry === theirs.entry)
-    return { ...lineage, ...allFrom(theirs), contested: [] }
-  const model = base && (ours.kind !== base.kind || ours.block !== base.block) ? ours : theirs
+  if (ours === undefined || theirs === undefined) return mergeLoneRow(lineage, isWorkedOut)
+  if (isUntouched(lineage, theirs)) return { ...lineage, ...allFrom(theirs), contested: [] }
+  const model = base ? modelOf({ base, ours, theirs }) : theirs
   const wanted: Wanted = { ...lineage, model, values: {}, contested: [] }
-  for (const field of isDerived ? [] : fieldsOf(model)) {
-    const has = (row: PlanRow): boolean => fieldsOf(row).includes(field)
-    const isChanged = (row: PlanRow): boolean => has(row) && hasOtherValue(base, row, field)
-    const isRewritten = (row: PlanRow): boolean => !base || wordsIn(base, field) !== wordsIn(row, field)
-    wanted.values[field] =
-      [theirs, ours].find(isChanged) ?? [theirs, ours].filter(has).find(isRewritten) ?? model
-    // The reader takes 5月第二周 and 5月第三周 for one month, so a time is also compared by its words.
-    const differ =
-      !hasSameValue(ours, theirs, field) ||
-      (field === 'due' && !!base && wordsIn(ours, field) !== wordsIn(theirs, field))
-    const isSet = (row: PlanRow): boolean =>
-      isChanged(row) || (has(row) && isRewritten(row) && isTouched(base, row))
-    if (!differ || !isSet(ours) || !isSet(theirs)) continue
-    wanted.contested.push(field)
-    wanted.values[field] = theirs
+  for (const field of isWorkedOut ? [] : fieldsOf(model)) {
+    const { source = model, isContested } = mergeField(base, ours, theirs, field)
+    wanted.values[field] = source
+    if (isContested) wanted.contested.push(field)
   }
   const what = base && mergedSentence({ base, ours, theirs })
   if (what === null) wanted.contested.push('what')
   return what === undefined ? wanted : { ...wanted, what: what ?? sentenceIn(theirs).words }
 }
 
-/** Whether a row's sentence changed only as `inner` did, a row among its words that one side deleted and the other edited. */
-function followsRow(wanted: Wanted, inner: Wanted): boolean {
-  const [{ base }, deleter] = [wanted, inner.ours ? ('theirs' as const) : ('ours' as const)]
-  const [shortened, kept, edited] = [wanted[deleter], wanted[opposite(deleter)], inner[opposite(deleter)]]
-  if (!base || !shortened || !kept || !edited || inner.base?.block !== base.block) return false
-  const [{ words }, { title }] = [sentenceIn(base), inner.base.cells]
-  const line = bareWords(withoutLabelled(wordsOfLine(base)))
-  const clauses = withoutLabelled(sentenceIn(shortened).words).split(/\p{P}/u)
-  return (
-    words.includes(title) &&
-    !isRenamedTo(base, shortened) &&
-    clauses.every((clause) => line.includes(bareWords(clause))) &&
-    (!isReworded(base, kept) || sentenceIn(kept).words.replace(edited.cells.title, () => title) === words)
-  )
+/** Whether every version has this very entry. The reader gives one object for a block that nobody changed. */
+export const isUntouched = ({ base, ours, theirs }: Lineage, { entry }: PlanRow): boolean =>
+  !!entry && [base, ours, theirs].every((row) => row?.entry === entry)
+
+export function mergeOf(versioner: Versioner, versions: Versions<Version>, seen: readonly Version[]): Merge {
+  const all = lineagesOf(versions).map((lineage) => mergeRow(lineage, isDerived(lineage, seen)))
+  return { versioner, versions, seen, all }
 }
 
-/** Deleting a goal shortens the item that it stands in. If that deletion is contested, it is no rewording of the item. */
-export function withOpenWords(all: readonly Wanted[]): Wanted[] {
-  const deleted = all.filter(({ contested }) => contested.includes('row'))
-  return all.map((wanted) => {
-    const { what, contested, ...rest } = wanted
-    return what !== undefined && deleted.some((inner) => followsRow(wanted, inner))
-      ? { ...rest, hasOpenWords: true, contested: contested.filter((one) => one !== 'what') }
-      : wanted
-  })
-}
-
-/** The row as it is wanted if our version wins one contest. */
-export function withOurs(wanted: Wanted, contested: Contested): Wanted {
+function win(wanted: Wanted, contested: Contested): Wanted {
   const { ours } = wanted
   if (contested === 'row' || ours === undefined) return { ...wanted, ...allFrom(ours) }
   if (contested === 'what') return { ...wanted, what: sentenceIn(ours).words }
   return { ...wanted, values: { ...wanted.values, [contested]: ours } }
 }
 
-export const isTotal = ({ model, values }: Wanted): boolean =>
-  model !== undefined && Object.keys(values).length === 0
+/** The merge, and these rows in it, if our version wins all their contests, or `only` one. */
+export function withOurs(
+  merge: Merge,
+  rows: readonly Wanted[],
+  only?: Contested,
+): Merge & { rows: Wanted[] } {
+  const won = new Map(rows.map((row) => [row, (only ? [only] : row.contested).reduce(win, row)]))
+  return { ...merge, all: merge.all.map((row) => won.get(row) ?? row), rows: [...won.values()] }
+}

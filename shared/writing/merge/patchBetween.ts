@@ -1,16 +1,12 @@
-/** Makes conflicts of contested rows. They are ordinary `text` conflicts, whose patch writes our version. */
+/** Expresses the difference between two texts as a single change, such as the one that a conflict stores. */
 import { createChange } from '#shared/text/merge/applying/divideEdits.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { trimCommon } from '#shared/text/merge/applying/patchText.ts'
-import { type Conflict, createConflict } from '#shared/text/merge/merging/conflict.ts'
-import { idsOf, mapVersions, type Node, sameNode, withoutSource } from '#shared/text/merge/node.ts'
+import { idsOf, type Node, sameNode, withoutSource } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { hasSpans } from './revert.ts'
-import { describeRow, type PlanRow, sentenceIn, wordsIn } from './rows.ts'
-import { withTasks } from './tasksInCells.ts'
-import type { Contested, Wanted } from './wanted.ts'
 
 /** Rows on each side that a patch keeps, to find its place. */
 const ROWS_AROUND = 2
@@ -57,22 +53,4 @@ export function patchBetween(body: Body, wanted: Body): Change | null {
   // An insertion in several parts needs a block to hold on to.
   const above = from === undefined ? body.slice(Math.max(0, start - 1), start) : []
   return createChange(body, { from: [...above, ...before], to: [...above, ...after] })
-}
-
-export function rowConflict(
-  wanted: Wanted,
-  contested: Contested,
-  row: PlanRow | undefined,
-  patch: Change,
-): Conflict {
-  const { base, ours, theirs } = wanted
-  const describe = (one: PlanRow | undefined): string => {
-    if (contested === 'row' || one === undefined) return describeRow(one)
-    return contested === 'what' ? sentenceIn(one).words : wordsIn(one, contested)
-  }
-  const block = (row ?? ours)?.block ?? null
-  const texts = mapVersions({ base, ours, theirs }, describe)
-  const renamed = new Map(row && ours && contested === 'what' ? [[row, ours]] : [])
-  const stored = row ? withTasks(patch, row.version, renamed) : patch
-  return createConflict({ kind: 'text', block, patch: stored, ...texts })
 }

@@ -1,0 +1,125 @@
+/**
+ * The checks before and after a replay. A replay knows only rows, so these compare the words too: it must not lose a
+ * remark that somebody typed beside a task.
+ */
+import { withoutLabelled } from '#shared/plan/fields.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { READ_AS } from '#shared/plan/readAs.ts'
+import { decodeMarks, encodeMarks } from '#shared/text/merge/marks.ts'
+import {
+  HARD_BREAK,
+  isImage,
+  mapVersions,
+  type Node,
+  ownText,
+  sameList,
+  type Side,
+  textOf,
+} from '#shared/text/merge/node.ts'
+import { splitTokens } from '#shared/text/merge/tokens.ts'
+import { findDeviations, spoilsOthers } from './deviations.ts'
+import type { Cover } from './disputes.ts'
+import { locate } from './locate.ts'
+import { replay } from './replay.ts'
+import { blockIdsOf, blockNodes, revert } from './revert.ts'
+import { fieldsOf, idsOfLine, serialsIn, wordsIn } from './rows.ts'
+import type { Version } from './version.ts'
+import { isTotal, type Merge, mergeRow, versionsOf, type Wanted } from './wanted.ts'
+
+const FORMAT = /^(?:textAlign|indent|page|level|list|fix\w*|columnRole)$/u
+/** The 2. or 2、 before a task, which follows from its position. */
+const LIST_NUMBER = /(?<=^|[\s；;。])[（(]?\d+[.、．)）](?!\d)/gu
+
+/** A block's words, images and formats, without its labelled fields and list numbers. */
+const tokensOf = memoizeWeak((node: Node): string[] => {
+  if (isImage(node)) return [textOf(node)]
+  const formatted = node.runs.flatMap(({ text, marks }) => {
+    const { [READ_AS]: _entry, ...formats } = marks === HARD_BREAK ? {} : decodeMarks(marks)
+    return encodeMarks(formats) === '' ? [] : `${encodeMarks(formats)} ${text}`
+  })
+  const attributes = Object.entries(node.attrs).flatMap((pair) => (FORMAT.test(pair[0]) ? pair.join() : []))
+  const words = splitTokens(withoutLabelled(ownText(node)).replace(LIST_NUMBER, ''))
+  return [
+    ...words.filter((word) => /[\p{L}\p{N}]/u.test(word)),
+    ...formatted,
+    ...attributes,
+    ...node.children.flatMap(tokensOf),
+  ]
+})
+
+/** The tokens of a text, or of its blocks `ids`, without the 序号 and the words that `ignored` has. */
+const proseOf = (version: Version, ignored: string, ids?: ReadonlySet<string>): string[] =>
+  blockNodes(version.tree.body)
+    .filter((node) => blockIdsOf(node).some((id) => (ids?.has(id) ?? true) && !serialsIn(version).has(id)))
+    .flatMap(tokensOf)
+    .filter((token) => !ignored.includes(token))
+
+/** The words of these rows' values. The writer may put 900元 into the sentence in one text, and into a label in another. */
+const valuesOf = (rows: readonly Wanted[]): string =>
+  rows
+    .flatMap(versionsOf)
+    .flatMap((row) => [row.sum?.sum.quote, ...fieldsOf(row).map((field) => wordsIn(row, field))])
+    .join('\n')
+
+const hasRows = (all: readonly Wanted[], version: Version, rows: readonly Wanted[]): boolean =>
+  !findDeviations(all, version).some(({ wanted, what }) => what !== 'wording' && rows.includes(wanted))
+
+const lettersOf = ({ tree }: Version): string => tree.body.map(textOf).join('\n').replace(LIST_NUMBER, '')
+
+/**
+ * Whether a side's edits of some blocks can be replayed exactly: taking them back and replaying them gives that side's
+ * rows, and its other words in their order. Setting a budget can be replayed, and typing a remark cannot.
+ */
+export function isReplayable(merge: Merge, cover: Cover, name: Side, { toTheLetter = false } = {}): boolean {
+  const { base, [name]: side } = merge.versions
+  const alone = new Map(
+    merge.all.flatMap((wanted) => {
+      const { base: old, [name]: row, isDeleted = false } = wanted
+      const lineage = { base: old, ours: row, theirs: old, isDeleted: isDeleted && !row }
+      return row || old ? [[wanted, mergeRow(lineage, isTotal(wanted))] as const] : []
+    }),
+  )
+  const [all, rows] = [[...alone.values()], cover.rows.flatMap((wanted) => alone.get(wanted) ?? [])]
+  const start = merge.versioner.withBody(side, revert(side.tree.body, base.tree.body, cover.ids))
+  const written = replay({ ...merge, all }, start, rows)
+  // If the replay wrote nothing, even a comma that differs was typed.
+  const isLiteral =
+    toTheLetter ||
+    (written === start && !rows.some(isTotal) && ![...cover.ids].some((id) => serialsIn(side).has(id)))
+  if (isLiteral && lettersOf(written) !== lettersOf(side)) return false
+  return (
+    hasRows(all, written, rows) && sameList(proseOf(written, valuesOf(rows)), proseOf(side, valuesOf(rows)))
+  )
+}
+
+/** Whether `result` differs from their blocks only by words that we added or removed, and by those in `ignored`. */
+function keepsTheirWords({ versions }: Merge, result: Version, ids: Set<string>, ignored: string): boolean {
+  const tokensIn = (version: Version): Map<string, string[]> =>
+    Map.groupBy(proseOf(version, ignored, ids), String)
+  const [texts, written] = [mapVersions(versions, tokensIn), tokensIn(result)]
+  return [...texts.theirs.keys(), ...written.keys()].every((token) => {
+    const { base, ours, theirs } = mapVersions(texts, (tokens) => tokens.get(token)?.length ?? 0)
+    const change = (written.get(token)?.length ?? 0) - theirs
+    return Math.min(0, ours - base) <= change && change <= Math.max(0, ours - base)
+  })
+}
+
+type Leeway = {
+  /** The text before the replay. A row elsewhere that deviated there is not the replay's fault, nor is an `excused` one. */
+  before: Version
+  excused?: readonly Wanted[]
+  /** Words that may come or go, such as the two names of a contested row. */
+  words?: string
+}
+
+/** Whether a replay gave the cover's rows, spoilt no other row, and neither lost nor invented a word. */
+export function isFaithful(merge: Merge, result: Version, { ids, rows }: Cover, leeway: Leeway): boolean {
+  const { before, excused = rows, words = '' } = leeway
+  const found = locate(merge.all, result)
+  const blocks = new Set([...ids, ...rows.flatMap((wanted) => idsOfLine(found.get(wanted)))])
+  return (
+    hasRows(merge.all, result, rows) &&
+    !spoilsOthers(merge.all, before, result, excused) &&
+    keepsTheirWords(merge, result, blocks, valuesOf(rows) + words)
+  )
+}

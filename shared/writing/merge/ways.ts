@@ -1,0 +1,161 @@
+/** Chooses how a dispute is settled. The first of `RULES` that applies decides, and if none does, the merge asks. */
+import type { Block } from '#shared/plan/block.ts'
+import { fieldsIn } from '#shared/plan/fields.ts'
+import { applyChanges } from '#shared/text/merge/applying/change.ts'
+import { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
+import { SIDES } from '#shared/text/merge/node.ts'
+import { fillsLine } from '../costs/costWords.ts'
+import { withDerived } from './derived.ts'
+import { type Deviation, findDeviations, spoilsOthers } from './deviations.ts'
+import { type Cover, type Dispute, isRelisted } from './disputes.ts'
+import { hasNote } from './follow.ts'
+import { isReplayable } from './replayChecks.ts'
+import { hasOtherColumns } from './reshaped.ts'
+import { changesKind, rewordersOf } from './rowEdits.ts'
+import { fieldsOf, hasSameValue, sentenceIn, wordsIn } from './rows.ts'
+import { blockIn } from './version.ts'
+import { isTotal, type Merge, type Wanted, withOurs } from './wanted.ts'
+
+/**
+ * - `words`: the merged words stay, with any conflicts that they have.
+ * - `replay`: our edits are made again on their text, and each contest becomes a conflict about that one value.
+ * - `ask`: their blocks stay, and our blocks become one conflict.
+ */
+export type Way = 'words' | 'replay' | 'ask'
+
+type Rule = { name: string; way: Way; applies: (dispute: Dispute, merge: Merge) => boolean }
+
+/** In the examples, Anna's version is theirs, and Ben's is ours. */
+const RULES: Rule[] = [
+  {
+    // Anna deletes the column of owners, which does not mean that she cleared each owner.
+    name: 'changed columns',
+    way: 'words',
+    applies: ({ ids }, { versions }) =>
+      SIDES.some((side) => hasOtherColumns(versions.base.tree.body, versions[side].tree.body, ids)),
+  },
+  {
+    // Both add a task to May's cell, and the words would number both tasks 3.
+    name: 'renumbered cell',
+    way: 'replay',
+    applies: ({ rows, cover }, merge) =>
+      rows.some((row) => isRelisted(merge.versions, row)) && isReplayable(merge, cover, 'ours'),
+  },
+  {
+    // Anna changes 300元 to 500元 and Ben to 800元, and the words ask about just that figure.
+    name: 'right already',
+    way: 'words',
+    applies: (dispute, merge) =>
+      dispute.deviations.length === 0 && hasOneConflictEach(dispute) && offersOurRows(dispute, merge),
+  },
+  {
+    // Anna swaps two tasks of a paragraph, and Ben gives one a budget, which the words put behind the other.
+    name: 'table edits',
+    way: 'replay',
+    applies: (dispute, merge) => !isProse(dispute, merge) && isReplayable(merge, dispute.cover, 'ours'),
+  },
+  {
+    // Anna retypes a task's month and Ben its sum, and the table would have written both texts to the letter.
+    name: 'retyped values',
+    way: 'replay',
+    applies: ({ rows, cover, isReshaped }, merge) =>
+      !isReshaped &&
+      !rows.some(isReworded) &&
+      SIDES.every((side) => isReplayable(merge, cover, side, { toTheLetter: true })),
+  },
+  {
+    // Anna types "in May" before a task and Ben "in June" behind it, and the words keep both without asking.
+    name: 'hidden clash',
+    way: 'ask',
+    applies: ({ rows, deviations, conflicts, isReshaped }) =>
+      conflicts.length === 0 && !isReshaped && (rows.some(hasTwoValues) || deviations.some(losesTime)),
+  },
+  {
+    // Each adds a clause to one sentence. If the reader now finds other rows there, the words are still what they meant.
+    name: 'prose',
+    way: 'words',
+    applies: isProse,
+  },
+  {
+    // Anna deletes a task, and Ben types a remark in it. The words keep her text, and offer his.
+    name: 'asked already',
+    way: 'words',
+    applies: (dispute, merge) =>
+      dispute.conflicts.length > 0 && dispute.deviations.every(isTheirs) && offersOurRows(dispute, merge),
+  },
+]
+
+export const chooseWay = (dispute: Dispute, merge: Merge, { mayReplay = true } = {}): Way =>
+  RULES.find(({ way, applies }) => (mayReplay || way !== 'replay') && applies(dispute, merge))?.way ?? 'ask'
+
+const isReworded = (wanted: Wanted): boolean => rewordersOf(wanted).length > 0
+
+/** Whether the words have as many conflicts as the rows have contests. Rows cannot answer a question of format or place. */
+function hasOneConflictEach({ rows, conflicts }: Dispute): boolean {
+  const contests = rows.flatMap(({ contested }) => contested)
+  if (contests.length > 0) return conflicts.length === contests.length
+  return (
+    conflicts.some(keepingBoth) || conflicts.every(({ kind }) => kind === 'attribute' || kind === 'position')
+  )
+}
+
+/** Whether choosing our version in each conflict of the words gives the contested and deviating rows our values. */
+function offersOurRows({ rows, merged, conflicts, deviations }: Dispute, merge: Merge): boolean {
+  if (deviations.length === 0 && rows.every(({ contested }) => contested.length === 0)) return true
+  const patches = conflicts.map(({ patch }) => patch)
+  const result = applyChanges(patches, merged.tree.body)
+  if (!('body' in result)) return false
+  const chosen = withDerived(merge, merge.versioner.withBody(merged, result.body)).version
+  const ours = withOurs(merge, rows)
+  return (
+    !findDeviations(ours.all, chosen).some(({ wanted }) => ours.rows.includes(wanted)) &&
+    !spoilsOthers(ours.all, merged, chosen, ours.rows)
+  )
+}
+
+/** Whether a deviation only means that our edit waits in a conflict, while the text has the row as they left it. */
+function isTheirs({ wanted: { theirs, model }, row, what }: Deviation): boolean {
+  if (row === undefined || theirs === undefined) return row === theirs
+  if (what === 'row') return model === undefined
+  if (what === 'what' || what === 'wording') return sentenceIn(theirs).gist === sentenceIn(row).gist
+  return fieldsOf(row).every((field) => field !== what || hasSameValue(theirs, row, field))
+}
+
+/** Whether a row has a real contest. Two new clauses that each bring a value, such as a sum, can both hold. */
+function hasTwoValues(wanted: Wanted): boolean {
+  const { base, ours, theirs, contested } = wanted
+  const rows = isReworded(wanted) ? [base, ours, theirs] : [ours, theirs]
+  return contested.some((field) =>
+    field === 'row'
+      ? !isReworded(wanted)
+      : field === 'what' || rows.every((row) => row && wordsIn(row, field)),
+  )
+}
+
+/** Whether a row has a time on both sides and none now: 并慰问 was typed behind 5月走访, which the other side deleted. */
+const losesTime = ({ wanted: { ours, theirs }, row, what }: Deviation): boolean =>
+  what === 'due' && row?.cells.time === '' && [ours, theirs].every((one) => !!one?.cells.time)
+
+const labelsOf = (block: Block | undefined): string =>
+  fieldsIn(block?.text ?? '')
+    .map(({ start, to }) => block?.text.slice(start, to))
+    .join()
+
+/** Whether a row is a line of the budget: 合计：900元, the total budget, or a cost that fills its line. */
+function isBudgetLine(wanted: Wanted): boolean {
+  const { sum, version } = wanted.model ?? wanted.base ?? {}
+  if (!sum || !version) return false
+  return isTotal(wanted) || sum.role === 'stated' || (sum.role === 'cost' && fillsLine(version.text, sum))
+}
+
+/** A dispute is prose unless it has a cell, a changed label, a line of the budget, a note, or a change of kind. */
+export function isProse({ ids, rows }: Cover, { versions }: Merge): boolean {
+  const holdsFields = (id: string): boolean =>
+    Object.values(versions).some((version) => {
+      const block = blockIn(version).get(id)
+      return block && (block.cell || labelsOf(block) !== labelsOf(blockIn(versions.base).get(id)))
+    })
+  const isEditedInTable = ({ base, ...own }: Wanted): boolean =>
+    !!base && SIDES.some((side) => hasNote(base, versions[side]) || changesKind(base, own[side]))
+  return ![...ids].some(holdsFields) && !rows.some(isBudgetLine) && !rows.some(isEditedInTable)
+}
