@@ -9,10 +9,11 @@ import { type Body, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
-import { knownText } from './knownText.ts'
+import { hasEntryMarks, knownText, withoutEntryMarks } from './knownText.ts'
 import { isSameTree, versionerFor } from './mergePlans.ts'
 import { isRagged } from './revert.ts'
 import { type Merged, mergeRows } from './rowMerge.ts'
+import { rowsIn } from './rows.ts'
 import { canFollowTasks, inTodaysCell, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
 import { clashingTime } from './taskTimes.ts'
 import type { Version, Versioner } from './version.ts'
@@ -34,18 +35,29 @@ function versionsOf(
   changes: readonly Change[],
   today: Version,
   versioner: Versioner,
+  hasTodaysMarks: boolean,
 ): { base: Version; ours: Version } | undefined {
   const { body } = today.tree
   const known = changes.reduce((text, change) => knownText(change, text), body)
   if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
   // Rows that were stored before their cells were merged do not fit into today's table.
   if (known.filter(isRagged).length > body.filter(isRagged).length) return undefined
-  const base = withoutMovedTasks(changes, versioner.withBody(today, known), today, versioner)
+  // A colleague may since have marked the words as a goal. If the reader finds as many rows without marks, the change saw those.
+  const asSeen = (text: Body): Version => {
+    const marked = versioner.withBody(today, text)
+    if (!hasTodaysMarks && changes.some(({ from }) => from.some(hasEntryMarks))) return marked
+    const plain = versioner.withBody(today, withoutEntryMarks(text, body))
+    return rowsIn(plain).length < rowsIn(marked).length ? marked : plain
+  }
+  const seen = asSeen(known)
+  const base = withoutMovedTasks(changes, seen, today, versioner)
   const wanted = applyChanges(
     changes.map((change) => ({ ...change, isContested: false })),
     base.tree.body,
   )
-  return 'body' in wanted ? { base, ours: versioner.withBody(today, wanted.body) } : undefined
+  if (!('body' in wanted)) return undefined
+  const isUnmarked = !sameList(seen.tree.body, known)
+  return { base, ours: isUnmarked ? asSeen(wanted.body) : versioner.withBody(today, wanted.body) }
 }
 
 /** Verdicts have no date, so each row that was dropped or renamed counts as a colleague's doing, apart from `own`. */
@@ -71,6 +83,7 @@ type Application = Versions<Version> & {
   versioner: Versioner
   changes: readonly Change[]
   written: Tree
+  isPhrase: boolean
   refusal: { outcome: 'missing' | 'changed'; current: string } | undefined
 }
 
@@ -80,8 +93,12 @@ function forced({ versioner, base, ours, theirs, written }: Application): Tree {
   return mergeRows(merge, { conflicts: [], tree: written }).tree
 }
 
-function merged({ versioner, base, ours, theirs, written, refusal }: Application): Merged {
+function merged(application: Application): Merged {
+  const { versioner, base, ours, theirs, written, refusal, isPhrase } = application
   const merge = mergeOf(versioner, { base, ours, theirs }, [theirs])
+  const contests = new Set(merge.all.flatMap(({ contested }) => contested))
+  if (isPhrase && !refusal && [...contests].join() === 'what')
+    return merged({ ...application, base: theirs, ours: versioner.read(written) })
   if (!refusal && base.tree.body.length === theirs.tree.body.length)
     return mergeRows(merge, { conflicts: [], tree: written })
   const words = mergeTrees(base.tree, ours.tree, theirs.tree)
@@ -113,21 +130,29 @@ function applyByRows(application: Application): PlanChange {
 const mayOverrule = (outcome: 'missing' | 'changed', changes: readonly Change[]): boolean =>
   !changes.some(({ isContested }) => isContested) && (outcome === 'changed' || changes.some(canFollowTasks))
 
-/** The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`. */
-export function applyToPlan(stored: readonly Change[], current: Tree): PlanChange {
+/**
+ * The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`.
+ * `hasTodaysMarks` says that the changes' marks were copied from `current`, so they do not show what their author saw.
+ * `isPhrase` marks the choice of a few words. If a sentence has two such conflicts, the first choice is no rival rename.
+ */
+export function applyToPlan(
+  stored: readonly Change[],
+  current: Tree,
+  { hasTodaysMarks = false, isPhrase = false } = {},
+): PlanChange {
   const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
   const today = versioner.read(current)
   const changes = stored.map((change) => inTodaysCell(change, today))
   const words = applyChanges(changes, current.body)
   const [body, refusal] = 'body' in words ? [words.body] : [words.forced, words]
   if (body === null) return { outcome: 'missing', current: '', forced: null }
-  const known = versionsOf(changes, today, versioner)
+  const known = versionsOf(changes, today, versioner, hasTodaysMarks)
   if (words.outcome === 'unchanged' && !known) return { outcome: 'unchanged', tree: current }
 
   const written = { ...current, body }
   const base = withOwnVerdicts(known?.base ?? today)
   const ours = withOwnVerdicts(known?.ours ?? versioner.read(written), renamesOf(changes))
-  const application = { versioner, changes, base, ours, theirs: today, written, refusal }
+  const application = { versioner, changes, base, ours, theirs: today, written, refusal, isPhrase }
   if (refusal && !(known && mayOverrule(refusal.outcome, changes)))
     return { ...refusal, forced: forced(application) }
   return applyByRows(application)

@@ -6,6 +6,7 @@ import {
   isRejectable,
   isSumKey,
   judgedBlocks,
+  renamedKey,
   type SumRole,
   sumVerdicts,
   type Verdict,
@@ -15,8 +16,11 @@ import {
 import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
+import { copyValues } from '#shared/text/merge/attributes.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { addTo, mapVersions, opposite, SIDES, type Versions } from '#shared/text/merge/node.ts'
+import type { Tree } from '#shared/text/merge/tree.ts'
+import { withVerdicts } from '#shared/text/verdicts.ts'
 import { type PlacedSum, sumsOfPlan, sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
 import { locate } from './locate.ts'
@@ -200,7 +204,7 @@ const sumsWithin = (row: PlanRow): PlacedSum[] => [
 function keptVerdicts(all: readonly Wanted[], merged: Version, verdicts: Verdicts): Verdicts {
   const kept: Verdicts = {}
   for (const wanted of all.filter(({ contested }) => contested.includes('row'))) {
-    const own = wanted.ours ?? wanted.theirs
+    const own = wanted.model ?? wanted.ours ?? wanted.theirs
     const found = wanted.model && locate(all, merged).get(wanted)
     if (own === undefined) continue
     for (const row of found ? [own, found] : [own]) {
@@ -260,4 +264,13 @@ export function mergeDecisions(merge: Merge, merged: Version): { verdicts: Verdi
   Object.assign(verdicts, overruledVerdicts(merge, merged, verdicts))
   const lacking = Object.entries(verdicts).filter(([key, verdict]) => merged.verdicts[key] !== verdict)
   return { verdicts: Object.fromEntries(lacking), conflicts }
+}
+
+/** Removes our note of each deletion that only became a conflict, or a third member's merge would take the row for gone. */
+export function withoutVoidNotes({ all }: Merge, merged: Version): Tree {
+  const notes = [...locate(all, merged).keys()].flatMap(({ base, ours }) =>
+    base?.entry?.title && !ours ? [[renamedKey(base.entry.title, ''), 'right'] as const] : [],
+  )
+  const keys = Object.keys(withVerdicts({}, Object.fromEntries(notes)))
+  return { ...merged.tree, front: copyValues(merged.tree.front, {}, keys) }
 }

@@ -7,7 +7,7 @@ import { createConflict, type Report } from '#shared/text/merge/merging/conflict
 import type { Step } from '../change.ts'
 import { balanceSteps, rightBalanceBlocks } from '../costs/balance.ts'
 import { replacing } from '../costs/costWords.ts'
-import { type PlacedSum, sumsOfPlan } from '../costs/sums.ts'
+import type { PlacedSum } from '../costs/sums.ts'
 import { isListed, rightTotals, totalEdits } from '../costs/totals.ts'
 import { sequencesOf, withSerial } from '../serials.ts'
 import type { Lineage } from './lineages.ts'
@@ -20,17 +20,25 @@ const totalsIn = memoizeWeak(({ text }: Version) => rightTotals(text))
 const addsUp = (version: Version, sum: PlacedSum | undefined): boolean =>
   totalsIn(version).right.some(({ total }) => total === sum)
 
-/** Whether a row is a total that adds up on each `seen` side that has it. A total that a member left wrong is merged as words. */
-export function isDerived({ ours, theirs }: Lineage, seen: readonly Version[]): boolean {
+/**
+ * Whether a row is a total that the merge works out: it adds up on each `seen` side that changed it, or on all if none did.
+ * A total that a member typed, and that does not add up, is merged as words.
+ */
+export function isDerived({ base, ours, theirs }: Lineage, seen: readonly Version[]): boolean {
   const rows = [ours, theirs].flatMap((row) => (row?.sum && seen.includes(row.version) ? row : []))
-  return rows.length > 0 && rows.every(({ version, sum }) => addsUp(version, sum))
+  const changed = rows.filter(({ cells }) => cells.budget !== base?.cells.budget)
+  return (
+    rows.length > 0 && (changed.length > 0 ? changed : rows).every(({ version, sum }) => addsUp(version, sum))
+  )
 }
+
+type Sides = { versioner: Versioner; seen: readonly Version[]; all: readonly Lineage[] }
 
 /**
  * The edits that make the totals add up. The reader counts an unclear line such as 10条×1.5元=15元 only while the total
  * agrees, so the sides say which sums are costs, and not the merged text with its stale total.
  */
-function totalSteps(merged: Version, seen: readonly Version[]): Step[] {
+function totalSteps(merged: Version, { seen, all }: Sides): Step[] {
   if (seen.every((side) => totalsIn(side).right.length === 0)) return []
   const now = new Map(
     seen.flatMap((side) =>
@@ -39,8 +47,10 @@ function totalSteps(merged: Version, seen: readonly Version[]): Step[] {
   )
   const nowOf = (sums: Iterable<PlacedSum>): PlacedSum[] => [...sums].flatMap((sum) => now.get(sum) ?? [])
   const totals = new Set(seen.flatMap((side) => nowOf(totalsIn(side).totals)))
-  const wrong = new Set(
-    seen.flatMap((side) => nowOf(sumsOfPlan(side.text).filter((sum) => !addsUp(side, sum)))),
+  const typed = new Set(
+    nowOf(
+      all.flatMap((row) => (isDerived(row, seen) ? [] : [row.ours?.sum ?? [], row.theirs?.sum ?? []].flat())),
+    ),
   )
   const costs = new Set(nowOf([...now.keys()].filter(({ role }) => role === 'cost')))
   // A table row that a suggestion adds is on no side, and counts like the rows around it.
@@ -51,7 +61,7 @@ function totalSteps(merged: Version, seen: readonly Version[]): Step[] {
     // Only a side that has a dismissed line shows whether the total includes such lines, so that side comes first.
     .sort((a, b) => Number(b.isPart === isListed) - Number(a.isPart === isListed))
     .flatMap((way) => nowOf([way.total]).map((total) => ({ ...way, total })))
-    .filter(({ total }, at, all) => !wrong.has(total) && all.findIndex((one) => one.total === total) === at)
+    .filter(({ total }, at, ways) => !typed.has(total) && ways.findIndex((one) => one.total === total) === at)
   return totalEdits(merged.text, right, totals, costs)
 }
 
@@ -126,12 +136,10 @@ function writeTotals(versioner: Versioner, start: Version, steps: Step[]): Deriv
 }
 
 /** Works out each total, balance line and column of row numbers that was right on all `seen` sides. */
-export function withDerived(
-  { versioner, seen }: { versioner: Versioner; seen: readonly Version[] },
-  merged: Version,
-): Derived {
+export function withDerived(sides: Sides, merged: Version): Derived {
+  const { versioner, seen } = sides
   const numbered = versioner.apply(merged, { steps: serialSteps(merged, seen), verdicts: {} })
-  const totalled = writeTotals(versioner, numbered, totalSteps(numbered, seen))
+  const totalled = writeTotals(versioner, numbered, totalSteps(numbered, sides))
   if (!hasBalance(totalled.version)) return totalled
   const plans = seen.map((side) => shownText(side).plan)
   const steps = balanceSteps(shownText(totalled.version), plans, versioner.newId)

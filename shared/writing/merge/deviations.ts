@@ -6,7 +6,7 @@ import { decidedRole } from '#shared/plan/verdicts.ts'
 import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
-import { changesKind, isEdited, rewordersOf } from './rowEdits.ts'
+import { hasChosenKind, isEdited, rewordersOf } from './rowEdits.ts'
 import {
   fieldsOf,
   hasSameValue,
@@ -81,7 +81,7 @@ function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version
   if (model === undefined) return isDeleted ? ['row'] : []
   if (isUncounted(wanted, row)) return ['row']
   if (isUntouched(wanted, row)) return []
-  if (wanted.base && changesKind(wanted.base, model) && row.kind !== model.kind) return ['row']
+  if (hasChosenKind(wanted) && row.kind !== model.kind) return ['row']
   const fields = fieldsOf(row).filter((field) => {
     const source = values[field] ?? row
     if (field === 'budget' && doubtsBudget(row) && !versionsOf(wanted).some(doubtsBudget)) return true

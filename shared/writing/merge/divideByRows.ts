@@ -46,7 +46,10 @@ function withoutDerived(draft: Draft, changes: Change[]): Change[] {
   const others = changes.filter((change) => !derived.has(blockOf(change) ?? ''))
   const rest = others.length < changes.length ? applied(draft, others) : undefined
   if (rest === undefined) return changes
-  const [worked, wanted] = [blockIn(withDerived({ versioner, seen: [old] }, rest).version), blockIn(now)]
+  const [worked, wanted] = [
+    blockIn(withDerived({ versioner, seen: [old], all: [] }, rest).version),
+    blockIn(now),
+  ]
   return changes.filter((change) => {
     const id = blockOf(change) ?? ''
     return !derived.has(id) || worked.get(id)?.text !== wanted.get(id)?.text

@@ -4,6 +4,7 @@
  */
 import { withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { bareWords } from '#shared/plan/similarity.ts'
 import { isRenamedKey, leadsTo, startsFrom } from '#shared/plan/verdicts.ts'
 import { quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { type Evidence, matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
@@ -110,6 +111,14 @@ const SIGNS: ((old: PlanRow, row: PlanRow) => boolean)[] = [
     old.block === row.block && sentenceIn(old).gist !== '' && sentenceIn(old).gist === sentenceIn(row).gist,
 ]
 
+/** Whether a row of another kind is `old`. The sum 预算300元 that is left of a deleted task is not, as it lacks the name. */
+function isConverted(old: PlanRow, row: PlanRow, isGuessed: boolean): boolean {
+  if (isRenamedTo(old, row) || (lettersOf(old) !== '' && lettersOf(old) === lettersOf(row))) return true
+  const [name] = sentenceIn(old).clauses
+  const hasName = !!name && old.block === row.block && bareWords(sentenceIn(row).words).includes(name)
+  return !isDeleted(old, row.version) && (hasName || (isGuessed && !!row.entry))
+}
+
 function only(rows: Iterable<PlanRow>, test: (row: PlanRow) => boolean): PlanRow | undefined {
   const [row, other] = [...rows].filter(test)
   return other === undefined ? row : undefined
@@ -139,10 +148,7 @@ export function trailOf(base: Version, side: Version): Trail {
     else guesses.set(old, row)
   for (const sign of SIGNS) pairBy((old, row) => !!old.entry && old.kind === row.kind && sign(old, row))
   // A row has changed its kind only if none of its own kind is left for it.
-  pairBy(
-    (old, row) =>
-      old.kind !== row.kind && (isRenamedTo(old, row) || (guesses.get(old) === row && !isDeleted(old, side))),
-  )
+  pairBy((old, row) => old.kind !== row.kind && isConverted(old, row, guesses.get(old) === row))
   const rank = (old: PlanRow, row: PlanRow): number =>
     2 * Number(guesses.get(old) === row) + Number(old.block === row.block)
   const candidatesOf = (old: PlanRow): PlanRow[] =>

@@ -1,8 +1,18 @@
 /** Rebuilds the text that a change was made for. Today's other blocks stand in for those that it did not store. */
+import { READ_AS } from '#shared/plan/readAs.ts'
 import { plainNodes } from '#shared/text/merge/applying/plainPatch.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
-import { HARD_BREAK, idsOf, type Node, ownText, textOf } from '#shared/text/merge/node.ts'
+import { decodeMarks, encodeMarks } from '#shared/text/merge/marks.ts'
+import {
+  appendRun,
+  HARD_BREAK,
+  idsOf,
+  type Node,
+  ownText,
+  type Run,
+  textOf,
+} from '#shared/text/merge/node.ts'
 import { type Body, hasId, isHeading, levelOf, until } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { blockIdsOf, isTable, withRowsOf } from './revert.ts'
@@ -62,6 +72,24 @@ function withoutTwinSection({ from, to, places = [], before = [] }: Change, body
   const start = body.indexOf(twin)
   const own = until(body.slice(start + 1), (node) => levelOf(node) <= levelOf(heading) || isKnown(node))
   return body.toSpliced(start, own.length + 1)
+}
+
+export const hasEntryMarks = ({ runs }: Node): boolean => runs.some(({ marks }) => marks.includes(READ_AS))
+
+/** The `known` text without the marks that make words an entry, in the blocks whose words differ `today`. */
+export function withoutEntryMarks(known: Body, today: Body): Body {
+  const texts = new Map(today.map((node) => [node.attrs['id'], ownText(node)]))
+  return known.map((node) => {
+    if (!hasEntryMarks(node) || texts.get(node.attrs['id']) === ownText(node)) return node
+    const runs: Run[] = []
+    for (const { text, marks } of node.runs)
+      appendRun(
+        runs,
+        text,
+        marks === HARD_BREAK ? marks : encodeMarks({ ...decodeMarks(marks), [READ_AS]: null }),
+      )
+    return { ...node, runs }
+  })
 }
 
 export const knownText = (change: Change, body: Body): Body =>

@@ -3,9 +3,8 @@ import { bareWords } from '#shared/plan/similarity.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
 import { sumsOfBlock } from '../costs/sums.ts'
-import { ENTRY_KEYS } from '../verdicts.ts'
 import { guess, trailOf } from './follow.ts'
-import { isEdited, isTouched } from './rowEdits.ts'
+import { isDropped, isEdited, isTouched } from './rowEdits.ts'
 import { fieldsOf, hasSameValue, isAside, type PlanRow, rowsIn, wordsOfLine } from './rows.ts'
 import type { Version } from './version.ts'
 
@@ -42,12 +41,6 @@ const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): 
   wordsOfLine({ ...row, version: side }) !== wordsOfLine(row) &&
   !(row.index < 0 && hasFigure(side, row))
 
-const rejects = ({ entry, version }: PlanRow): boolean =>
-  entry !== undefined && ENTRY_KEYS.some((keyOf) => version.verdicts[keyOf(entry)] === 'wrong')
-
-/** Whether a side stopped counting a row, or began again. */
-const isDecided = (base: PlanRow, row: PlanRow): boolean => rejects(base) !== rejects(row)
-
 /**
  * Follows the rows into both sides. Where it matters what a row became and nothing shows it, this takes the reading that
  * asks: the row is deleted if the other side changed it, and renamed if the other side lacks it too.
@@ -65,7 +58,7 @@ function followBoth({ base, ours, theirs }: Versions<Version>): {
     for (const [old, candidates] of trail.candidates) {
       const other = others.get(old)
       if (other === undefined || candidates.length === 0) continue
-      if (isEdited(old, other, false) || isDecided(old, other)) doubts.add(old)
+      if (isEdited(old, other, false) || isDropped(old) !== isDropped(other)) doubts.add(old)
       else guess(pairs[side], trail, old, { inItsBlock: true })
     }
   }

@@ -8,7 +8,7 @@ import type { Operation, RowRef } from '../operations.ts'
 import { write } from '../write.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
-import { changesKind } from './rowEdits.ts'
+import { hasChosenKind } from './rowEdits.ts'
 import {
   fieldsOf,
   hasSameValue,
@@ -52,8 +52,8 @@ const deleting: Round = (wanted, found) => {
 }
 
 const converting: Round = (wanted, found) => {
-  const [row, { base, model }] = [found.get(wanted), wanted]
-  if (!row || !base || !model || !changesKind(base, model) || row.kind === model.kind) return []
+  const [row, { model }] = [found.get(wanted), wanted]
+  if (!row || !model || !hasChosenKind(wanted) || row.kind === model.kind) return []
   return [{ type: 'kind', of: refOf(row), kind: model.kind }]
 }
 

@@ -21,7 +21,7 @@ import { findDeviations, spoilsOthers } from './deviations.ts'
 import type { Cover } from './disputes.ts'
 import { locate } from './locate.ts'
 import { replay } from './replay.ts'
-import { blockIdsOf, blockNodes, revert } from './revert.ts'
+import { blockNodes, isNamed, revert } from './revert.ts'
 import { fieldsOf, idsOfLine, serialsIn, wordsIn } from './rows.ts'
 import type { Version } from './version.ts'
 import { isTotal, type Merge, mergeRow, versionsOf, type Wanted } from './wanted.ts'
@@ -47,12 +47,19 @@ const tokensOf = memoizeWeak((node: Node): string[] => {
   ]
 })
 
-/** The tokens of a text, or of its blocks `ids`, without the 序号 and the words that `ignored` has. */
-const proseOf = (version: Version, ignored: string, ids?: ReadonlySet<string>): string[] =>
-  blockNodes(version.tree.body)
-    .filter((node) => blockIdsOf(node).some((id) => (ids?.has(id) ?? true) && !serialsIn(version).has(id)))
-    .flatMap(tokensOf)
-    .filter((token) => !ignored.includes(token))
+/** The tokens of a block that are not among the `ignored` words. A 序号 has none. */
+const proseOf = (version: Version, node: Node, ignored: string): string[] =>
+  serialsIn(version).has(String(node.attrs['id']))
+    ? []
+    : tokensOf(node).filter((token) => !ignored.includes(token))
+
+/** A text's prose in its order. A table's cells are sorted, because the writer places a row by its month. */
+const outlineOf = (version: Version, ignored: string): string[] =>
+  version.tree.body.flatMap((block) =>
+    blockNodes([block])
+      .flatMap((node) => proseOf(version, node, ignored).join() || [])
+      .sort(),
+  )
 
 /** The words of these rows' values. The writer may put 900元 into the sentence in one text, and into a label in another. */
 const valuesOf = (rows: readonly Wanted[]): string =>
@@ -88,14 +95,20 @@ export function isReplayable(merge: Merge, cover: Cover, name: Side, { toTheLett
     (written === start && !rows.some(isTotal) && ![...cover.ids].some((id) => serialsIn(side).has(id)))
   if (isLiteral && lettersOf(written) !== lettersOf(side)) return false
   return (
-    hasRows(all, written, rows) && sameList(proseOf(written, valuesOf(rows)), proseOf(side, valuesOf(rows)))
+    hasRows(all, written, rows) &&
+    sameList(outlineOf(written, valuesOf(rows)), outlineOf(side, valuesOf(rows)))
   )
 }
 
 /** Whether `result` differs from their blocks only by words that we added or removed, and by those in `ignored`. */
 function keepsTheirWords({ versions }: Merge, result: Version, ids: Set<string>, ignored: string): boolean {
   const tokensIn = (version: Version): Map<string, string[]> =>
-    Map.groupBy(proseOf(version, ignored, ids), String)
+    Map.groupBy(
+      blockNodes(version.tree.body)
+        .filter((node) => isNamed(node, ids))
+        .flatMap((node) => proseOf(version, node, ignored)),
+      String,
+    )
   const [texts, written] = [mapVersions(versions, tokensIn), tokensIn(result)]
   return [...texts.theirs.keys(), ...written.keys()].every((token) => {
     const { base, ours, theirs } = mapVersions(texts, (tokens) => tokens.get(token)?.length ?? 0)

@@ -46,7 +46,9 @@ export function applyChoice(
   if (isAboutSum(conflict) && conflict.ours === 'right') return applyToSum(doc, conflict)
   if (conflict.kind === 'front' && conflict.field !== null)
     return applyToFront(doc, conflict.field, conflict, force)
-  const result = applyToPlan([conflict.patch], readTree(doc))
+  const result = applyToPlan([conflict.patch], readTree(doc), {
+    isPhrase: conflict.before + conflict.after !== '',
+  })
   if (result.outcome === 'unchanged') return result.outcome
   const tree = 'tree' in result ? result.tree : result.forced
   if (tree === null) return 'missing'

@@ -26,7 +26,7 @@ export function differingCells(from: Body, to: Body): string[] {
   return [...ids].filter((id) => texts[0]?.get(id) !== texts[1]?.get(id))
 }
 
-const isNamed = (node: Node, ids: Ids): boolean => blockIdsOf(node).some((id) => ids.has(id))
+export const isNamed = (node: Node, ids: Ids): boolean => blockIdsOf(node).some((id) => ids.has(id))
 
 /**
  * Replaces the own nodes by those of `source`. One that has not moved stays where it is, so a total stays below a new

@@ -3,6 +3,7 @@ import { type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
 import { bareWords, similarity } from '#shared/plan/similarity.ts'
+import { decidedRole, droppedKey, verdictKey } from '#shared/plan/verdicts.ts'
 import { PHRASES } from '#shared/reading/reader/fields/spans.ts'
 import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
@@ -66,7 +67,27 @@ export const hasOtherValue = (base: PlanRow | undefined, row: PlanRow, field: Fi
 
 /** Whether a member made a row a goal or an item. It does not count if the reader only takes her new words for one. */
 export const changesKind = (base: PlanRow, row: PlanRow | undefined): boolean =>
-  !!row?.entry && row.kind !== base.kind && isMarked(row.entry)
+  !!row?.entry &&
+  row.kind !== base.kind &&
+  (isMarked(row.entry) || (!base.entry && row.entry.source === 'block'))
+
+export const hasChosenKind = ({ base, ours, theirs }: Versions<PlanRow | undefined>): boolean =>
+  !!base && [ours, theirs].some((row) => changesKind(base, row))
+
+/** Whether a member dropped a goal or an item, or dismissed a sum. Its words stay in the text. */
+export function isDropped(row: PlanRow | undefined): boolean {
+  const { entry, sum, version } = row ?? {}
+  if (sum) return decidedRole(sum.sum, version?.verdicts) === 'leftOut'
+  return !!entry && [droppedKey, verdictKey].some((keyOf) => version?.verdicts[keyOf(entry)] === 'wrong')
+}
+
+/** A change of kind clashes with what the new kind cannot hold: another kind, a drop, or a task's new frequency in a goal. */
+export const clashesWithKind = (base: PlanRow, changed: PlanRow, other: PlanRow): boolean =>
+  changesKind(base, changed) &&
+  changed.kind !== other.kind &&
+  (changesKind(base, other) ||
+    isDropped(base) !== isDropped(other) ||
+    fieldsOf(other).some((field) => !fieldsOf(changed).includes(field) && hasOtherValue(base, other, field)))
 
 /**
  * A month's heading changes the rows below it, but that is no edit of theirs. A move below another merged cell is one.

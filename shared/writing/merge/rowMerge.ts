@@ -12,7 +12,7 @@ import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { mapVersions, sameValue, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { blockChoice, type Choice, contestChoices } from './choices.ts'
-import { mergeDecisions } from './decisions.ts'
+import { mergeDecisions, withoutVoidNotes } from './decisions.ts'
 import { withDerived } from './derived.ts'
 import { type Dispute, findDisputes } from './disputes.ts'
 import { replay } from './replay.ts'
@@ -57,13 +57,13 @@ function mergeWithout(disputes: readonly Dispute[], { base, ours, theirs }: Vers
 }
 
 /** Adds each choice's conflict once. An item and a goal among its words may be contested by the same edits. */
-function withChoices({ versioner }: Merge, result: Attempt, choices: Choice[]): Omit<Merged, 'isReplayed'> {
+function withChoices(merge: Merge, result: Attempt, choices: Choice[]): Omit<Merged, 'isReplayed'> {
   const subjects = new Map<Conflict, Contested>()
   for (const { conflict, contested } of choices)
     if (![...subjects.keys()].some(({ patch }) => sameValue(patch, conflict.patch)))
       subjects.set(conflict, contested)
   const verdicts = Object.fromEntries(choices.flatMap((choice) => Object.entries(choice.verdicts)))
-  const { tree } = versioner.apply(result.version, { steps: [], verdicts })
+  const tree = withoutVoidNotes(merge, merge.versioner.apply(result.version, { steps: [], verdicts }))
   return { tree, conflicts: [...result.conflicts, ...subjects.keys()], subjects }
 }
 

@@ -1,14 +1,21 @@
 /** The three-way merge of rows: which rows the merged text is to have, and whose value each field takes. */
 import type { FieldName } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import type { Versions } from '#shared/text/merge/node.ts'
+import type { Side, Versions } from '#shared/text/merge/node.ts'
 import { isDerived } from './derived.ts'
 import { type Lineage, lineagesOf } from './lineages.ts'
-import { changesKind, hasOtherValue, isEdited, isTouched, mergedSentence } from './rowEdits.ts'
+import {
+  changesKind,
+  clashesWithKind,
+  hasOtherValue,
+  isEdited,
+  isTouched,
+  mergedSentence,
+} from './rowEdits.ts'
 import { fieldsOf, hasSameValue, idsOfLine, type PlanRow, sentenceIn, wordsIn } from './rows.ts'
 import type { Version, Versioner } from './version.ts'
 
-/** What a contest is about: a field, the row's sentence (`what`), or a deletion against an edit (`row`). */
+/** What a contest is about: a field, the row's sentence (`what`), or the whole `row`, as when one side deleted it. */
 export type Contested = FieldName | 'what' | 'row'
 
 export type Wanted = Lineage & {
@@ -80,6 +87,13 @@ export function mergeRow(lineage: Lineage, isWorkedOut: boolean): Wanted {
   const { base, ours, theirs } = lineage
   if (ours === undefined || theirs === undefined) return mergeLoneRow(lineage, isWorkedOut)
   if (isUntouched(lineage, theirs)) return { ...lineage, ...allFrom(theirs), contested: [] }
+  if (base && (clashesWithKind(base, ours, theirs) || clashesWithKind(base, theirs, ours)))
+    return { ...lineage, ...allFrom(theirs), contested: ['row'] }
+  return mergeFields({ ...lineage, ours, theirs }, isWorkedOut)
+}
+
+function mergeFields(lineage: Lineage & Record<Side, PlanRow>, isWorkedOut: boolean): Wanted {
+  const { base, ours, theirs } = lineage
   const model = base ? modelOf({ base, ours, theirs }) : theirs
   const wanted: Wanted = { ...lineage, model, values: {}, contested: [] }
   for (const field of isWorkedOut ? [] : fieldsOf(model)) {
