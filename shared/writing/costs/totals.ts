@@ -71,6 +71,13 @@ const isCounted = ({ role }: PlacedSum): boolean => role === 'cost' || role === 
 export const isListed = (one: PlacedSum): boolean =>
   isCounted(one) || (one.role === 'leftOut' && one.shape === 'plain')
 
+/** So is a sum that the reader counts only while the total agrees, such as the first of two in one line. */
+const isListedOrUnclear = (one: PlacedSum): boolean =>
+  isListed(one) || (one.role === 'leftOut' && one.shape === 'unclear')
+
+/** Which sums a total may add up, from the fewest to the most. */
+export const PARTS = [isCounted, isListed, isListedOrUnclear]
+
 /** A total, and the way in which it adds up. */
 export type RightTotal = { total: PlacedSum; range: Range; isPart: (one: PlacedSum) => boolean }
 
@@ -80,9 +87,7 @@ export function rightTotals(text: ReadText): { totals: Sums['totals']; right: Ri
   const sums: Sums = { all, totals: new Set(all.filter(isTotal)) }
   const right = [...sums.totals].flatMap((total) => {
     // The likeliest range comes first in both ways, since other lines may have the same sum by chance.
-    const ways = rangesFor(total).flatMap((range) =>
-      [isCounted, isListed].map((isPart) => ({ total, range, isPart })),
-    )
+    const ways = rangesFor(total).flatMap((range) => PARTS.map((isPart) => ({ total, range, isPart })))
     return (
       ways.find(({ range, isPart }) => sumOver(range, total, sums, isPart) === total.sum.amount.value) ?? []
     )

@@ -8,7 +8,7 @@ import type { Step } from '../change.ts'
 import { balanceSteps, rightBalanceBlocks } from '../costs/balance.ts'
 import { replacing } from '../costs/costWords.ts'
 import type { PlacedSum } from '../costs/sums.ts'
-import { isListed, rightTotals, totalEdits } from '../costs/totals.ts'
+import { isListed, PARTS, rightTotals, totalEdits } from '../costs/totals.ts'
 import { sequencesOf, withSerial } from '../serials.ts'
 import type { Lineage } from './lineages.ts'
 import { patchBetween } from './patchBetween.ts'
@@ -59,7 +59,7 @@ function totalSteps(merged: Version, { seen, all }: Sides): Step[] {
   const right = seen
     .flatMap((side) => totalsIn(side).right)
     // Only a side that has a dismissed line shows whether the total includes such lines, so that side comes first.
-    .sort((a, b) => Number(b.isPart === isListed) - Number(a.isPart === isListed))
+    .sort((a, b) => PARTS.indexOf(b.isPart) - PARTS.indexOf(a.isPart))
     .flatMap((way) => nowOf([way.total]).map((total) => ({ ...way, total })))
     .filter(({ total }, at, ways) => !typed.has(total) && ways.findIndex((one) => one.total === total) === at)
   return totalEdits(merged.text, right, totals, costs)
@@ -73,18 +73,28 @@ function serialTables(version: Version): Block[][] {
 
 const isNumbered = ({ text }: Block): boolean => /\d/u.test(text)
 
-/** Numbers that count up on every `seen` side count up in the merged text. A table may start again at 1. */
+/** How each `seen` side counts the table with these 序号 cells, which may start again at 1. None if a side has a gap. */
+function sequencesFor(cells: readonly Block[], seen: readonly Version[]): ReturnType<typeof sequencesOf>[] {
+  const ids = new Set(cells.map(({ id }) => id))
+  const twins = seen.flatMap(serialTables).filter((table) => table.some(({ id }) => ids.has(id)))
+  const numbered = new Set(twins.flat().flatMap((cell) => (isNumbered(cell) ? cell.id : [])))
+  // A side that deleted all numbered rows says nothing about the numbers.
+  const tables = twins.filter((table) => table.some(({ id }) => numbered.has(id)))
+  const sequences = tables.map((table) => sequencesOf(table.filter(isNumbered)))
+  const counts = new Set(sequences.map((runs) => new Set(runs?.values()).size))
+  return sequences.includes(null) || counts.size > 1 ? [] : sequences
+}
+
+/** The 序号 cells of a text that the merge numbers again. */
+export const derivedSerials = (version: Version, seen: readonly Version[]): string[] =>
+  serialTables(version).flatMap((cells) =>
+    sequencesFor(cells, seen).length > 0 ? cells.filter(isNumbered).map(({ id }) => id) : [],
+  )
+
 function serialSteps(merged: Version, seen: readonly Version[]): Step[] {
   return serialTables(merged).flatMap((cells) => {
-    const ids = new Set(cells.map(({ id }) => id))
-    const twins = seen.flatMap(serialTables).filter((table) => table.some(({ id }) => ids.has(id)))
-    const numbered = new Set(twins.flat().flatMap((cell) => (isNumbered(cell) ? cell.id : [])))
-    // A side that deleted all numbered rows says nothing about the numbers.
-    const tables = twins.filter((table) => table.some(({ id }) => numbered.has(id)))
-    const sequences = tables.map((table) => sequencesOf(table.filter(isNumbered)))
-    const counts = new Set(sequences.map((runs) => new Set(runs?.values()).size))
-    const sample = cells.find(isNumbered)
-    if (!sample || sequences.length === 0 || sequences.includes(null) || counts.size > 1) return []
+    const [sequences, sample] = [sequencesFor(cells, seen), cells.find(isNumbered)]
+    if (!sample || sequences.length === 0) return []
     const isKnown = ({ id }: Block): boolean => seen.some((side) => blockIn(side).has(id))
     let [run, last] = [1, 0]
     return cells.flatMap((cell) => {

@@ -6,7 +6,7 @@ import { SIDES, type Versions } from '#shared/text/merge/node.ts'
 import { type Deviation, findDeviations } from './deviations.ts'
 import { exchangedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells, revertedIds } from './revert.ts'
-import { idsOfLine, lineOf, serialsIn } from './rows.ts'
+import { idsOfLine, lineOf } from './rows.ts'
 import { blockIn, type Version } from './version.ts'
 import { idsOfRow, type Merge, type Wanted } from './wanted.ts'
 
@@ -88,7 +88,7 @@ export function findDisputes(merge: Merge, merged: Version, ofWords: readonly Co
   const rows = Map.groupBy(all, (wanted) => groupOf(idsOfRow(wanted)))
   return [...new Set(causes.map(groupOf))].flatMap((group) => {
     const ids = new Set(blocks.get(group))
-    if (!rows.has(group) && ![...ids].some((id) => texts.some((text) => serialsIn(text).has(id)))) return []
+    if (!rows.has(group)) return []
     return {
       ids,
       rows: rows.get(group) ?? [],

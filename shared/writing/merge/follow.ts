@@ -77,22 +77,34 @@ const isLoose = ({ entry, version, block }: PlanRow): boolean => !!entry && loos
 const ownsBlock = (row: PlanRow): boolean =>
   !isLoose(row) && rowsOfBlock(row.version, row.block).every((one) => one === row || one.kind !== row.kind)
 
-/** Whether a match of `matchRows` needs no other sign. A note outweighs a title, which may have passed to another row. */
+const rowsByTitle = memoizeWeak((version: Version) =>
+  Map.groupBy(rowsIn(version), ({ cells }) => cells.title),
+)
+const namesakesIn = (version: Version, { cells }: PlanRow): PlanRow[] =>
+  rowsByTitle(version).get(cells.title) ?? []
+
+/**
+ * What `old` is if it gave its title away: 踏青 is now 春游, and another row is now 踏青. A note shows that, or else that
+ * both rows have kept their own blocks.
+ */
+function afterHandover(old: PlanRow, side: Version): PlanRow | undefined {
+  const [base, [heir]] = [old.version, namesakesIn(side, old)]
+  if (heir === undefined || heir.cells === old.cells || namesakesIn(base, old).length > 1) return undefined
+  const isNew = (row: PlanRow): boolean => row.kind === old.kind && namesakesIn(base, row).length === 0
+  if (hasNote(old, side)) return only(rowsIn(side), (row) => isNew(row) && isRenamedTo(old, row))
+  const keepBlocks = ownsBlock(old) && ownsBlock(heir) && rowsOfBlock(base, heir.block).length > 0
+  return keepBlocks ? only(rowsOfBlock(side, old.block), isNew) : undefined
+}
+
+/** Whether a match of `matchRows` needs no other sign. The clause that is left of a deleted task may pass for that task. */
 function isCertain(old: PlanRow, row: PlanRow, by: Evidence): boolean {
   if (old.kind !== row.kind) return false
-  if (
-    !isRenamedTo(old, row) &&
-    hasNote(old, row.version) &&
-    rowsIn(row.version).some((one) => isRenamedTo(old, one) && !isOld(one, old.version))
-  )
-    return false
   if (!old.entry || by === 'title' || by === 'order') return true
+  const renamed = hasNote(old, row.version) ? rowsIn(row.version).filter((one) => isRenamedTo(old, one)) : []
+  if (renamed.length > 0) return renamed.includes(row)
   const isOwn = ownsBlock(old) && ownsBlock(row)
   return isDeleted(old, row.version) ? by === 'likeness' && isOwn : by === 'likeness' || isOwn
 }
-
-const isOld = (row: PlanRow, base: Version): boolean =>
-  rowsOfBlock(base, row.block).some(({ cells }) => cells.title === row.cells.title)
 
 const lettersOf = ({ cells }: PlanRow): string => cells.title.replace(/\P{L}/gu, '')
 
@@ -143,7 +155,11 @@ export function trailOf(base: Version, side: Version): Trail {
       if (row && only(lost, (one) => fits(one, row))) pair(old, row)
     }
   }
-  for (const [row, { old, by }] of matchRowsWithEvidence(rowsIn(base), rowsIn(side)))
+  for (const old of lost) {
+    const row = afterHandover(old, side)
+    if (row && fresh.has(row)) pair(old, row)
+  }
+  for (const [row, { old, by }] of matchRowsWithEvidence([...lost], [...fresh]))
     if (isCertain(old, row, by)) pair(old, row)
     else guesses.set(old, row)
   for (const sign of SIGNS) pairBy((old, row) => !!old.entry && old.kind === row.kind && sign(old, row))

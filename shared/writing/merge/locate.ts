@@ -32,13 +32,26 @@ const locatedIn = memoizeWeak((all: readonly Wanted[]) =>
   memoizeWeak((version: Version) => search(all, version)),
 )
 
+const takesTitle = ({ base, ours, theirs }: Wanted, old: PlanRow | undefined): boolean =>
+  base?.cells.title !== old?.cells.title &&
+  [ours, theirs].some((row) => row?.cells.title === old?.cells.title)
+
 function search(all: readonly Wanted[], version: Version): Map<Wanted, PlanRow> {
   const found = new Map<Wanted, PlanRow>()
   const left = new Set(rowsIn(version))
-  for (const weakest of ['title', 'elimination'] as const)
+  // If 踏青 became 春游 and another row became 踏青, a text without 春游 has the first row under its old title.
+  const givers = all.filter(
+    ({ base, what }) => what !== undefined && all.some((other) => takesTitle(other, base)),
+  )
+  const rounds = [
+    [givers, 'title'],
+    [all, 'title'],
+    [all, 'elimination'],
+  ] as const
+  for (const [rows, weakest] of rounds)
     for (const name of ['model', 'theirs', 'ours', 'base'] as const) {
       if (left.size === 0) return found
-      const probes = all.flatMap((wanted) => {
+      const probes = rows.flatMap((wanted) => {
         const row = found.has(wanted) || (!wanted.model && weakest !== 'title') ? undefined : wanted[name]
         if (row === undefined) return []
         return {

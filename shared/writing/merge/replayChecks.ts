@@ -29,6 +29,8 @@ import { isTotal, type Merge, mergeRow, versionsOf, type Wanted } from './wanted
 const FORMAT = /^(?:textAlign|indent|page|level|list|fix\w*|columnRole)$/u
 /** The 2. or 2、 before a task, which follows from its position. */
 const LIST_NUMBER = /(?<=^|[\s；;。])[（(]?\d+[.、．)）](?!\d)/gu
+/** The token between two lines or numbered tasks. */
+const BREAK = '¶'
 
 /** A block's words, images and formats, without its labelled fields and list numbers. */
 const tokensOf = memoizeWeak((node: Node): string[] => {
@@ -38,9 +40,9 @@ const tokensOf = memoizeWeak((node: Node): string[] => {
     return encodeMarks(formats) === '' ? [] : `${encodeMarks(formats)} ${text}`
   })
   const attributes = Object.entries(node.attrs).flatMap((pair) => (FORMAT.test(pair[0]) ? pair.join() : []))
-  const words = splitTokens(withoutLabelled(ownText(node)).replace(LIST_NUMBER, ''))
+  const words = splitTokens(withoutLabelled(ownText(node)).replace(LIST_NUMBER, BREAK) + BREAK)
   return [
-    ...words.filter((word) => /[\p{L}\p{N}]/u.test(word)),
+    ...words.filter((word) => word === BREAK || /[\p{L}\p{N}]/u.test(word)),
     ...formatted,
     ...attributes,
     ...node.children.flatMap(tokensOf),
@@ -53,11 +55,12 @@ const proseOf = (version: Version, node: Node, ignored: string): string[] =>
     ? []
     : tokensOf(node).filter((token) => !ignored.includes(token))
 
-/** A text's prose in its order. A table's cells are sorted, because the writer places a row by its month. */
+/** A text's prose in its order. Within a block or a table the tasks are sorted, because `hasRows` checks their order. */
 const outlineOf = (version: Version, ignored: string): string[] =>
   version.tree.body.flatMap((block) =>
     blockNodes([block])
-      .flatMap((node) => proseOf(version, node, ignored).join() || [])
+      .flatMap((node) => proseOf(version, node, ignored).join('').split(BREAK))
+      .filter(Boolean)
       .sort(),
   )
 
@@ -133,6 +136,6 @@ export function isFaithful(merge: Merge, result: Version, { ids, rows }: Cover, 
   return (
     hasRows(merge.all, result, rows) &&
     !spoilsOthers(merge.all, before, result, excused) &&
-    keepsTheirWords(merge, result, blocks, valuesOf(rows) + words)
+    keepsTheirWords(merge, result, blocks, valuesOf(rows) + words + BREAK)
   )
 }

@@ -93,7 +93,7 @@ export function wordsIn({ cells, entry, version }: PlanRow, field: FieldName): s
 }
 
 /** Equal for two wordings of one value. Words that the reader does not understand stand for themselves. */
-export function valueIn(row: PlanRow, field: FieldName): string {
+function valueIn(row: PlanRow, field: FieldName): string {
   const { kind, entry, sum } = row
   const amount = field === 'budget' ? (sum?.sum.amount ?? entry?.amount) : null
   if (amount) return JSON.stringify([amount.comparator, amount.value, amount.valueMax])
@@ -101,8 +101,12 @@ export function valueIn(row: PlanRow, field: FieldName): string {
   return JSON.stringify(valuesIn(kind, field, entry))
 }
 
-export const hasSameValue = (a: PlanRow, b: PlanRow, field: FieldName): boolean =>
-  (a.entry ?? a.sum?.sum ?? a) === (b.entry ?? b.sum?.sum ?? b) || valueIn(a, field) === valueIn(b, field)
+export function hasSameValue(a: PlanRow, b: PlanRow, field: FieldName): boolean {
+  if ((a.entry ?? a.sum?.sum ?? a) === (b.entry ?? b.sum?.sum ?? b)) return true
+  // A goal has a deadline where an item has months, so only their words can be compared.
+  if (field === 'due' && a.kind !== b.kind) return bareWords(a.cells.time) === bareWords(b.cells.time)
+  return valueIn(a, field) === valueIn(b, field)
+}
 
 /** What is to be done, as the form shows it. Its `gist` lacks the values, so a new date in the sentence is no rename. `clauses` are those of the gist. */
 export const sentenceIn = memoizeWeak(

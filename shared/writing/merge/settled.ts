@@ -2,10 +2,10 @@
 import { verdictKey } from '#shared/plan/verdicts.ts'
 import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
-import { idsOf, type Node, type Versions } from '#shared/text/merge/node.ts'
+import { idsOf, type Node, type Side, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { balanceIn } from './derived.ts'
+import { balanceIn, derivedSerials } from './derived.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { isTable } from './revert.ts'
@@ -27,20 +27,17 @@ function aroundBalance(version: Version, id: string): string | undefined {
   return line && blockIn(version).get(id)?.text.replace(line.title, '').replace(line.quote, '')
 }
 
-/** The balance lines that only followed a side's rows, where the other side changed or removed them. */
-const followedLines = (base: Version, side: Version, other: Version): string[] =>
-  balanceIn(side).filter(
-    (id) =>
-      aroundBalance(side, id) === aroundBalance(base, id) &&
-      [side, other].every((one) => blockIn(one).get(id)?.text !== blockIn(base).get(id)?.text),
-  )
-
-/** The blocks of the totals whose figures both sides changed. */
-const changedTotals = (all: readonly Wanted[]): string[] =>
-  all.filter(isTotal).flatMap(({ base: old, ours: own, theirs }) => {
-    if (!old || !own || !theirs || own.block !== old.block || aroundSum(own) !== aroundSum(old)) return []
-    return [own, theirs].every(({ cells }) => cells.budget !== old.cells.budget) ? old.block : []
-  })
+/** The blocks in which a side changed only what the merge works out: a total's figure, a balance line or a 序号. */
+function derivedBlocks({ versions, all, seen }: Merge, name: Side): string[] {
+  const { base, [name]: side } = versions
+  const totals = all
+    .filter(isTotal)
+    .flatMap(({ base: old, [name]: own }) =>
+      old && own?.block === old.block && aroundSum(own) === aroundSum(old) ? old.block : [],
+    )
+  const lines = balanceIn(side).filter((id) => aroundBalance(side, id) === aroundBalance(base, id))
+  return [...(name === 'ours' ? totals : []), ...lines, ...derivedSerials(side, seen)]
+}
 
 /** A side's text with these blocks as the base has them. */
 function withBaseBlocks(base: Version, side: Version, ids: readonly string[]): Tree {
@@ -56,14 +53,14 @@ function withBaseBlocks(base: Version, side: Version, ids: readonly string[]): T
   return { ...side.tree, body: side.tree.body.map(restored) }
 }
 
-/** The three texts without the edits of totals and balance lines that would clash, since derived.ts works those out. */
-export function withoutDerivedEdits({ versions, all }: Merge): Versions<Tree> {
-  const { base, ours, theirs } = versions
-  return {
-    base: base.tree,
-    ours: withBaseBlocks(base, ours, [...changedTotals(all), ...followedLines(base, ours, theirs)]),
-    theirs: withBaseBlocks(base, theirs, followedLines(base, theirs, ours)),
-  }
+/** The three texts, without the edits of derived figures in blocks that both sides changed. Two new totals do not clash. */
+export function withoutDerivedEdits(merge: Merge): Versions<Tree> {
+  const { base, ours, theirs } = merge.versions
+  const isChangedTwice = (id: string): boolean =>
+    [ours, theirs].every((side) => blockIn(side).get(id)?.text !== blockIn(base).get(id)?.text)
+  const without = (name: Side): Tree =>
+    withBaseBlocks(base, merge.versions[name], derivedBlocks(merge, name).filter(isChangedTwice))
+  return { base: base.tree, ours: without('ours'), theirs: without('theirs') }
 }
 
 /** An edit confirms its row, which is no objection to a colleague's dropping it. */

@@ -68,7 +68,8 @@ function mergeField(
 ): { source: PlanRow | undefined; isContested: boolean } {
   const sides = [theirs, ours].filter((row) => fieldsOf(row).includes(field))
   const isChanged = (row: PlanRow): boolean => hasOtherValue(base, row, field)
-  const isRewritten = (row: PlanRow): boolean => !base || wordsIn(base, field) !== wordsIn(row, field)
+  const isRewritten = (row: PlanRow): boolean =>
+    !base || (base.kind === row.kind && wordsIn(base, field) !== wordsIn(row, field))
   const setters = sides.filter((row) => isChanged(row) || (isRewritten(row) && isTouched(base, row)))
   // The reader takes 5月第二周 and 5月第三周 for one month, so a time is also compared by its words.
   const hasOtherWords = field === 'due' && !!base && wordsIn(ours, field) !== wordsIn(theirs, field)

@@ -115,6 +115,7 @@ export function arrange(
     wasMoved,
     isHeading: (key) => nodes.get(key)?.type === NODES.heading,
     continues: (previous, key) => sameMonth(nodes.get(previous), nodes.get(key)),
+    monthOf: (key) => parseInt(String(nodes.get(key)?.attrs['months'])) || undefined,
   })
   const withTail = (key: string): Merged[] => {
     const node = nodes.get(key)

@@ -9,6 +9,8 @@ export type OrderHints = {
   isHeading?: (key: string) => boolean
   /** Whether a key belongs directly behind another, as the items of one month do. */
   continues?: (previous: string, key: string) => boolean
+  /** The month of an item, from 1 to 12. */
+  monthOf?: (key: string) => number | undefined
 }
 
 export type Order = {
@@ -47,12 +49,22 @@ function findMoves(
 }
 
 /** A new or moved key hangs on its predecessor, or on the place that the predecessor had in the base. */
-type Placement = { key: string; side: Side; anchor: string; follows: boolean; opensSection: boolean }
+type Placement = { key: string; side: Side; anchor: string; follows: boolean; rank: number }
 
-function flatten(base: readonly string[], placements: readonly Placement[], hints: OrderHints): string[] {
+const SECTION_RANK = 14
+
+/** Orders what the sides put at one place: the rest of its month first, then the later months, and then new sections. */
+function rankOf(anchor: string, key: string, { isHeading, continues, monthOf }: OrderHints): number {
+  if (isHeading?.(key)) return SECTION_RANK
+  if (continues?.(anchor, key)) return 0
+  const month = monthOf?.(key)
+  return month === undefined ? 1 : 2 + ((month - (monthOf?.(anchor) ?? 1) + 12) % 12)
+}
+
+function flatten(base: readonly string[], placements: readonly Placement[]): string[] {
   const placedBy = new Map(placements.map(({ key, side }) => [key, side]))
-  const rank = ({ key, side, anchor, follows, opensSection }: Placement): number =>
-    follows && placedBy.get(anchor) === side ? 3 : opensSection ? 2 : hints.continues?.(anchor, key) ? 0 : 1
+  const rank = ({ side, anchor, follows, rank: own }: Placement): number =>
+    follows && placedBy.get(anchor) === side ? SECTION_RANK + 1 : own
   const [followers, stayers] = [new Map<string, string[]>(), new Map<string, string[]>()]
   for (const { key, anchor, follows } of [...placements].sort((a, b) => rank(a) - rank(b)))
     addTo(follows ? followers : stayers, anchor, key)
@@ -98,11 +110,14 @@ export function mergeOrder(versions: Versions<readonly string[]>, hints: OrderHi
           side,
           anchor,
           follows: carrier === undefined || (mayFollow && isInside),
-          opensSection: false,
+          rank: rankOf(anchor, key, hints),
         }
-        placements.push(placement)
-        head ??= placement
-        head.opensSection ||= isHeading(key)
+        // A later month or a heading starts a run of its own, so that the other side's items can come before it.
+        const rank = head ? rankOf(head.anchor, key, hints) : 0
+        const run: Placement | undefined =
+          head && rank > Math.max(1, head.rank) ? { ...head, key, rank } : undefined
+        placements.push(run ?? placement)
+        head = run ?? head ?? placement
       } else {
         head = undefined
         if (isPlaced && (!mayFollow || moves.ours.get(key)?.after !== moves.theirs.get(key)?.after)) continue
@@ -116,7 +131,6 @@ export function mergeOrder(versions: Versions<readonly string[]>, hints: OrderHi
     flatten(
       base,
       SIDES.flatMap((side) => place(side, mayFollow)),
-      hints,
     )
   let keys = arrange(true)
   // Two sections moved into each other form a cycle, which `flatten` never reaches.

@@ -1,0 +1,139 @@
+/** Merges the members' decisions about sums. If Anna dismisses 结余300元 and Ben retypes its line, it stays dismissed. */
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { decidedRole, isSumKey, type SumRole, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
+import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
+import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
+import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'
+import { addTo, mapVersions, opposite, SIDES, type Versions } from '#shared/text/merge/node.ts'
+import { type PlacedSum, sumsOfBlock } from '../costs/sums.ts'
+import { locate } from './locate.ts'
+import { isDropped } from './rowEdits.ts'
+import { budgetOf, lineOf, type PlanRow, sumsIn } from './rows.ts'
+import { sumConflict } from './sumChoice.ts'
+import { blockIn, isCostIn, type Version } from './version.ts'
+import { type Merge, versionsOf, type Wanted } from './wanted.ts'
+
+/** What a version says of the merged text's sums. Null is a decision that was withdrawn. */
+type Roles = Map<PlacedSum, SumRole | null>
+
+/** The value of the side that changed it, and theirs if both did. */
+export const changed = <T>({ base, ours, theirs }: Versions<T>): T => (theirs === base ? ours : theirs)
+
+const hasDroppedEntry = memoizeWeak((row: PlanRow) => !!row.entry && isDropped(row))
+export const drops = (row: PlanRow | undefined): boolean => !!row && hasDroppedEntry(row)
+
+const rowOf = (wanted: Wanted, version: Version): PlanRow | undefined =>
+  versionsOf(wanted).find((row) => row.version === version)
+
+/** A row's own sum, or its entry's budget and the sums among its words that are no neighbour's budget. */
+export function sumsOf(row: PlanRow): PlacedSum[] {
+  const { version, block, entry, sum: own } = row
+  if (entry === undefined) return own ? [own] : []
+  const sentence = sentenceAround(blockIn(version).get(block)?.text ?? '', quoteSpan(entry))
+  const isAmongWords = ({ sum, words }: PlacedSum): boolean => {
+    const repeatsBudget = sum.amount.value === entry.amount?.value
+    return words.block === block ? overlap(words, repeatsBudget ? sentence : quoteSpan(entry)) : repeatsBudget
+  }
+  return lineOf(version, block)
+    .flatMap(({ id }) => sumsOfBlock(version.text, id))
+    .filter((sum) => sum === budgetOf(row) || (sum.role !== 'entry' && isAmongWords(sum)))
+}
+
+function ownSums(row: PlanRow | undefined): PlacedSum[] {
+  const budget = row && budgetOf(row)
+  return budget ? [budget] : row ? sumsOf(row) : []
+}
+
+/** For each sum of `merged`, what it was in `version`. A sum follows its row, and otherwise its own title and figure. */
+function followSums(version: Version, all: readonly Wanted[], merged: Version): Map<PlacedSum, PlacedSum> {
+  const pairs = new Map<PlacedSum, PlacedSum>()
+  const rows = new Map<PlacedSum, Wanted[]>()
+  for (const wanted of all) {
+    const [before, after] = [ownSums(rowOf(wanted, version)), ownSums(locate(all, merged).get(wanted))]
+    for (const sum of [...before, ...after]) addTo(rows, sum, wanted)
+    const [[from], [to]] = [before, after]
+    if (from && to && before.length + after.length === 2) pairs.set(to, from)
+  }
+  const taken = new Set(pairs.values())
+  // A decision must not pass to another row's sum, nor from a deleted row to a new sum in its block.
+  const mayBeOne = (old: PlacedSum, now: PlacedSum): boolean => {
+    const [before, after] = [rows.get(old), rows.get(now)]
+    if (taken.has(old) || pairs.has(now) || before?.some(({ model, isDeleted }) => !model && isDeleted))
+      return false
+    return !before || !after || before.some((one) => after.includes(one))
+  }
+  for (const [now, { old, by }] of matchRowsWithEvidence(sumsIn(version), sumsIn(merged)))
+    if ((by === 'title' && old.cells.budget === now.cells.budget) || mayBeOne(old.sum, now.sum))
+      pairs.set(now.sum, old.sum)
+  return pairs
+}
+
+/** The roles that `verdicts` give the sums of `merged`, under the words that those sums have in `version`. */
+function rolesIn(version: Version, verdicts: Verdicts, all: readonly Wanted[], merged: Version): Roles {
+  const roles: Roles = new Map()
+  if (!Object.keys(verdicts).some(isSumKey)) return roles
+  for (const [now, { sum }] of followSums(version, all, merged))
+    if (Object.keys(sumVerdicts(sum, null)).some((key) => key in verdicts))
+      roles.set(now, decidedRole(sum, verdicts) ?? null)
+  return roles
+}
+
+/** The budgets of the tasks that a version has made costs. If the reader counted such a sum anyway, no verdict says so. */
+function madeCosts(version: Version, all: readonly Wanted[], merged: Version): PlacedSum[] {
+  return [...locate(all, merged)].flatMap(([wanted, row]) => {
+    const old = rowOf(wanted, version)
+    if (!old || !drops(old)) return []
+    // "30 at $6 each, $180 in all" gives the budget twice, and a label replaces either.
+    const isRepeat = ({ sum }: PlacedSum): boolean =>
+      !!budgetOf(row)?.isLabelled && sum.amount.value === old.entry?.amount?.value
+    const sums = sumsOf(old).filter((one) => one === budgetOf(old) || isRepeat(one))
+    return (sums.some((sum) => isCostIn(version, sum)) && budgetOf(row)) || []
+  })
+}
+
+/** A member may have decided before she retyped a sum's line, so her verdicts are looked up under the base's words too. */
+function rolesOfSide({ versions: { base }, all }: Merge, side: Version, merged: Version): Roles {
+  const roles = rolesIn(base, side.verdicts, all, merged)
+  for (const [sum, role] of rolesIn(side, side.verdicts, all, merged))
+    if (!roles.has(sum) || role !== decidedRole(sum.sum, base.verdicts)) roles.set(sum, role)
+  for (const sum of madeCosts(side, all, merged)) roles.set(sum, 'counted')
+  return roles
+}
+
+function rolesOf(merge: Merge, merged: Version): Versions<Roles> {
+  const { versions, all } = merge
+  const roles = mapVersions(versions, (version) => rolesOfSide(merge, version, merged))
+  // The base's sum may not be recognised in the merged words. Its decision is then known from our copy of it.
+  roles.base = new Map([...rolesIn(versions.ours, versions.base.verdicts, all, merged), ...roles.base])
+  // Dropping a task stores no decision about a budget in a later clause, but still contradicts making it a cost.
+  for (const [wanted, row] of locate(all, merged)) {
+    const sum = drops(wanted.ours) && drops(wanted.theirs) && !drops(wanted.base) && budgetOf(row)
+    for (const side of SIDES)
+      if (
+        sum &&
+        wanted[side]?.entry?.amount &&
+        !roles[side].has(sum) &&
+        roles[opposite(side)].get(sum) === 'counted'
+      )
+        roles[side].set(sum, 'leftOut')
+  }
+  return roles
+}
+
+export function mergeRoles(merge: Merge, merged: Version): Report & { verdicts: Verdicts } {
+  const [verdicts, conflicts]: [Verdicts, Conflict[]] = [{}, []]
+  const roles = rolesOf(merge, merged)
+  // The conflict about a whole row settles its sum too.
+  const asked = [...locate(merge.all, merged)].flatMap(([{ contested }, row]) =>
+    contested.includes('row') ? sumsOf(row) : [],
+  )
+  for (const sum of new Set(Object.values(roles).flatMap((decided) => [...decided.keys()]))) {
+    const { base = null, ours = base, theirs = base } = mapVersions(roles, (decided) => decided.get(sum))
+    const role = changed({ base, ours, theirs })
+    if ([base, ours, theirs, decidedRole(sum.sum, merged.verdicts)].some(Boolean))
+      Object.assign(verdicts, sumVerdicts(sum.sum, role))
+    if (ours !== null && ours !== base && ours !== role && !asked.includes(sum))
+      conflicts.push(sumConflict(merged, sum.sum, ours))
+  }
+  return { verdicts, conflicts }
+}
