@@ -35,7 +35,7 @@ function versionsOf(
   changes: readonly Change[],
   today: Version,
   versioner: Versioner,
-  hasTodaysMarks: boolean,
+  hasTodaysMarks = false,
 ): { base: Version; ours: Version } | undefined {
   const { body } = today.tree
   const known = changes.reduce((text, change) => knownText(change, text), body)
@@ -83,7 +83,7 @@ type Application = Versions<Version> & {
   versioner: Versioner
   changes: readonly Change[]
   written: Tree
-  isPhrase: boolean
+  isPhrase: boolean | undefined
   refusal: { outcome: 'missing' | 'changed'; current: string } | undefined
 }
 
@@ -130,15 +130,20 @@ function applyByRows(application: Application): PlanChange {
 const mayOverrule = (outcome: 'missing' | 'changed', changes: readonly Change[]): boolean =>
   !changes.some(({ isContested }) => isContested) && (outcome === 'changed' || changes.some(canFollowTasks))
 
-/**
- * The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`.
- * `hasTodaysMarks` says that the changes' marks were copied from `current`, so they do not show what their author saw.
- * `isPhrase` marks the choice of a few words. If a sentence has two such conflicts, the first choice is no rival rename.
- */
+type Options = {
+  /** The changes' marks were copied from today's text, so they do not show what their author saw. */
+  hasTodaysMarks?: boolean
+  /** The change chooses a few words. If a sentence has two such conflicts, the first choice is no rival rename. */
+  isPhrase?: boolean
+  /** The verdicts that go with the changes. */
+  verdicts?: Verdicts
+}
+
+/** The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`. */
 export function applyToPlan(
   stored: readonly Change[],
   current: Tree,
-  { hasTodaysMarks = false, isPhrase = false } = {},
+  { hasTodaysMarks, isPhrase, verdicts = {} }: Options = {},
 ): PlanChange {
   const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
   const today = versioner.read(current)
@@ -149,9 +154,12 @@ export function applyToPlan(
   const known = versionsOf(changes, today, versioner, hasTodaysMarks)
   if (words.outcome === 'unchanged' && !known) return { outcome: 'unchanged', tree: current }
 
-  const written = { ...current, body }
+  const written = { front: withVerdicts(current.front, verdicts), body }
   const base = withOwnVerdicts(known?.base ?? today)
-  const ours = withOwnVerdicts(known?.ours ?? versioner.read(written), renamesOf(changes))
+  const ours = withOwnVerdicts(versioner.read({ ...written, body: known?.ours.tree.body ?? body }), {
+    ...renamesOf(changes),
+    ...verdicts,
+  })
   const application = { versioner, changes, base, ours, theirs: today, written, refusal, isPhrase }
   if (refusal && !(known && mayOverrule(refusal.outcome, changes)))
     return { ...refusal, forced: forced(application) }

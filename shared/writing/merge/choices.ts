@@ -1,6 +1,5 @@
 /** Makes the conflicts of rows. Each stores the change that gives our version, which is written and checked here. */
 import { BlockId } from '#shared/plan/ids.ts'
-import type { Verdicts } from '#shared/plan/verdicts.ts'
 import { type Conflict, createConflict } from '#shared/text/merge/merging/conflict.ts'
 import { mapVersions } from '#shared/text/merge/node.ts'
 import { mergeDecisions } from './decisions.ts'
@@ -20,8 +19,7 @@ import { blockIn, type Version } from './version.ts'
 import { type Contested, idsOfRow, type Merge, versionsOf, type Wanted, withOurs } from './wanted.ts'
 import { isProse } from './ways.ts'
 
-/** `verdicts` are about words that only our version has, so that a dropped row comes back dropped. */
-export type Choice = { conflict: Conflict; contested: Contested; verdicts: Verdicts }
+export type Choice = { conflict: Conflict; contested: Contested }
 
 const withOurBlocks = ({ versioner, versions }: Merge, version: Version, { ids }: Cover): Version =>
   versioner.withBody(version, revert(version.tree.body, versions.ours.tree.body, ids))
@@ -38,9 +36,9 @@ function rewritten(
   return isFaithful(merge, withDerived(merge, result).version, cover, { before, words }) ? result : undefined
 }
 
-function verdictsFor(merge: Merge, version: Version, chosen: Version): Verdicts {
-  const { verdicts } = mergeDecisions(merge, chosen)
-  return Object.fromEntries(Object.entries(verdicts).filter(([key]) => !(key in version.verdicts)))
+function verdictsFor(won: Merge, chosen: Version): Pick<Conflict, 'verdicts'> {
+  const { verdicts } = mergeDecisions(won, chosen)
+  return Object.keys(verdicts).length > 0 ? { verdicts } : {}
 }
 
 function describe(row: PlanRow | undefined, contested: Contested): string {
@@ -84,8 +82,9 @@ function contestChoice(
     block: (row ?? ours)?.block ?? null,
     patch: row ? withTasks(timed, version, renamed) : timed,
     ...mapVersions(wanted, (one) => describe(one, contested)),
+    ...(contested === 'row' && ours && verdictsFor(won, chosen)),
   })
-  return { conflict, contested, verdicts: row ? {} : verdictsFor(won, version, chosen) }
+  return { conflict, contested }
 }
 
 /** One conflict for each contest of these rows, such as 500元 or 800元. Undefined if one of them cannot be written. */
@@ -116,7 +115,13 @@ export function blockChoice(merge: Merge, version: Version, { ids, cover }: Disp
   )
   const block =
     version.text.blocks.find(({ id }) => ids.has(id))?.id ?? BlockId.safeParse(patch.after[0]).data
-  const conflict = createConflict({ kind: 'text', block: block ?? null, patch, ...texts })
+  const conflict = createConflict({
+    kind: 'text',
+    block: block ?? null,
+    patch,
+    ...texts,
+    ...verdictsFor(won, chosen),
+  })
   const [contested = 'what'] = rows.flatMap((wanted) => wanted.contested)
-  return [{ conflict, contested, verdicts: verdictsFor(won, version, chosen) }]
+  return [{ conflict, contested }]
 }

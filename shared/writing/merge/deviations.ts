@@ -6,7 +6,7 @@ import { decidedRole } from '#shared/plan/verdicts.ts'
 import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
-import { hasChosenKind, isEdited, rewordersOf } from './rowEdits.ts'
+import { hasChosenKind, rewordersOf } from './rowEdits.ts'
 import {
   fieldsOf,
   hasSameValue,
@@ -100,20 +100,6 @@ const deviationsIn = memoizeWeak((all: readonly Wanted[]) =>
   memoizeWeak((version: Version) => compare(all, version)),
 )
 
-const isContestedIn = ({ base, model, contested }: Wanted, block: string): boolean =>
-  (model === undefined ? contested.length > 0 : contested.includes('what')) && base?.block === block
-
-/** Whether `row` is only a clause of another, which the labels that two sides put at different places have cut off. */
-function isCutFrom({ base, ours, theirs }: Wanted, row: PlanRow): boolean {
-  const quote = row.entry?.quote ?? ''
-  return (
-    base?.block === row.block &&
-    withoutLabelled(quote) !== quote &&
-    wordsOfLine(base).includes(row.cells.title) &&
-    [ours, theirs].every((side) => side && isEdited(base, side, false))
-  )
-}
-
 function compare(all: readonly Wanted[], version: Version): Deviation[] {
   const found = locate(all, version)
   const own = all.flatMap((wanted) => {
@@ -125,12 +111,12 @@ function compare(all: readonly Wanted[], version: Version): Deviation[] {
     if (known.has(row)) return []
     const title = bareWords(row.cells.title)
     const wanted = all.find((one) => versionsOf(one).some(({ cells }) => bareWords(cells.title) === title))
-    // Both sides may add one row in two places, and a block may hold a row that no version had.
+    // The two sides may each add one task in a different place, but an old row or the total budget must not double.
     const isDouble = wanted && (wanted.base ?? wanted.model?.sum?.role === 'stated') && title !== ''
-    // The fields or words that one side gave to a row which the other deleted or renamed can make a row of their own.
+    // A row that no side has, such as one made of the label of a deleted task, is charged to a row of its block.
     const owner = isDouble
       ? wanted
-      : row.index >= 0 && all.find((one) => isContestedIn(one, row.block) || isCutFrom(one, row))
+      : !wanted && row.index >= 0 && all.find(({ base }) => base?.block === row.block)
     return owner ? [{ wanted: owner, row, what: 'row' as const }] : []
   })
   const misplaced = missingMoves(all, found).flatMap(({ wanted, other }): Deviation[] => [

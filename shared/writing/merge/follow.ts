@@ -5,7 +5,7 @@
 import { withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords } from '#shared/plan/similarity.ts'
-import { isRenamedKey, leadsTo, startsFrom } from '#shared/plan/verdicts.ts'
+import { endsAt, isRenamedKey, leadsTo, startsFrom } from '#shared/plan/verdicts.ts'
 import { quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { type Evidence, matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
@@ -42,9 +42,13 @@ export const isDeleted = (old: PlanRow, side: Version): boolean => isNoted(old, 
 
 export const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
   hasNote(old, row.version) &&
-  [row.entry?.title, withoutLabelled(sentenceIn(row).words)].some(
+  [row.entry?.title, withoutLabelled(sentenceIn(row).words), sentenceIn(row).clauses[0]].some(
     (title) => title && isNoted(old, row.version, title),
   )
+
+/** Whether the table renamed a row that is known to be `old`. A new figure, 3次 for 一次, breaks the chain of its notes. */
+export const isRenamedInTable = (old: PlanRow, { version, cells }: PlanRow): boolean =>
+  hasNote(old, version) || notesSince(old.version)(version).some((key) => endsAt(key, cells.title))
 
 const leavesIn = memoizeWeak(({ tree }: Version) => Map.groupBy(leavesOf(tree.body), ({ id }) => id))
 

@@ -47,6 +47,7 @@ export function applyChoice(
   if (conflict.kind === 'front' && conflict.field !== null)
     return applyToFront(doc, conflict.field, conflict, force)
   const result = applyToPlan([conflict.patch], readTree(doc), {
+    verdicts: conflict.verdicts ?? {},
     isPhrase: conflict.before + conflict.after !== '',
   })
   if (result.outcome === 'unchanged') return result.outcome

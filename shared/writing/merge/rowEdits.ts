@@ -8,7 +8,7 @@ import { PHRASES } from '#shared/reading/reader/fields/spans.ts'
 import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
 import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
-import { hasNote } from './follow.ts'
+import { isRenamedInTable } from './follow.ts'
 import {
   fieldsOf,
   hasSameValue,
@@ -16,6 +16,7 @@ import {
   rowsOfBlock,
   sentenceIn,
   withoutValue,
+  wordsIn,
   wordsOfLine,
 } from './rows.ts'
 
@@ -86,7 +87,7 @@ export const clashesWithKind = (base: PlanRow, changed: PlanRow, other: PlanRow)
   changesKind(base, changed) &&
   changed.kind !== other.kind &&
   (changesKind(base, other) ||
-    isDropped(base) !== isDropped(other) ||
+    (isDropped(other) && !isDropped(base) && !isDropped(changed)) ||
     fieldsOf(other).some((field) => !fieldsOf(changed).includes(field) && hasOtherValue(base, other, field)))
 
 /**
@@ -110,7 +111,12 @@ export function hasValueInSentence(
   field: FieldName | 'what',
 ): boolean {
   if (!base || !ours || field === 'what' || field === 'due') return false
-  return sentenceIn(ours).words !== sentenceIn(base).words && !isReworded(base, ours)
+  const { words } = sentenceIn(ours)
+  return (
+    words !== sentenceIn(base).words &&
+    withoutLabelled(words).includes(wordsIn(ours, field)) &&
+    !isReworded(base, ours)
+  )
 }
 
 /** A row's name is its first clause. It keeps its `old` name if clauses were typed before that, or are now read with it. */
@@ -146,7 +152,7 @@ export function mergedSentence(rows: Versions<PlanRow>): string | null | undefin
   const [old, own, other] = [sentenceIn(rows.base), sentenceIn(rows[side]), sentenceIn(rows[opposite(side)])]
   if (other.words === old.words || other.gist === own.gist) return own.words
   // In the table a title is one field, whichever of its words each side changed.
-  if (SIDES.every((one) => hasNote(rows.base, rows[one].version))) return null
+  if (SIDES.every((one) => isRenamedInTable(rows.base, rows[one]))) return null
   const [name = ''] = old.clauses
   const names = [name, nameIn(own.clauses, name), nameIn(other.clauses, name)] as const
   if (

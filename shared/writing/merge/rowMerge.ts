@@ -62,8 +62,7 @@ function withChoices(merge: Merge, result: Attempt, choices: Choice[]): Omit<Mer
   for (const { conflict, contested } of choices)
     if (![...subjects.keys()].some(({ patch }) => sameValue(patch, conflict.patch)))
       subjects.set(conflict, contested)
-  const verdicts = Object.fromEntries(choices.flatMap((choice) => Object.entries(choice.verdicts)))
-  const tree = withoutVoidNotes(merge, merge.versioner.apply(result.version, { steps: [], verdicts }))
+  const tree = withoutVoidNotes(merge, result.version)
   return { tree, conflicts: [...result.conflicts, ...subjects.keys()], subjects }
 }
 

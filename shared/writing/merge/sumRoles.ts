@@ -72,9 +72,17 @@ function followSums(version: Version, all: readonly Wanted[], merged: Version): 
 function rolesIn(version: Version, verdicts: Verdicts, all: readonly Wanted[], merged: Version): Roles {
   const roles: Roles = new Map()
   if (!Object.keys(verdicts).some(isSumKey)) return roles
-  for (const [now, { sum }] of followSums(version, all, merged))
-    if (Object.keys(sumVerdicts(sum, null)).some((key) => key in verdicts))
-      roles.set(now, decidedRole(sum, verdicts) ?? null)
+  // A budget that a label has replaced stays in the sentence, and must not count beside it: 每人40元（经费：—）.
+  const isReplaced = (old: PlacedSum, now: PlacedSum): boolean =>
+    [...locate(all, merged)].some(([wanted, { entry }]) => {
+      const row = rowOf(wanted, version)
+      return row && entry && budgetOf(row) === old && entry.amount?.value !== now.sum.amount.value
+    })
+  for (const [now, old] of followSums(version, all, merged)) {
+    if (!Object.keys(sumVerdicts(old.sum, null)).some((key) => key in verdicts)) continue
+    const role = decidedRole(old.sum, verdicts) ?? null
+    roles.set(now, role === 'counted' && isReplaced(old, now) ? null : role)
+  }
   return roles
 }
 

@@ -49,6 +49,12 @@ const RULES: Rule[] = [
       dispute.deviations.length === 0 && hasOneConflictEach(dispute) && offersOurRows(dispute, merge),
   },
   {
+    // Anna deletes two tasks of a paragraph, and Ben edits both. Deciding one would put the other card out of date.
+    name: 'two deletions',
+    way: 'ask',
+    applies: (dispute, merge) => hasTwoDeletions(dispute) && !isProse(dispute, merge),
+  },
+  {
     // Anna swaps two tasks of a paragraph, and Ben gives one a budget, which the words put behind the other.
     name: 'table edits',
     way: 'replay',
@@ -119,6 +125,13 @@ function isTheirs({ wanted: { theirs, model }, row, what }: Deviation): boolean 
   if (what === 'row') return model === undefined
   if (what === 'what' || what === 'wording') return sentenceIn(theirs).gist === sentenceIn(row).gist
   return fieldsOf(row).every((field) => field !== what || hasSameValue(theirs, row, field))
+}
+
+function hasTwoDeletions({ rows }: Dispute): boolean {
+  const blocks = rows.flatMap(({ base, contested }) =>
+    base && contested.includes('row') ? blockIn(base.version).get(base.block) : [],
+  )
+  return blocks.some((block, at) => !block?.cell && blocks.indexOf(block) < at)
 }
 
 /** Whether a row has a real contest. Two new clauses that each bring a value, such as a sum, can both hold. */
