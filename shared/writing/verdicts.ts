@@ -67,11 +67,11 @@ function keptTwins(copy: WorkingCopy): Answer[] {
     .map((about) => ({ about, keyOf: verdictKey, verdict: 'right' }))
 }
 
-/** A merge follows a cost that was a goal or an item as that entry. Any other cost is known by its block. */
-function entryTitle(copy: WorkingCopy, row: RowRef): string | undefined {
+/** A merge follows a cost that was a goal or an item as that entry. */
+function rowTitle(copy: WorkingCopy, row: RowRef): string | undefined {
   if (row.kind === 'cost') {
     const cost = costAt(copy.first, row)
-    return cost && formerEntry(copy, cost)?.reading.title
+    return cost && (formerEntry(copy, cost)?.reading.title ?? cost.sum.title)
   }
   const entry = entryIn(copy.first, row)
   return entry ? readingOf(entry)?.title : undefined
@@ -82,7 +82,7 @@ export function renameVerdicts(copy: WorkingCopy, operation: Operation): Verdict
   if (operation.type !== 'set' && operation.type !== 'delete') return {}
   const now = operation.type === 'delete' ? '' : operation.changes.what
   if (now === undefined) return {}
-  const old = entryTitle(copy, operation.entry)
+  const old = rowTitle(copy, operation.entry)
   return old ? { [renamedKey(old, withoutLabelled(now))]: 'right' } : {}
 }
 

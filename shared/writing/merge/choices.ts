@@ -1,7 +1,11 @@
 /** Makes the conflicts of rows. Each stores the change that gives our version, which is written and checked here. */
 import { BlockId } from '#shared/plan/ids.ts'
+import type { Sum } from '#shared/plan/plan.ts'
+import { sumVerdicts } from '#shared/plan/verdicts.ts'
+import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { type Conflict, createConflict } from '#shared/text/merge/merging/conflict.ts'
 import { mapVersions } from '#shared/text/merge/node.ts'
+import { type PlacedSum, sumsOfBlock } from '../costs/sums.ts'
 import { mergeDecisions } from './decisions.ts'
 import { withDerived } from './derived.ts'
 import { type Cover, coverOf, type Dispute } from './disputes.ts'
@@ -10,7 +14,7 @@ import { locate } from './locate.ts'
 import { patchBetween } from './patchBetween.ts'
 import { replay } from './replay.ts'
 import { isFaithful } from './replayChecks.ts'
-import { revert } from './revert.ts'
+import { blockIdsOf, revert } from './revert.ts'
 import { hasValueInSentence } from './rowEdits.ts'
 import { describeRow, type PlanRow, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
 import { withTasks } from './tasksInCells.ts'
@@ -124,4 +128,26 @@ export function blockChoice(merge: Merge, version: Version, { ids, cover }: Disp
   })
   const [contested = 'what'] = rows.flatMap((wanted) => wanted.contested)
   return [{ conflict, contested }]
+}
+
+/**
+ * Adds a verdict for each cost of ours that a choice brings back, if the reader would not count it by itself. It counts
+ * 奖杯：4人×12元=48元 beside a second sum only while the total agrees, and the total adds up only what counts.
+ */
+export function withOurCosts({ versioner, versions }: Merge, version: Version, conflict: Conflict): Conflict {
+  const has = (text: Version, sum: Sum, role: PlacedSum['role']): boolean =>
+    sumsOfBlock(text.text, sum.block).some((one) => one.role === role && one.sum.title === sum.title)
+  const blocks = conflict.patch.to.flatMap(blockIdsOf)
+  const costs = (versions.ours.text.plan.costs ?? []).filter(
+    (sum) => blocks.includes(sum.block) && !has(version, sum, 'cost') && !has(version, sum, 'leftOut'),
+  )
+  const result = costs.length > 0 && applyChanges([conflict.patch], version.tree.body)
+  if (!result || !('body' in result)) return conflict
+  const chosen = versioner.withBody(version, result.body)
+  const counted = costs.flatMap((sum) =>
+    has(chosen, sum, 'leftOut') ? Object.entries(sumVerdicts(sum, 'counted')) : [],
+  )
+  return counted.length > 0
+    ? { ...conflict, verdicts: { ...Object.fromEntries(counted), ...conflict.verdicts } }
+    : conflict
 }

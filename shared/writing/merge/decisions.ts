@@ -3,6 +3,7 @@
  * longer find its row, so the merge stores each verdict again under the merged words.
  */
 import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Sum } from '#shared/plan/plan.ts'
 import {
   decidedRole,
   droppedKey,
@@ -14,6 +15,10 @@ import {
   verdictKey,
   type Verdicts,
 } from '#shared/plan/verdicts.ts'
+import { looseFigures } from '#shared/reading/reader/sums/looseFigures.ts'
+import type { Cells } from '#shared/reading/table/cells.ts'
+import { cellsOfSum } from '#shared/reading/table/costRows.ts'
+import { matchRows } from '#shared/reading/table/matchRows.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import type { Report } from '#shared/text/merge/merging/conflict.ts'
 import { mapVersions, SIDES } from '#shared/text/merge/node.ts'
@@ -21,6 +26,7 @@ import type { Tree } from '#shared/text/merge/tree.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
 import { type PlacedSum, sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
+import { notedTitle } from './follow.ts'
 import { locate } from './locate.ts'
 import { overruledVerdicts } from './overruled.ts'
 import { hasChosenKind, isTouched } from './rowEdits.ts'
@@ -110,12 +116,29 @@ const sumsWithin = (row: PlanRow): PlacedSum[] => [
   ...sumsOfBlock(row.version.text, row.block).filter(({ sum }) => row.cells.title.includes(sum.quote)),
 ]
 
+const figuresIn = (
+  { text }: Version,
+  ids: ReadonlySet<string>,
+): { block: string; cells: Cells; sum: Sum }[] =>
+  text.text.blocks
+    .flatMap((block) => (ids.has(block.id) ? looseFigures(block) : []))
+    .map(({ sum }) => ({ block: sum.block, cells: cellsOfSum(sum), sum }))
+
+/** A figure without a unit, the 800 of 场地800, is no sum of the plan. If a member dismissed it, the table must not offer it again. */
+function dismissedFigures({ versions }: Merge, merged: Version): Verdicts {
+  const ids = judgedIn(merged)
+  const dismissed = Object.values(versions)
+    .flatMap((version) => [...matchRows(figuresIn(version, ids), figuresIn(merged, ids))])
+    .filter(([, old]) => decidedRole(old.sum, merged.verdicts) === 'leftOut')
+  return Object.fromEntries(dismissed.flatMap(([{ sum }]) => Object.entries(sumVerdicts(sum, 'leftOut'))))
+}
+
 /** The verdicts that `merged` lacks, and a conflict for each sum about which the sides decided differently. */
 export function mergeDecisions(merge: Merge, merged: Version): Report & { verdicts: Verdicts } {
   const { versions, all } = merge
   if (!Object.values(versions).some(hasVerdicts)) return { verdicts: {}, conflicts: [] }
   const { verdicts: ofSums, conflicts } = mergeRoles(merge, merged)
-  const verdicts = { ...entryVerdicts(all, merged), ...ofSums }
+  const verdicts = { ...dismissedFigures(merge, merged), ...entryVerdicts(all, merged), ...ofSums }
   for (const wanted of all.filter(({ contested }) => contested.includes('row'))) {
     const own = wanted.model ?? wanted.ours ?? wanted.theirs
     for (const row of [own, wanted.model && locate(all, merged).get(wanted)])
@@ -129,7 +152,7 @@ export function mergeDecisions(merge: Merge, merged: Version): Report & { verdic
 /** Removes our note of each deletion that only became a conflict, or a third member's merge would take the row for gone. */
 export function withoutVoidNotes({ all }: Merge, merged: Version): Tree {
   const notes = [...locate(all, merged).keys()].flatMap(({ base, ours }) =>
-    base?.entry?.title && !ours ? [[renamedKey(base.entry.title, ''), 'right'] as const] : [],
+    base && !ours ? [[renamedKey(notedTitle(base), ''), 'right'] as const] : [],
   )
   const keys = Object.keys(withVerdicts({}, Object.fromEntries(notes)))
   return { ...merged.tree, front: copyValues(merged.tree.front, {}, keys) }

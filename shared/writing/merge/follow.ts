@@ -30,19 +30,22 @@ const notesSince = memoizeWeak((base: Version) =>
   ),
 )
 
-function isNoted({ entry, version }: PlanRow, side: Version, title: string): boolean {
-  const notes = notesSince(version)(side)
-  return notes.length > 0 && leadsTo(notes, entry?.title ?? '', title)
+/** The title under which the table notes a row. */
+export const notedTitle = ({ entry, sum }: PlanRow): string => entry?.title ?? sum?.sum.title ?? ''
+
+function isNoted(old: PlanRow, side: Version, title: string): boolean {
+  const notes = notesSince(old.version)(side)
+  return notes.length > 0 && leadsTo(notes, notedTitle(old), title)
 }
 
-export const hasNote = ({ entry, version }: PlanRow, side: Version): boolean =>
-  notesSince(version)(side).some((key) => !!entry && startsFrom(key, entry.title ?? ''))
+export const hasNote = (old: PlanRow, side: Version): boolean =>
+  notesSince(old.version)(side).some((key) => startsFrom(key, notedTitle(old)))
 
 export const isDeleted = (old: PlanRow, side: Version): boolean => isNoted(old, side, '')
 
 export const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
   hasNote(old, row.version) &&
-  [row.entry?.title, withoutLabelled(sentenceIn(row).words), sentenceIn(row).clauses[0]].some(
+  [notedTitle(row), withoutLabelled(sentenceIn(row).words), sentenceIn(row).clauses[0]].some(
     (title) => title && isNoted(old, row.version, title),
   )
 
@@ -112,7 +115,7 @@ function isCertain(old: PlanRow, row: PlanRow, by: Evidence): boolean {
 
 const lettersOf = ({ cells }: PlanRow): string => cells.title.replace(/\P{L}/gu, '')
 
-/** The signs that an entry with another title is `old`, from the surest. */
+/** The signs that a row with another title is `old`, from the surest. */
 const SIGNS: ((old: PlanRow, row: PlanRow) => boolean)[] = [
   // The table noted that 踏青 is now 春游.
   isRenamedTo,
@@ -166,7 +169,7 @@ export function trailOf(base: Version, side: Version): Trail {
   for (const [row, { old, by }] of matchRowsWithEvidence([...lost], [...fresh]))
     if (isCertain(old, row, by)) pair(old, row)
     else guesses.set(old, row)
-  for (const sign of SIGNS) pairBy((old, row) => !!old.entry && old.kind === row.kind && sign(old, row))
+  for (const sign of SIGNS) pairBy((old, row) => old.kind === row.kind && sign(old, row))
   // A row has changed its kind only if none of its own kind is left for it.
   pairBy((old, row) => old.kind !== row.kind && isConverted(old, row, guesses.get(old) === row))
   const rank = (old: PlanRow, row: PlanRow): number =>

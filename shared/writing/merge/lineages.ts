@@ -2,10 +2,9 @@
 import { bareWords } from '#shared/plan/similarity.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
-import { sumsOfBlock } from '../costs/sums.ts'
 import { guess, trailOf } from './follow.ts'
 import { isDropped, isEdited, isTouched } from './rowEdits.ts'
-import { fieldsOf, hasSameValue, isAside, type PlanRow, rowsIn, wordsOfLine } from './rows.ts'
+import { fieldsOf, hasSameValue, type PlanRow, rowsIn, wordsOfLine } from './rows.ts'
 import type { Version } from './version.ts'
 
 /** One row in each version that has it. */
@@ -32,14 +31,8 @@ const addedIn = (base: Version, side: Version, known: Map<PlanRow, PlanRow>): Se
   )
 }
 
-/** A sum that does not count is no row once an entry's sentence has taken it in. */
-const hasFigure = ({ text }: Version, { block, sum: own }: PlanRow): boolean =>
-  sumsOfBlock(text, block).some((one) => isAside(one) && one.sum.quote === own?.sum.quote)
-
 const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): boolean =>
-  !followed.has(row) &&
-  wordsOfLine({ ...row, version: side }) !== wordsOfLine(row) &&
-  !(row.index < 0 && hasFigure(side, row))
+  !followed.has(row) && wordsOfLine({ ...row, version: side }) !== wordsOfLine(row)
 
 /**
  * Follows the rows into both sides. Where it matters what a row became and nothing shows it, this takes the reading that

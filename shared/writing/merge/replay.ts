@@ -1,8 +1,5 @@
 /** Brings rows to their wanted state with the operations that the table uses. */
 import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
-import { decidedRole, isSumKey, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
-import type { Step } from '../change.ts'
-import { fillsLine, replacing } from '../costs/costWords.ts'
 import type { Changes } from '../fields/rewrite.ts'
 import type { Operation, RowRef } from '../operations.ts'
 import { write } from '../write.ts'
@@ -28,10 +25,6 @@ type Round = (wanted: Wanted, found: Found, version: Version) => Operation[]
 const refOf = ({ block, kind, index }: PlanRow): RowRef => ({ block, kind, index })
 
 const isStated = (row: PlanRow | undefined): boolean => row?.sum?.role === 'stated'
-
-/** A line of the costs that a member left out of the budget. */
-const isDismissed = ({ sum, version }: PlanRow): boolean =>
-  !!sum && decidedRole(sum.sum, version.verdicts) === 'leftOut' && fillsLine(version.text, sum)
 
 /** The wanted fields that `row` lacks. With `byWords`, also those that it has in other words. */
 function changesOf({ values }: Wanted, row: PlanRow, byWords: boolean): Changes {
@@ -88,7 +81,7 @@ const adding =
     if (isStated(model)) return [{ type: 'budget', words: wordsIn(model, 'budget') }]
     const { block, kind, entry, index } = model
     // A sum that is no cost must not become one, and one that the text has must not be doubled.
-    if ((index < 0 && !isDismissed(model)) || hasSum(version, model)) return []
+    if (index < 0 || hasSum(version, model)) return []
     const blocks = blockIn(version)
     const mates = rowsIn(model.version).filter((row) => row.kind === kind)
     const near = mates.slice(0, mates.indexOf(model) + 1).findLast((row) => blocks.has(row.block))?.block
@@ -120,32 +113,6 @@ function reorderings(all: readonly Wanted[], scope: readonly Wanted[], found: Fo
   })
 }
 
-/** Gives the wanted figure to each sum that no operation can name. */
-const figureSteps = (scope: readonly Wanted[], found: Found): Step[] =>
-  scope.flatMap((wanted) => {
-    const [row, source] = [found.get(wanted), wanted.values.budget]
-    if (!row?.sum || !source?.sum || row.sum.role !== 'leftOut' || hasSameValue(source, row, 'budget'))
-      return []
-    return replacing(row.sum.words, source.sum.sum.quote)
-  })
-
-/** The verdicts that count the scope's dismissed lines, since an operation can only name a cost. */
-function counting(scope: readonly Wanted[], found: Found): Verdicts {
-  const sums = scope.flatMap((wanted) => {
-    const row = found.get(wanted)
-    return row?.sum && isDismissed(row) ? row.sum.sum : []
-  })
-  return Object.fromEntries(sums.flatMap((sum) => Object.entries(sumVerdicts(sum, 'counted'))))
-}
-
-/** Takes back the decisions about sums that were made since `start`. */
-const uncounting = (start: Version, { verdicts }: Version): Verdicts =>
-  Object.fromEntries(
-    Object.keys(verdicts)
-      .filter(isSumKey)
-      .map((key) => [key, start.verdicts[key] ?? 'wrong']),
-  )
-
 /** Each move may call for another. */
 const MAX_MOVES = 8
 
@@ -155,8 +122,7 @@ const MAX_MOVES = 8
  */
 export function replay({ versioner, all }: Merge, start: Version, scope: readonly Wanted[]): Version {
   if (scope.length === 0) return start
-  const counted = versioner.apply(start, { steps: [], verdicts: counting(scope, locate(all, start)) })
-  let version = counted
+  let version = start
   const run = (operations: readonly Operation[]): boolean => {
     const usable = operations.filter((one) => !('entry' in one) || one.entry.index >= 0)
     if (usable.length === 0) return false
@@ -175,16 +141,11 @@ export function replay({ versioner, all }: Merge, start: Version, scope: readonl
     setting(false),
   ])
     if (run(scope.flatMap((wanted) => round(wanted, found, version)))) found = locate(all, version)
-  version = versioner.apply(version, { steps: figureSteps(scope, found), verdicts: {} })
-  found = locate(all, version)
   for (
     let moves = 0;
     moves < MAX_MOVES && reorderings(all, scope, found).some((move) => run([move]));
     moves++
   )
     found = locate(all, version)
-  if (version === counted) return start
-  return counted === start
-    ? version
-    : versioner.apply(version, { steps: [], verdicts: uncounting(start, version) })
+  return version
 }

@@ -4,28 +4,16 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
 import { bareWords, similarity } from '#shared/plan/similarity.ts'
 import { decidedRole, droppedKey, verdictKey } from '#shared/plan/verdicts.ts'
-import { PHRASES } from '#shared/reading/reader/fields/spans.ts'
 import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
 import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
 import { isRenamedInTable } from './follow.ts'
-import {
-  fieldsOf,
-  hasSameValue,
-  type PlanRow,
-  rowsOfBlock,
-  sentenceIn,
-  withoutValue,
-  wordsIn,
-  wordsOfLine,
-} from './rows.ts'
+import { fieldsOf, hasSameValue, type PlanRow, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
 
 export const isTouched = (base: PlanRow | undefined, row: PlanRow | undefined): boolean =>
   base === undefined || row === undefined ? base !== row : wordsOfLine(base) !== wordsOfLine(row)
 
-export const unlabelledLine = memoizeWeak((row: PlanRow): string =>
-  bareWords(withoutLabelled(wordsOfLine(row))),
-)
+const unlabelledLine = memoizeWeak((row: PlanRow): string => bareWords(withoutLabelled(wordsOfLine(row))))
 
 /** A label for a goal inside an item may end that item sooner, which changes none of its words. */
 const onlyReachesElsewhere = (base: PlanRow, row: PlanRow): boolean =>
@@ -33,35 +21,11 @@ const onlyReachesElsewhere = (base: PlanRow, row: PlanRow): boolean =>
   unlabelledLine(row).includes(bareWords(withoutLabelled(sentenceIn(base).words))) &&
   unlabelledLine(base).includes(bareWords(withoutLabelled(sentenceIn(row).words)))
 
-const withoutFigures = (labelled: string): string => {
-  const words = withoutLabelled(labelled)
-  const rest = PHRASES.due(words).reduceRight(
-    (text, { start, end }) => withoutValue(text, words.slice(start, end)),
-    words,
-  )
-  return bareWords(rest).replace(/[\d一二两三四五六七八九十]/gu, '')
-}
-
-const targetsBeside = ({ version, block }: PlanRow): string =>
-  rowsOfBlock(version, block)
-    .map(({ cells }) => cells.target)
-    .join()
-
-/** A sentence may have the target of a goal inside it, or a date or a sum that a label has since replaced. */
-const onlyHasOtherValues = (base: PlanRow, row: PlanRow): boolean =>
-  (base.cells.time !== row.cells.time ||
-    base.cells.budget !== row.cells.budget ||
-    targetsBeside(base) !== targetsBeside(row)) &&
-  // A new date can also change how far the reader takes the sentence to reach.
-  (withoutFigures(sentenceIn(base).words) === withoutFigures(sentenceIn(row).words) ||
-    (base.block === row.block && withoutFigures(wordsOfLine(base)) === withoutFigures(wordsOfLine(row))))
-
 export const isReworded = (base: PlanRow, row: PlanRow): boolean =>
   isTouched(base, row) &&
   sentenceIn(base).words !== sentenceIn(row).words &&
   sentenceIn(base).gist !== sentenceIn(row).gist &&
-  !onlyReachesElsewhere(base, row) &&
-  !onlyHasOtherValues(base, row)
+  !onlyReachesElsewhere(base, row)
 
 export const hasOtherValue = (base: PlanRow | undefined, row: PlanRow, field: FieldName): boolean =>
   base === undefined || !hasSameValue(base, row, field)
@@ -155,11 +119,7 @@ export function mergedSentence(rows: Versions<PlanRow>): string | null | undefin
   if (SIDES.every((one) => isRenamedInTable(rows.base, rows[one]))) return null
   const [name = ''] = old.clauses
   const names = [name, nameIn(own.clauses, name), nameIn(other.clauses, name)] as const
-  if (
-    !onlyHasOtherValues(rows.base, rows[opposite(side)]) &&
-    (areTwoNames(...names) || haveRivalWords(...names))
-  )
-    return null
+  if (second !== undefined && (areTwoNames(...names) || haveRivalWords(...names))) return null
   if (second !== undefined && haveRivalWords(old.words, own.words, other.words)) return null
   const { text, hasConflict } = mergeSentence(old.words, other.words, own.words)
   if (!hasConflict) return text

@@ -11,7 +11,7 @@ import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { mapVersions, sameValue, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
-import { blockChoice, type Choice, contestChoices } from './choices.ts'
+import { blockChoice, type Choice, contestChoices, withOurCosts } from './choices.ts'
 import { mergeDecisions, withoutVoidNotes } from './decisions.ts'
 import { withDerived } from './derived.ts'
 import { type Dispute, findDisputes } from './disputes.ts'
@@ -58,12 +58,13 @@ function mergeWithout(disputes: readonly Dispute[], { base, ours, theirs }: Vers
 
 /** Adds each choice's conflict once. An item and a goal among its words may be contested by the same edits. */
 function withChoices(merge: Merge, result: Attempt, choices: Choice[]): Omit<Merged, 'isReplayed'> {
+  const completed = (conflict: Conflict): Conflict => withOurCosts(merge, result.version, conflict)
   const subjects = new Map<Conflict, Contested>()
   for (const { conflict, contested } of choices)
     if (![...subjects.keys()].some(({ patch }) => sameValue(patch, conflict.patch)))
-      subjects.set(conflict, contested)
+      subjects.set(completed(conflict), contested)
   const tree = withoutVoidNotes(merge, result.version)
-  return { tree, conflicts: [...result.conflicts, ...subjects.keys()], subjects }
+  return { tree, conflicts: [...result.conflicts.map(completed), ...subjects.keys()], subjects }
 }
 
 /** `given` is the merge of the three versions' words. */

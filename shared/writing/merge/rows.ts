@@ -30,7 +30,7 @@ export const fieldsOf = ({ kind }: PlanRow): readonly FieldName[] =>
   kind === 'cost' ? ['budget'] : FIELDS_OF[kind]
 
 /** Whether a sum neither counts nor adds up other lines: it is left out, overruled by a label, or the rate or a part of another. */
-export function isAside(own: PlacedSum): boolean {
+function isAside(own: PlacedSum): boolean {
   if (own.role !== 'subtotal') return own.role === 'leftOut'
   const [first, ...others] = own.line.sums
   const isOverruled = first?.sum === own.sum && others.filter(({ isLabelled }) => isLabelled).length === 1

@@ -1,5 +1,4 @@
 /** What the rows settle is kept out of the merge of words, where it would be a conflict that may take in a neighbour. */
-import { verdictKey } from '#shared/plan/verdicts.ts'
 import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { idsOf, type Node, type Side, type Versions } from '#shared/text/merge/node.ts'
@@ -9,7 +8,6 @@ import { balanceIn, derivedSerials } from './derived.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { isTable } from './revert.ts'
-import { isTouched } from './rowEdits.ts'
 import type { PlanRow } from './rows.ts'
 import { isAboutSum } from './sumChoice.ts'
 import { blockIn, type Version } from './version.ts'
@@ -63,16 +61,10 @@ export function withoutDerivedEdits(merge: Merge): Versions<Tree> {
   return { base: base.tree, ours: without('ours'), theirs: without('theirs') }
 }
 
-/** An edit confirms its row, which is no objection to a colleague's dropping it. */
-const isConfirmation = ({ base, ours, theirs }: Wanted, field: string): boolean =>
-  !!base?.entry &&
-  [base, ours, theirs].some((row) => row?.entry && field.endsWith(verdictKey(row.entry))) &&
-  [ours, theirs].some((row) => isTouched(base, row))
-
 /** Whether the rows answer a conflict of the words. An item's position is no question if each month has both sides' order. */
 export function isSettled(all: readonly Wanted[], version: Version, conflict: Conflict): boolean {
-  const { kind, block, field } = conflict
-  if (kind === 'front') return isAboutSum(conflict) || all.some((one) => isConfirmation(one, field ?? ''))
+  const { kind, block } = conflict
+  if (kind === 'front') return isAboutSum(conflict)
   return (
     kind === 'position' &&
     blockIn(version).get(block ?? '')?.kind === 'monthlyItem' &&
