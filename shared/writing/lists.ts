@@ -66,7 +66,7 @@ export function removal(text: string, words: Span, later: readonly number[]): Te
 
   const numbers: TextEdit[] = []
   let value = losesMarker ? typedNumber(marker)?.value : undefined
-  for (const at of value === undefined ? [] : later) {
+  for (const at of later.toSorted((a, b) => a - b)) {
     const own = markerBefore(text, at)
     const number = typedNumber(own)
     if (value === undefined || number?.value !== value + 1) continue

@@ -139,7 +139,7 @@ export function takeOut(copy: WorkingCopy, tasks: readonly TaskCell[], entry: En
   const own = placedOf(entry)
   if (own === undefined) return
   const { id, text, cell } = entry.block
-  const later = entriesOf(entry).filter((one) => kindOf(one.reading) === entry.kind && one.start >= own.end)
+  const later = entriesOf(entry).filter((one) => one.start >= own.end)
   const starts = later.map(({ start }) => start)
   editEntry(copy, id, removal(text, wordsOfEntry(entry, own), starts))
   const isEmpty = tasks.every((one) => one.cell.row !== cell?.row || copy.block(one.block.id)?.text === '')

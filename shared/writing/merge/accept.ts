@@ -27,18 +27,18 @@ export type StoredSuggestion = {
 }
 
 /**
- * `changed`: its words were edited since. `uncertain`: its place is a guess. Both say what accepting would do all the
- * same, under which heading and below which line.
+ * Why a suggestion was not applied. `changed`: its words were edited since. `uncertain`: its place is a guess.
+ * Both come with a preview of accepting it anyway; `place` is the heading and the line above.
  */
 export type Obstacle =
   | { outcome: 'missing' }
   | { outcome: 'changed' | 'uncertain'; before: string; after: string; place: string[] }
 export type SuggestionResult = { outcome: 'applied' } | { outcome: 'unchanged' } | Obstacle
 
-/** An anchor keeps this much on each side of its quote, or one less rather than half of a character. */
+/** An anchor stores 32 characters on each side of its quote, or 31 rather than half an emoji. So much context may be cut off. */
 const CUT_CONTEXT = 31
 
-/** Widens a deletion to the punctuation that it would leave doubled, or at an end of the paragraph. */
+/** Widens a deletion to the punctuation that it would strand. Deleting 慰问 from 走访，慰问。 also deletes the comma. */
 function withStrayPunctuation(text: string, edit: Edit): Edit {
   const [before, after] = [text.slice(0, edit.from), text.slice(edit.to)]
   if (edit.insert !== '') return edit
@@ -49,12 +49,12 @@ function withStrayPunctuation(text: string, edit: Edit): Edit {
   return edit
 }
 
-/** The change that a wording makes in its block. Words typed in 建议模式 are meant exactly; others are tidied. */
+/** The change that a suggested wording makes in its block. Words typed in 建议模式 are exact; a comment's wording is tidied. */
 function changeOf(body: Body, { anchor, base }: Based, wording: string, isExact: boolean): Change {
   const { block, offset, ...place } = base
   const [plain = block] = plainNodes([block])
   const text = ownText(plain)
-  // A base holds no formats. It takes today's, so that new words get those of the ones they replace.
+  // The stored block has no formats. It takes today's, so that a word which replaces a bold one is bold.
   const now = leavesOf(body).find(
     ({ node, cell }) => cell === place.cell && idsOf(node)[0] === idsOf(plain)[0],
   )
@@ -72,7 +72,7 @@ function changeOf(body: Body, { anchor, base }: Based, wording: string, isExact:
   return { version: 1, ...place, move: [], from: [from], to: isEmptied ? [] : [to] }
 }
 
-/** The base of a wording that was stored without one: its quote and context, and beyond them today's text. */
+/** Rebuilds the block for an old suggestion that stored none: from its quote and context, and beyond those from today's text. */
 function guessBase(doc: Y.Doc, body: Body, anchor: Anchor): (Based & { isCertain: boolean }) | null {
   const found = findWording(doc, body, anchor)
   const leaf = found?.leaf ?? leavesOf(body).find(({ id }) => id === anchor.block)
@@ -86,7 +86,7 @@ function guessBase(doc: Y.Doc, body: Body, anchor: Anchor): (Based & { isCertain
   return { anchor, base: { ...base, block: withText(base.block, text) }, isCertain: found?.isOwn === true }
 }
 
-/** The card shows the anchor, so a base that is of other words must not decide what changes. */
+/** Whether a suggestion's stored block has its quote. The card shows the quote, so no other words may change. */
 const agrees = ({ block, cell, offset }: Based['base'], anchor: Anchor): boolean =>
   TEXT_BLOCKS.includes(block.type) &&
   (cell ?? idsOf(block)[0]) === anchor.block &&
@@ -120,8 +120,8 @@ function obstacleOf(outcome: 'changed' | 'uncertain', body: Body, forced: Body):
 }
 
 /**
- * Writes nothing if something is in the way, unless that is `confirmed`. Idempotent, because a colleague's edit arrives
- * before the event that closes the suggestion.
+ * Applies a suggestion, or writes nothing and returns an obstacle that the member has not `confirmed`. Applying it twice is
+ * harmless, because a colleague's accepted edit arrives before the event that closes the suggestion.
  */
 export function applySuggestion(
   doc: Y.Doc,

@@ -24,13 +24,13 @@ export type PlanChange =
   /** As in `ChangeResult`: something is in the way, and `forced` is the plan if the change overrides it. */
   | { outcome: 'missing' | 'changed'; current: string; forced: Tree | null }
 
-/** False if a split or a join has given the change's words to other blocks. Only the merge of words can follow those. */
+/** Whether a change's words are still in its own blocks. After a split or a join, only the merge of words can follow them. */
 function isWhole(change: Change, body: Body): boolean {
   const ids = [...change.from, ...change.to].flatMap(idsOf)
   return change.cell !== null || findBlocks(body, change).blocks.every((node) => hasId(node, ids))
 }
 
-/** The base and our version of a merge; undefined if today's text is the change's own base, or that cannot be rebuilt. */
+/** Rebuilds the text that the changes saw (`base`) and wanted (`ours`). Undefined if that base is today's text, or cannot be rebuilt. */
 function versionsOf(
   changes: readonly Change[],
   today: Version,
@@ -60,7 +60,7 @@ function versionsOf(
   return { base, ours: isUnmarked ? asSeen(wanted.body) : versioner.withBody(today, wanted.body) }
 }
 
-/** Verdicts have no date, so each row that was dropped or renamed counts as a colleague's doing, apart from `own`. */
+/** A rebuilt version with only its `own` drops and notes. Verdicts have no date, so all others count as a colleague's later work. */
 function withOwnVerdicts(version: Version, own: Verdicts = {}): Version {
   const all = Object.entries(version.verdicts)
   const kept = all.filter(([key, verdict]) => !isRejection(key, verdict) && !isRenamedKey(key))
@@ -87,7 +87,7 @@ type Application = Versions<Version> & {
   refusal: { outcome: 'missing' | 'changed'; current: string } | undefined
 }
 
-/** The plan if the changes win every clash, which they do as the side that came first. */
+/** The plan after Use anyway. The changes take the place of theirs, and so win every contest. */
 function forced({ versioner, base, ours, theirs, written }: Application): Tree {
   const merge = mergeOf(versioner, { base, ours: theirs, theirs: ours }, [theirs])
   return mergeRows(merge, { conflicts: [], tree: written }).tree

@@ -103,13 +103,14 @@ export function contestChoices(merge: Merge, version: Version, { rows }: Cover):
  * One conflict for a dispute's blocks, or none if both versions are the same. Our version also gets the values that only
  * they changed, where those can be written. The card shows both texts whole, and so whatever a choice loses.
  */
-export function blockChoice(merge: Merge, version: Version, { ids, cover }: Dispute): Choice[] {
+export function blockChoice(merge: Merge, version: Version, dispute: Dispute): Choice[] {
+  const { ids, cover } = dispute
   const { rows, ...won } = withOurs(merge, cover.rows)
   const own = withOurBlocks(merge, version, cover)
   // Here it is our words that a replay must keep, so the sides change places.
   const { base, ours, theirs } = merge.versions
   const swapped = { ...won, versions: { base, ours: theirs, theirs: ours } }
-  const chosen = (!isProse(cover, merge) && rewritten(swapped, own, own, { ...cover, rows }, '')) || own
+  const chosen = (!isProse(dispute, merge) && rewritten(swapped, own, own, { ...cover, rows }, '')) || own
   const patch = patchBetween(version.tree.body, chosen.tree.body)
   if (patch === null) return []
   const isShown = (id: string): boolean =>

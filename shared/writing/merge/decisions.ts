@@ -47,8 +47,8 @@ const verdictOf = (row: PlanRow | undefined, keyOf: KeyOf): Verdict | undefined 
   row?.entry && isJudged(row) ? row.version.verdicts[keyOf(row.entry)] : undefined
 
 /**
- * A row that was dropped while the other side gave it a budget must not leave that sum behind as a cost. Nor must a
- * label that repeats the sentence's sum leave the repeated one.
+ * Dismisses the sums of a dropped task that would otherwise count as costs: a budget that the other side gave it, or the
+ * first 400元 of 棋赛，预算400元（经费：400元）.
  */
 function sumsLeftOut({ base, ours, theirs }: Wanted, row: PlanRow): Verdicts {
   const dropped = [ours, theirs, base].find(drops)

@@ -65,7 +65,7 @@ function totalSteps(merged: Version, { seen, all }: Sides): Step[] {
   return totalEdits(merged.text, right, totals, costs)
 }
 
-/** The numbered cells of each table. */
+/** The 序号 cells of each table. */
 function serialTables(version: Version): Block[][] {
   const cells = [...serialsIn(version)].flatMap((id) => blockIn(version).get(id) ?? [])
   return [...Map.groupBy(cells, ({ cell }) => cell?.table).values()]

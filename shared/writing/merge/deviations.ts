@@ -20,26 +20,32 @@ import {
 import { blockIn, type Version } from './version.ts'
 import { type Contested, isUntouched, versionsOf, type Wanted } from './wanted.ts'
 
-/** `row` is the text's; undefined if it lacks the wanted one. `wording` is a sentence that is only worded differently. */
+/**
+ * How the text's `row` differs from the wanted one. `what` names a field, or is one of these:
+ * - `row`: the row is missing, left over, doubled or of the wrong kind.
+ * - `what`: it has another row's sentence, or still its old one.
+ * - `wording`: its sentence differs a little, which a replay may cause by moving 5月 into a label.
+ * - `order`: it is not where a side moved it.
+ */
 export type Deviation = { wanted: Wanted; row: PlanRow | undefined; what: Contested | 'wording' | 'order' }
 
-/** Whether the text has a row's block, or its sum, as a side left it. If that gives no row, the reader has changed its mind. */
+/** Whether the text has a side's row to the letter. The merge then lost nothing, even if the reader finds no row there. */
 const hasWordsOf = (version: Version, row: PlanRow): boolean =>
   blockIn(version).get(row.block)?.text === blockIn(row.version).get(row.block)?.text || hasSum(version, row)
 
-/** A sentence that is less like the wanted one is another row's. */
+/** Below this similarity to the wanted sentence, a sentence counts as another row's. */
 const MIN_WORDING = 0.5
 
 const openBrackets = ({ cells: { title } }: PlanRow): number =>
   title.split(/[（(]/u).length - title.split(/[)）]/u).length
 
-/** Whether a row's title has taken in the words after it, as when the comma between them was lost. */
+/** Whether a row's title has taken in the words after it, as 放映电影举办球赛 has after losing its comma. */
 function runsOn({ cells }: PlanRow, expected: readonly PlanRow[]): boolean {
   const titles = expected.map((one) => one.cells.title)
   return !titles.includes(cells.title) && titles.every((title) => cells.title.startsWith(title))
 }
 
-/** A line that no side has as it stands may have given the row a neighbour's words, or lost a side's new ones. */
+/** Compares a row's sentence with the wanted one. The words may have lost a side's rename, or added a neighbour's clause. */
 function otherWords(wanted: Wanted, row: PlanRow): ('what' | 'wording')[] {
   const reworded = rewordersOf(wanted).flatMap((side) => wanted[side] ?? [])
   const chosen = reworded.filter((one) => reworded.length === 1 || sentenceIn(one).words === wanted.what)
@@ -49,21 +55,21 @@ function otherWords(wanted: Wanted, row: PlanRow): ('what' | 'wording')[] {
   if (openBrackets(row) > Math.max(...expected.map(openBrackets))) return ['what']
   const [{ gist }, gists] = [sentenceIn(row), expected.map((one) => sentenceIn(one).gist)]
   if (gists.includes(gist)) return runsOn(row, expected) ? ['wording'] : []
-  // A value that a label overrules is no longer read, and so becomes a part of the gist.
+  // The 5月 of 5月踏青（时间：6月） is no longer read as a value, so the gist differs although the words do not.
   const words = withoutLabelled(sentenceIn(row).words)
   if (expected.some((one) => withoutLabelled(sentenceIn(one).words) === words)) return ['wording']
   const isOld = wanted.base !== undefined && sentenceIn(wanted.base).gist === gist
   return [isOld || gists.every((one) => similarity(one, gist) < MIN_WORDING) ? 'what' : 'wording']
 }
 
-/** Whether a deleted row's block has only punctuation and labelled fields left, since the other side deleted the rest. */
+/** Whether only labels and punctuation are left of a deleted row, such as （经费：900元）。 */
 function isLeftBare({ base, ours, theirs }: Wanted, version: Version): boolean {
   const block = base && blockIn(version).get(base.block)
   const kept = block && (ours ?? theirs) && block.text !== '' && block.cell === undefined
   return !!kept && !/\p{L}/u.test(withoutLabelled(block.text)) && /\p{L}/u.test(base.cells.title)
 }
 
-/** Whether the rules count a cost in each version, but not in this text, which has put it below a total or without its heading. */
+/** Whether the reader counts a cost in every version but not in this text, where it may have landed below the 合计. */
 const isUncounted = (wanted: Wanted, { sum, version }: PlanRow): boolean =>
   sum?.role === 'leftOut' &&
   !decidedRole(sum.sum, version.verdicts) &&
@@ -71,7 +77,7 @@ const isUncounted = (wanted: Wanted, { sum, version }: PlanRow): boolean =>
     (one) => one.sum?.role === 'cost' && !decidedRole(one.sum.sum, one.version.verdicts),
   )
 
-/** The reader leaves such a budget out of the total, as when a sentence has two. */
+/** Whether the reader doubts an entry's budget, and leaves it out of the total, as when its sentence has two. */
 const doubtsBudget = ({ entry }: PlanRow): boolean => doubtedField(entry) === 'budget'
 
 function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version): Deviation['what'][] {
@@ -85,7 +91,7 @@ function deviationsOf(wanted: Wanted, row: PlanRow | undefined, version: Version
   const fields = fieldsOf(row).filter((field) => {
     const source = values[field] ?? row
     if (field === 'budget' && doubtsBudget(row) && !versionsOf(wanted).some(doubtsBudget)) return true
-    // Both sides may write one empty label, 负责人：—, and two of those show as a value.
+    // If both sides wrote the empty label 负责人：—, the two dashes show as an owner.
     if (field === 'owners' && wordsIn(source, field) === '' && wordsIn(row, field) !== '') return true
     return !hasSameValue(source, row, field)
   })

@@ -39,7 +39,7 @@ function applied({ versioner, old }: Draft, changes: readonly Change[]): Version
   return 'body' in result ? versioner.withBody(old, result.body) : undefined
 }
 
-/** Leaves out each total and row number that accepting the other changes works out. */
+/** Leaves out the changes of totals and 序号 that accepting the others works out. A new price needs no suggestion for its 合计. */
 function withoutDerived(draft: Draft, changes: Change[]): Change[] {
   const { versioner, old, now } = draft
   const derived = new Set([...serialsIn(old), ...rightBlocksIn(old)])
@@ -56,7 +56,7 @@ function withoutDerived(draft: Draft, changes: Change[]): Change[] {
   })
 }
 
-/** Whether one of a block's edits, taken alone, would lose a row or give it a value that nobody wrote. */
+/** Whether one edit alone would lose a row, or give it a value that nobody wrote, as deleting 6月 does without its （时间：6月）. */
 function misleads(draft: Draft, change: Change): boolean {
   const { old, followed } = draft
   const rows = rowsOfBlock(old, blockOf(change))
@@ -70,7 +70,7 @@ function misleads(draft: Draft, change: Change): boolean {
   })
 }
 
-/** Whether rows change places in a block, or join or leave a cell. Its stops and numbers are then right only after all edits. */
+/** Whether rows change places in a block, or join or leave a cell. Its commas and its 1. 2. 3. are then right only after all edits. */
 function isRelisted({ old, now, followed }: Draft, id: string): boolean {
   const [before, after] = [rowsOfBlock(old, id), rowsOfBlock(now, id)]
   const kept = before.flatMap((row) => after.find((one) => one === followed.get(row)) ?? [])
@@ -82,7 +82,7 @@ function isRelisted({ old, now, followed }: Draft, id: string): boolean {
 const differInTime = (a: PlanRow | undefined, b: PlanRow | undefined): boolean =>
   !!a && !!b && !hasSameValue(a, b, 'due')
 
-/** Whether the edit of an item that also moves is about its time: it sets one, or the move alone gives another. */
+/** Whether an edit of a moved item is about its time, as when it moves from May to June and its 5月8日 becomes 6月8日. */
 function redates(draft: Draft, edit: Change, move: Change): boolean {
   const [edited, moved] = [edit, move].map((change) => {
     const result = applied(draft, [change])
@@ -93,12 +93,12 @@ function redates(draft: Draft, edit: Change, move: Change): boolean {
   )
 }
 
-/** Such a label overrides the time in the row's other cell, so a change of that cell alone gives a time that is not meant. */
+/** Whether a table's task got a new time in a label. （时间：6月8日） overrides its month's cell, so both cells must change together. */
 const hasNewTimeLabel = (from: PlanRow, to: PlanRow): boolean =>
   differInTime(from, to) &&
   fieldsIn(blockIn(to.version).get(to.block)?.text ?? '').some(({ name }) => name === 'due')
 
-/** By their words, a new line that is like a renamed row's old title passes for that row, and the row for a new line. */
+/** Pairs the changes that confuse two rows. If 青年歌会 is renamed 游园 and 老年歌会 is added, the words take 游园 for the new line. */
 function mistakenChanges({ followed }: Draft, changes: readonly Change[]): [edit: Change, added: Change][] {
   return [...followed].flatMap(([old, row]) => {
     const edit = changes.find(
@@ -113,34 +113,43 @@ function mistakenChanges({ followed }: Draft, changes: readonly Change[]): [edit
   })
 }
 
-function groupsOf(draft: Draft, { candidates }: Trail, changes: readonly Change[]): Change[][] {
+/** For each task that moves within a table, the cells that it leaves and joins. */
+function movesOf(draft: Draft, { candidates }: Trail): string[][] {
   // A task that may have been renamed on its way counts as moved.
   const pairs = [
     ...draft.followed,
     ...[...candidates].flatMap(([from, all]) => all.map((to) => [from, to] as const)),
   ]
-  const moves = pairs.flatMap(([from, to]) =>
+  return pairs.flatMap(([from, to]) =>
     from.block === to.block && !hasNewTimeLabel(from, to) ? [] : [[...cellsOfRow(from), ...cellsOfRow(to)]],
   )
-  const sets = new DisjointSets<Change | string>()
+}
+
+/** The edits of one block that hold only together, or only with that block's move. */
+function linksIn(draft: Draft, id: string, own: Change[], changes: readonly Change[]): Change[][] {
+  const isOne = own.length > 1 && (isRelisted(draft, id) || own.some((one) => misleads(draft, one)))
+  // A section takes its months along, so its move gives no row another time.
+  const move = changes.find((change) => change.move.includes(id) && !change.from.some(isHeading))
+  return [isOne ? own : [], move ? [move, ...own.filter((change) => redates(draft, change, move))] : []]
+}
+
+function groupsOf(draft: Draft, trail: Trail, changes: readonly Change[]): Change[][] {
+  const moves = movesOf(draft, trail)
   const moving = new Set(moves.flat())
-  for (const ids of moves) for (const id of ids) sets.union(id, ids[0] ?? id)
-  for (const change of changes) for (const id of cellsOf(change)) if (moving.has(id)) sets.union(change, id)
-  for (const [edit, added] of mistakenChanges(draft, changes)) sets.union(edit, added)
-  for (const [id, own] of Map.groupBy(changes, blockOf)) {
-    if (id === undefined) continue
-    const isOne = own.length > 1 && (isRelisted(draft, id) || own.some((one) => misleads(draft, one)))
-    // A section takes its months along, so its move gives no row another time.
-    const move = changes.find((change) => change.move.includes(id) && !change.from.some(isHeading))
-    for (const change of own) {
-      if (isOne) sets.union(change, id)
-      if (move && redates(draft, change, move)) sets.union(change, move)
-    }
-  }
+  const links = [
+    ...moves,
+    ...changes.map((change) => [change, ...cellsOf(change).filter((id) => moving.has(id))]),
+    ...mistakenChanges(draft, changes),
+    ...[...Map.groupBy(changes, blockOf)].flatMap(([id, own]) =>
+      id ? linksIn(draft, id, own, changes) : [],
+    ),
+  ]
+  const sets = new DisjointSets<Change | string>()
+  for (const link of links) for (const one of link) sets.union(one, link[0] ?? one)
   return [...Map.groupBy(changes, (change) => sets.find(change)).values()]
 }
 
-/** Of two rows that changed places, either may have passed the other. The table gives the moved one a new Yjs element. */
+/** The rows that the table moved, known by their new Yjs elements. When A and B change places, the words do not show which moved. */
 function rebuiltRows(old: Version, wanted: Body): string[] {
   const elements = new Set(wanted.map(({ source }) => source?.element))
   const rows = new Set<string>(rowsIn(old).map(({ block }) => block))
@@ -149,7 +158,7 @@ function rebuiltRows(old: Version, wanted: Body): string[] {
   )
 }
 
-/** One change that does what all of these do; null if they do not add up. A move keeps its place, and takes the new words. */
+/** Joins a group of changes into one; null if no single change gives the same text. */
 function joined(base: Body, group: readonly Change[]): Change | null {
   const move = group.find((change) => change.move.length > 0)
   const result = applyChanges(
@@ -163,7 +172,7 @@ function joined(base: Body, group: readonly Change[]): Change | null {
     return withoutSource({ ...node, runs })
   })
   const [one, all] = [[{ ...move, to }], group].map((changes) => applyChanges(changes, base))
-  // The move has only the new words, so it would lose another edit, such as a block's new type.
+  // The joined move carries only new words, so it would lose another edit, such as a block's new type.
   const addsUp = one && all && 'body' in one && 'body' in all && sameList(one.body, all.body, sameNode)
   return addsUp ? { ...move, to } : null
 }
@@ -187,7 +196,7 @@ function divide(base: Body, wanted: Body, renames: Verdicts): Change[] {
     .map((change) => withTimes(change, old, now, () => draft.followed))
 }
 
-/** A new item follows its month's items to another month. A single one may as well have left by itself, so it is not followed. */
+/** Keeps a suggested item in its month if that month had one other item. A colleague who moves that item may mean only it. */
 function withOwnMonth(change: Change): Change {
   const places = change.places?.map((place) => (place.month?.length === 1 ? { ...place, month: [] } : place))
   return places ? { ...change, places } : change

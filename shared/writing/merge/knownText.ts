@@ -1,4 +1,4 @@
-/** Rebuilds the text that a change was made for. Today's other blocks stand in for those that it did not store. */
+/** Rebuilds the text that a change was made for. A suggestion stores only its own blocks, so the others are taken from today. */
 import { READ_AS } from '#shared/plan/readAs.ts'
 import { plainNodes } from '#shared/text/merge/applying/plainPatch.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'
@@ -24,7 +24,7 @@ function twinIn(now: Node, old: Node, index: number): Node | undefined {
   return old.children.length === now.children.length ? now.children[index] : undefined
 }
 
-/** A suggestion stores no formats, so today's would count as a colleague's edits. A correction does, as it sets a value. */
+/** Gives a stored block today's formats. A suggestion stores none, so old bold type would look like a colleague's edit. */
 function withFormatsOf(now: Node | undefined, old: Node): Node {
   if (now?.type !== old.type) return old
   const stored = plainNodes([{ ...now, children: [] }], undefined, [now.type])[0]?.attrs ?? now.attrs
@@ -38,7 +38,7 @@ function withFormatsOf(now: Node | undefined, old: Node): Node {
   }
 }
 
-/** Today's text with the change's own blocks as it knew them. */
+/** Today's text, with the change's own blocks as they were when it was made. */
 function asKnownTo({ cell, from }: Pick<Change, 'cell' | 'from'>, body: Body): Body {
   if (cell !== null)
     return body.map((node) =>
@@ -56,14 +56,14 @@ function asKnownTo({ cell, from }: Pick<Change, 'cell' | 'from'>, body: Body): B
   })
 }
 
-/** Today's text without a section that a colleague began meanwhile under the very heading that the change adds. */
+/** Removes a section that a colleague has begun under the heading that the change adds, such as 经费预算. The merge then joins the two. */
 function withoutTwinSection({ from, to, places = [], before = [] }: Change, body: Body): Body {
   const old = from.flatMap(idsOf)
   const heading = to.find((node) => !hasId(node, old))
   if (heading === undefined || !isHeading(heading)) return body
   const neighbours = [...before, ...places.flatMap(({ above, below }) => [...above, ...below])]
   const isKnown = (node: Node): boolean => hasId(node, [...neighbours, ...idsOf(heading)])
-  // A change that also edits blocks knows only those next to them.
+  // A change that also edits blocks stores only their neighbours, so only the blocks up to the next of those can be new.
   const last = body.findLastIndex((node) => hasId(node, old))
   const twin = (old.length === 0 ? body : until(body.slice(last + 1), isKnown)).find(
     (node) => levelOf(node) === levelOf(heading) && textOf(node) === textOf(heading) && !isKnown(node),
@@ -76,7 +76,7 @@ function withoutTwinSection({ from, to, places = [], before = [] }: Change, body
 
 export const hasEntryMarks = ({ runs }: Node): boolean => runs.some(({ marks }) => marks.includes(READ_AS))
 
-/** The `known` text without the marks that make words an entry, in the blocks whose words differ `today`. */
+/** Removes the marks that make words a goal or an item from those blocks of `known` that a colleague has edited since. */
 export function withoutEntryMarks(known: Body, today: Body): Body {
   const texts = new Map(today.map((node) => [node.attrs['id'], ownText(node)]))
   return known.map((node) => {

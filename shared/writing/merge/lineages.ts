@@ -9,9 +9,9 @@ import type { Version } from './version.ts'
 
 /** One row in each version that has it. */
 export type Lineage = Versions<PlanRow | undefined> & {
-  /** A side removed its words. Without this, a side that lacks the row only reads the same words differently. */
+  /** A side removed the row's words. Otherwise a side that lacks the row still has them, and the reader finds no row there. */
   isDeleted?: boolean
-  /** The side that lacks the row has a new one that may be it. */
+  /** The side that lacks the row has a new one that may be it, as when 踏青 was retyped as 春游 in a shared cell. */
   isInDoubt?: boolean
 }
 
@@ -21,7 +21,7 @@ const isSameAddition = (a: PlanRow, b: PlanRow): boolean =>
     (bareWords(a.cells.title) === bareWords(b.cells.title) &&
       fieldsOf(a).every((field) => hasSameValue(a, b, field))))
 
-/** A sum in a line that is as it was is no new cost: only the reader has changed its mind. */
+/** The rows that a side added. A sum in an unchanged line is not new, even if the reader has only now made it a row. */
 const addedIn = (base: Version, side: Version, known: Map<PlanRow, PlanRow>): Set<PlanRow> => {
   const old = new Set(known.values())
   return new Set(
@@ -35,8 +35,8 @@ const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): 
   !followed.has(row) && wordsOfLine({ ...row, version: side }) !== wordsOfLine(row)
 
 /**
- * Follows the rows into both sides. Where it matters what a row became and nothing shows it, this takes the reading that
- * asks: the row is deleted if the other side changed it, and renamed if the other side lacks it too.
+ * Follows the rows into both sides. If nothing shows whether a row was renamed or replaced, this assumes whatever leads
+ * to a question: replaced if the other side edited it, and renamed if the other side deleted it.
  */
 function followBoth({ base, ours, theirs }: Versions<Version>): {
   pairs: Record<Side, Map<PlanRow, PlanRow>>

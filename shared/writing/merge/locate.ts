@@ -6,7 +6,7 @@ import { type PlanRow, rowsIn, sentenceIn, wordsIn } from './rows.ts'
 import type { Version } from './version.ts'
 import type { Wanted } from './wanted.ts'
 
-/** The cells by which a wanted row is recognised. */
+/** The cells that a wanted row should have, such as our new title with their new budget. */
 function cellsOf(wanted: Wanted, row: PlanRow): Cells {
   const { base, ours, theirs, values, what } = wanted
   if (base === undefined) return row.cells
@@ -22,8 +22,8 @@ function cellsOf(wanted: Wanted, row: PlanRow): Cells {
 }
 
 /**
- * The text may still have a row as one version had it. All titles are tried before any guess.
- * A row that is to be gone is found only by its title, and a new one by that or a like one.
+ * Finds each wanted row in a text, which may still have it under any version's title. A row that is to be gone is found
+ * only by its title, so that a replay never deletes a neighbour in its place.
  */
 export const locate = (all: readonly Wanted[], version: Version): ReadonlyMap<Wanted, PlanRow> =>
   locatedIn(all)(version)

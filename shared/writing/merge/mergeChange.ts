@@ -15,7 +15,7 @@ export type Clash = {
   wanted: string
 }
 
-/** `change` was made for `base`, which it uses up. It is written to `current`, unless it clashes with colleagues' edits. */
+/** Writes `change` to `current`, or returns its clashes with colleagues' edits. It was made for `base`, which this modifies. */
 export function mergeChange(base: Y.Doc, current: Y.Doc, change: Change, newId: () => BlockId): Clash[] {
   const before = readTree(base)
   applyToDoc(base, change, newId)

@@ -17,7 +17,7 @@ export const versionerFor = (...trees: Tree[]): Versioner => new Versioner(seedO
 export const isSameTree = (a: Tree, b: Tree): boolean =>
   changedKeys(a.front, b.front).length === 0 && sameList(a.body, b.body, sameNode)
 
-/** A side's unchanged blocks as the base's objects, so that whatever is memoized for one version serves all three. */
+/** Replaces a side's unchanged blocks by the base's objects, so that each is read once and not three times. */
 function withNodesOf(base: Tree, side: Tree): Tree {
   const old = new Map(base.body.map((node) => [node.source?.element, node]))
   const body = side.body.map((node) => {

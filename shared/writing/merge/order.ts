@@ -1,4 +1,4 @@
-/** The order that a side gave to the goals, the costs or the items of one month. */
+/** Merges the order of rows. If Anna moves 慰问 above 踏青, it stays above, whatever Ben does to either. */
 import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Side } from '#shared/text/merge/node.ts'
@@ -15,7 +15,7 @@ export type Move = { wanted: Wanted; place: Reorder['place']; other: Wanted }
 const placesIn = memoizeWeak((version: Version) => new Map(rowsIn(version).map((row, at) => [row, at])))
 const placeOf = (row: PlanRow | undefined): number => (row && placesIn(row.version).get(row)) ?? NaN
 
-/** Only rows of one list can change places. */
+/** Names the list within which a row can be reordered: the goals, the costs, or the items of one month. */
 function listOf(row: PlanRow | undefined): string | undefined {
   const { kind, entry } = row ?? {}
   return entry && 'part' in entry ? `${entry.months.join()} ${entry.part}` : kind
@@ -24,11 +24,11 @@ function listOf(row: PlanRow | undefined): string | undefined {
 const isSorted = (places: readonly number[]): boolean =>
   places.every((place, at) => at === 0 || (places[at - 1] ?? place) <= place)
 
-/** A row that is new to its list counts as behind all others. */
+/** A row's position in the base. A row that is new to its list counts as last, so adding one at the end is no reordering. */
 const basePlace = ({ base }: Wanted, list: string | undefined): number =>
   listOf(base) === list ? placeOf(base) : Infinity
 
-/** The lists whose order a side changed, in that order. */
+/** For each side, the lists that it reordered, with their rows in its order. */
 const reorderedBy = memoizeWeak((all: readonly Wanted[]) => {
   const listsOf = (side: Side): Map<string | undefined, Wanted[]> => {
     const rows = all.filter((one) => one.model && (one[side]?.index ?? -1) >= 0)
@@ -60,7 +60,7 @@ const unreversed = (list: readonly Wanted[], found: Found, name: string | undefi
       .map((other) => ({ wanted, place: 'before', other })),
   )
 
-/** What a text lacks of the sides' orders. */
+/** The moves that a text still needs to have the order that the sides gave its rows. */
 export function missingMoves(all: readonly Wanted[], found: Found): Move[] {
   const { ours, theirs } = reorderedBy(all)
   return [...new Set([...theirs.keys(), ...ours.keys()])].flatMap((name) => {

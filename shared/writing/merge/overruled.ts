@@ -25,14 +25,14 @@ const hasBudget = (row: PlanRow | undefined, { sum }: PlacedSum): boolean =>
 const wasBudget = ({ base, ours, theirs }: Wanted, sum: PlacedSum): boolean =>
   [base, ours, theirs].some((row) => hasBudget(row, sum))
 
-/** The costs that a version shows in addition to a row's own. That may be a repeat of its budget: 40 at $22, $880 in all. */
+/** The costs that a member's table shows in a row's line. The $880 of "40 at $22, $880 in all" only repeats the budget, and is none. */
 function costsBeside(row: PlanRow): PlacedSum[] {
   const own = budgetOf(row)
   const mayBeRepeat = own !== undefined && !own.isLabelled && !isCostIn(row.version, own)
   return spareSums(row).filter((sum) => isCostIn(row.version, sum) && !(mayBeRepeat && hasBudget(row, sum)))
 }
 
-/** The sums that a row's budget overrules, apart from those that a member saw counted beside her row. */
+/** The sums that a row's budget overrules. The 300元 of 另租车300元（经费：700元） is none if a member saw it counted beside the row. */
 function overruledSums(merge: Merge, wanted: Wanted, row: PlanRow): PlacedSum[] {
   const { version, block, entry } = row
   const own = sumsOfLine(row).length > 1 ? budgetOf(row) : undefined
@@ -71,7 +71,7 @@ export function overruledVerdicts(merge: Merge, merged: Version, added: Verdicts
     if (!row.entry || !judged.has(row.block)) continue
     const isTask = withoutRejected([row.entry], version.verdicts).length > 0
     for (const sum of overruledSums(merge, wanted, row)) {
-      // Withdrawing a decision makes the table ask. Beside a former task, the rules may count the sum instead.
+      // Beside a task, the sum becomes undecided, so the table asks. Beside a cost the reader would count it, so it is dismissed.
       if (isTask || !wasBudget(wanted, sum)) uncount(sum, null)
       if (!isTask) uncount(sum, 'leftOut')
     }

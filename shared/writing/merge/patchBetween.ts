@@ -8,7 +8,7 @@ import { NODES } from '#shared/text/schema.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { hasSpans } from './revert.ts'
 
-/** Rows on each side that a patch keeps, to find its place. */
+/** A change of table rows also stores this many rows above and below, to find its place later. */
 const ROWS_AROUND = 2
 
 const differing = (a: Body, b: Body): { start: number; before: Body; after: Body } =>
@@ -23,7 +23,7 @@ function tableChange(body: Body, table: Node, wanted: Node): Change {
   )
   const [[from], [to]] = [cells.before, cells.after]
   const isOneCell = cells.before.length === 1 && cells.after.length === 1 && from && to
-  // Among merged cells, a row that moves gets new cells, and is then known only by its title.
+  // Among merged cells, a row that moves gets new cells, so the change stores the whole table.
   const isMerged = [table, wanted].some(hasSpans)
   if (isOneCell && !isMerged && sameNode({ ...from, children: [] }, { ...to, children: [] }))
     return {
@@ -50,7 +50,7 @@ export function patchBetween(body: Body, wanted: Body): Change | null {
   const [change, other] = changesBetween(body, wanted)
   if (change !== undefined && other === undefined) return change
   const { start } = differing(body, wanted)
-  // An insertion in several parts needs a block to hold on to.
+  // A change that only inserts includes the block above, to find its place later.
   const above = from === undefined ? body.slice(Math.max(0, start - 1), start) : []
   return createChange(body, { from: [...above, ...before], to: [...above, ...after] })
 }

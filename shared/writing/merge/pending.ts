@@ -12,7 +12,7 @@ import { mergePlans } from './mergePlans.ts'
 
 type Shown = Pick<Conflict, 'kind' | 'ours' | 'theirs'> & Partial<Conflict>
 
-/** What differs, for display: the text, or else a moved block's month or position. */
+/** What a card shows of a change: its words, or for a moved block its month or its position. */
 function describeChange({ from, to, move, after, places }: Change, current: Body): Shown {
   const [theirs, ours] = [describe(from), describe(to)]
   const isTable = [...from, ...to].some(({ children }) => children.length > 0)
@@ -35,8 +35,8 @@ function toConflict(patch: Change, current: Body): Conflict {
 const contest = (edit: Conflict): Conflict => ({ ...edit, patch: { ...edit.patch, isContested: true } })
 
 /**
- * Our edits that `current` lacks, each as a conflict that `applyChoice` can apply: for edits that were set aside.
- * If `base` is an estimate, `undoesOthers` tests for what a wrong one causes. Such edits and all clashes are contested.
+ * Lists set-aside edits that `current` lacks, each as a conflict with Use mine. After a restore `base` is only an estimate,
+ * so an edit that `undoesOthers`, or that clashes, needs Use anyway.
  */
 export function listChanges(
   base: Tree,

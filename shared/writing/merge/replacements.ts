@@ -1,4 +1,4 @@
-/** A word that one side replaced throughout the plan is no edit of the rows that have it. */
+/** If Anna replaces 职工 by 教职工 throughout, she has renamed no row. So the rows are read with that replacement in all versions. */
 import { bareWords } from '#shared/plan/similarity.ts'
 import { mapVersions, sameList, textOf, type Versions } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
@@ -6,7 +6,7 @@ import type { Tree } from '#shared/text/merge/tree.ts'
 import { type PlanRow, rowsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 
-/** Punctuation counts as replaced only if its width changed. Other punctuation may be that of moved fields. */
+/** Takes the blocks of `replaced` that have other words, or ， for a comma. Other new punctuation may only come from moved labels. */
 const withReplacedWords = (body: Body, replaced: Body): Body =>
   replaced.map((node, index) => {
     const old = body[index] ?? node
@@ -19,7 +19,7 @@ const withReplacedWords = (body: Body, replaced: Body): Body =>
 const valuesOf = (rows: readonly PlanRow[]): string =>
   rows.map(({ cells }) => `${cells.time.replace(/\d{4}/gu, '')} ${cells.owners}`).join()
 
-/** A block in which the new word only makes the reader find more or fewer rows does not count. */
+/** Whether a replacement gave rows other times or owners, as 5月 → 6月 does. */
 function changesValues(base: Version, replaced: Version): boolean {
   const now = Map.groupBy(rowsIn(replaced), ({ block }) => block)
   return [...Map.groupBy(rowsIn(base), ({ block }) => block)].some(([block, old]) => {
@@ -28,7 +28,7 @@ function changesValues(base: Version, replaced: Version): boolean {
   })
 }
 
-/** Giving two rows the same new month or owner looks like a replacement, and so does swapping rows that are worded alike. */
+/** Whether what looks like a replacement is edits of rows: two tasks that got one new owner, or that changed places. */
 function areRowEdits(replaced: Version, { base, ours, theirs }: Versions<Version>): boolean {
   const losesTitle = rowsIn(base).some(({ block, cells: { title } }) => {
     const has = (version: Version): boolean => blockIn(version).get(block)?.text.includes(title) === true

@@ -1,4 +1,4 @@
-/** Brings rows to their wanted state with the operations that the table uses. */
+/** Writes wanted rows with the table's own operations, such as "set this task's budget to 900元". */
 import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
 import type { Changes } from '../fields/rewrite.ts'
 import type { Operation, RowRef } from '../operations.ts'
@@ -26,7 +26,7 @@ const refOf = ({ block, kind, index }: PlanRow): RowRef => ({ block, kind, index
 
 const isStated = (row: PlanRow | undefined): boolean => row?.sum?.role === 'stated'
 
-/** The wanted fields that `row` lacks. With `byWords`, also those that it has in other words. */
+/** The fields in which `row` lacks the wanted value. With `byWords`, 3000元 for 0.3万元 counts too. */
 function changesOf({ values }: Wanted, row: PlanRow, byWords: boolean): Changes {
   return Object.fromEntries(
     fieldsOf(row).flatMap((field) => {
@@ -53,7 +53,7 @@ const converting: Round = (wanted, found) => {
 const rewording: Round = (wanted, found) => {
   const [row, { what }] = [found.get(wanted), wanted]
   if (row === undefined || what === undefined) return []
-  // A typed number follows from the row's place in this text.
+  // The row keeps the 2、 that it has in this text.
   const { words } = sentenceIn(row)
   const numbered = (paragraphNumber(words)?.text ?? '') + withoutNumber(what)
   return numbered === words ? [] : [{ type: 'set', entry: refOf(row), changes: { what: numbered } }]
@@ -76,17 +76,17 @@ const adding =
   (newId: Versioner['newId']): Round =>
   (wanted, found, version) => {
     const { model, what } = wanted
-    // A row that no side added or removed can only have been misread.
+    // If every version has the row, its words are there and only misread, so adding it would double them.
     if (model === undefined || found.has(wanted) || (wanted.base && wanted.ours && wanted.theirs)) return []
     if (isStated(model)) return [{ type: 'budget', words: wordsIn(model, 'budget') }]
     const { block, kind, entry, index } = model
-    // A sum that is no cost must not become one, and one that the text has must not be doubled.
+    // A dismissed sum must not be added as a cost, nor a sum that the text already has.
     if (index < 0 || hasSum(version, model)) return []
     const blocks = blockIn(version)
     const mates = rowsIn(model.version).filter((row) => row.kind === kind)
     const near = mates.slice(0, mates.indexOf(model) + 1).findLast((row) => blocks.has(row.block))?.block
     const values = fieldsOf(model).map((field) => [field, wordsIn(model, field)] as const)
-    // An item's months are given apart, so that its sentence gets no date that its heading has.
+    // An item's time is passed as `months`, so that it gets no 5月 in its words under the heading 5月.
     const own = values.filter(([field, words]) => words !== '' && (field !== 'due' || kind === 'goal'))
     return [
       {
@@ -113,7 +113,7 @@ function reorderings(all: readonly Wanted[], scope: readonly Wanted[], found: Fo
   })
 }
 
-/** Each move may call for another. */
+/** A replay makes at most this many moves. If the order is then still wrong, the merge asks. */
 const MAX_MOVES = 8
 
 /**
@@ -131,7 +131,7 @@ export function replay({ versioner, all }: Merge, start: Version, scope: readonl
     return steps.length > 0
   }
   let found = locate(all, version)
-  // A new sentence may bring old values along, so the fields follow it. One field can also move another.
+  // The fields follow the rename, whose sentence may have old values. They are set twice, as a new time can displace an owner.
   for (const round of [
     deleting,
     converting,

@@ -9,7 +9,7 @@ import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { applyToPlan, type PlanChange } from './applyToPlan.ts'
 import { isAboutSum, sumChoiceOf } from './sumChoice.ts'
 
-/** `changed`: something is in the way, which `force` overrides. `missing`: their cell is gone. Neither writes anything. */
+/** `changed`: the words were edited since, which `force` overrides. `missing`: they are gone. Neither writes anything. */
 export type ChoiceResult = PlanChange['outcome']
 
 function applyToFront(
@@ -26,7 +26,7 @@ function applyToFront(
   return 'applied'
 }
 
-/** A decision replaces the other one whole, or the sum would have two roles. */
+/** Gives a sum our role. All its verdicts are written, or it could be both counted and dismissed. */
 function applyToSum(doc: Y.Doc, conflict: Conflict): ChoiceResult {
   const choice = sumChoiceOf(readTree(doc), conflict)
   if (choice === null) return 'missing'

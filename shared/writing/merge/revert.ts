@@ -1,4 +1,4 @@
-/** Puts some blocks and table rows of a text back as another version has them, in that version's places. */
+/** Takes edits back: `revert` gives some blocks or table rows of a text the words and places that they have in another version. */
 import { sum } from '#shared/plan/sum.ts'
 import { keepMonthHeadings } from '#shared/text/merge/applying/months.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
@@ -29,8 +29,8 @@ export function differingCells(from: Body, to: Body): string[] {
 export const isNamed = (node: Node, ids: Ids): boolean => blockIdsOf(node).some((id) => ids.has(id))
 
 /**
- * Replaces the own nodes by those of `source`. One that has not moved stays where it is, so a total stays below a new
- * cost. Any other goes behind the nearest node that it follows in `source`.
+ * Replaces the nodes that pass `isOwn` by those of `source`. One that has not moved keeps its place, so a 合计 stays
+ * below a new cost. Any other goes behind the nearest node that it follows in `source`.
  */
 function replaceNamed(target: Body, source: Body, isOwn: (node: Node) => boolean): Node[] {
   const byId = new Map(target.flatMap((node) => blockIdsOf(node).map((id) => [id, node])))
@@ -82,12 +82,12 @@ export const twinOf = (table: Node, body: Body): Node | undefined => {
   return body.find((other) => isTable(other) && isNamed(other, ids))
 }
 
-/** Rows cannot be exchanged one by one if a side changed the columns, or the rows that merged cells cover. */
+/** Whether a table can only be reverted whole, because its two versions differ in their columns or merged cells. */
 const goesWhole = (a: Node, b: Node): boolean =>
   shapeOf(a) !== shapeOf(b) &&
   (hasSpans(a) || hasSpans(b) || a.children[0]?.children.length !== b.children[0]?.children.length)
 
-/** A table with some rows as `part` has them. A change of a table stores only those, unless cells are merged. */
+/** A table with the rows of `part` in place of its own. With merged cells, `part` is the whole table. */
 export function withRowsOf(table: Node, part: Node): Node {
   const ids = new Set(blockIdsOf(part))
   return hasSpans(part)
@@ -108,7 +108,7 @@ export function revertedIds(target: Body, source: Body, ids: Ids): Set<string> {
   return all
 }
 
-/** The neighbours of the named items that differ only in their number, which followed from the named ones' moves. */
+/** Gives a month's other items their old numbers back. If item 1 returns, the item that had become 1 is 2 again. */
 function withOldNumbers(body: Body, source: Body, ids: Ids): Body {
   const old = new Map(source.map((node) => [node.attrs['id'], node]))
   const months = new Set(source.filter((node) => isNamed(node, ids)).map(({ attrs }) => attrs['months']))
@@ -140,7 +140,7 @@ export function revert(target: Body, source: Body, named: Ids): Body {
   return withCommonHeadings(withOneHeading(headed, restored), target, source)
 }
 
-/** A month may be named again above a later item. That stays if both texts have it so. */
+/** Restores a month's repeated heading, a second 五月份 in the middle of May, if both texts have it. */
 function withCommonHeadings(body: Body, target: Body, source: Body): Body {
   const [own, other] = [target, source].map(
     (nodes) => new Map(nodes.flatMap(({ attrs }) => ('monthHeading' in attrs ? [[attrs['id'], attrs]] : []))),
@@ -156,7 +156,7 @@ function withCommonHeadings(body: Body, target: Body, source: Body): Body {
   })
 }
 
-/** An item that took over its month's heading gives it back. */
+/** A month's heading is stored on its first item. If a deleted first item returns, the second gives the heading back. */
 function withOneHeading(body: Body, restored: Body): Body {
   const months = new Set(restored.map(({ attrs }) => attrs['months']))
   return body.map((node, index) => {

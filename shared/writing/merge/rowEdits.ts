@@ -15,7 +15,7 @@ export const isTouched = (base: PlanRow | undefined, row: PlanRow | undefined): 
 
 const unlabelledLine = memoizeWeak((row: PlanRow): string => bareWords(withoutLabelled(wordsOfLine(row))))
 
-/** A label for a goal inside an item may end that item sooner, which changes none of its words. */
+/** Whether only the extent of a row's sentence changed. A label in the middle of a sentence makes the reader end the row there. */
 const onlyReachesElsewhere = (base: PlanRow, row: PlanRow): boolean =>
   base.block === row.block &&
   unlabelledLine(row).includes(bareWords(withoutLabelled(sentenceIn(base).words))) &&
@@ -55,8 +55,8 @@ export const clashesWithKind = (base: PlanRow, changed: PlanRow, other: PlanRow)
     fieldsOf(other).some((field) => !fieldsOf(changed).includes(field) && hasOtherValue(base, other, field)))
 
 /**
- * A month's heading changes the rows below it, but that is no edit of theirs. A move below another merged cell is one.
- * A time is compared by its words, since 5月第二周 and 5月第三周 have one value.
+ * Whether a side edited a row, which contests the other side's deleting it. Retyping the heading 5月 above the row is no
+ * such edit, but moving the row to another month's cell is.
  */
 export const isEdited = (base: PlanRow, row: PlanRow, isDerived: boolean): boolean =>
   changesKind(base, row) ||
@@ -69,7 +69,7 @@ export const isEdited = (base: PlanRow, row: PlanRow, isDerived: boolean): boole
 export const rewordersOf = ({ base, ...sides }: Versions<PlanRow | undefined>): Side[] =>
   SIDES.filter((side) => base && sides[side] && isReworded(base, sides[side]))
 
-/** Whether we replaced a value in the row's sentence. Writing it into their label would leave the old one there. */
+/** Whether we retyped a value in the row's sentence: 预算800元. Writing it as a label would leave the old figure standing. */
 export function hasValueInSentence(
   { base, ours }: Versions<PlanRow | undefined>,
   field: FieldName | 'what',
@@ -83,21 +83,21 @@ export function hasValueInSentence(
   )
 }
 
-/** A row's name is its first clause. It keeps its `old` name if clauses were typed before that, or are now read with it. */
+/** A row's name: its `old` first clause if it still has that, as 为丰富生活，举办歌会 has, or else its new first clause. */
 const nameIn = (clauses: readonly string[], old: string): string =>
   clauses.includes(old) ? old : (clauses[0] ?? '')
 
-/** A sentence that is less like its earlier self is another name for the row. */
+/** Below this similarity to its old name, a row has a new name and not a reworded one. */
 const MIN_REWORDED = 0.5
 
-/** Words that were added to one name do not belong to another. */
+/** Whether both sides changed a name, and one replaced it. 歌会和舞会 and 棋赛 must not merge into 棋赛和舞会. */
 const areTwoNames = (old: string, ours: string, theirs: string): boolean =>
   ours !== old &&
   theirs !== old &&
   ours !== theirs &&
   [ours, theirs].some((name) => similarity(name, old) < MIN_REWORDED)
 
-/** Whether both sides put new words at one place of a clause. Two new clauses or notes in brackets can both hold. */
+/** Whether both sides put new words at one place of a clause: 春季歌会 and 秋季歌会. Two new clauses can both hold. */
 function haveRivalWords(old: string, ours: string, theirs: string): boolean {
   const [own = [], others = []] = [ours, theirs].map((words) =>
     editsBetween(old, words).filter(
@@ -119,8 +119,11 @@ export function mergedSentence(rows: Versions<PlanRow>): string | null | undefin
   if (SIDES.every((one) => isRenamedInTable(rows.base, rows[one]))) return null
   const [name = ''] = old.clauses
   const names = [name, nameIn(own.clauses, name), nameIn(other.clauses, name)] as const
-  if (second !== undefined && (areTwoNames(...names) || haveRivalWords(...names))) return null
-  if (second !== undefined && haveRivalWords(old.words, own.words, other.words)) return null
+  if (
+    second &&
+    (areTwoNames(...names) || haveRivalWords(...names) || haveRivalWords(old.words, own.words, other.words))
+  )
+    return null
   const { text, hasConflict } = mergeSentence(old.words, other.words, own.words)
   if (!hasConflict) return text
   // If the other side only changed values in the sentence, they are written into the new one.

@@ -1,4 +1,4 @@
-/** The rows that a merge follows: goals, items, and each sum that is no entry's, whether or not it counts. */
+/** The rows that a merge follows: the goals and items (entries), and every sum that is no entry's budget, even 合计 or 上年结余. */
 import type { Block } from '#shared/plan/block.ts'
 import { FIELD_NAMES, type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
@@ -23,13 +23,13 @@ import type { RowRef } from '../operations.ts'
 import { serialColumn } from '../serials.ts'
 import type { Version } from './version.ts'
 
-/** `index` is -1 for a sum that is no cost, which no operation can name. */
+/** A row of one version. A sum has the kind `cost`, and the `index` -1 unless it counts, since no operation can name it then. */
 export type PlanRow = RowRef & { cells: Cells; version: Version; entry?: Reading; sum?: PlacedSum }
 
 export const fieldsOf = ({ kind }: PlanRow): readonly FieldName[] =>
   kind === 'cost' ? ['budget'] : FIELDS_OF[kind]
 
-/** Whether a sum neither counts nor adds up other lines: it is left out, overruled by a label, or the rate or a part of another. */
+/** Whether a sum neither counts nor totals other lines, like the rate in 每人40元，共800元. */
 function isAside(own: PlacedSum): boolean {
   if (own.role !== 'subtotal') return own.role === 'leftOut'
   const [first, ...others] = own.line.sums
@@ -47,7 +47,7 @@ export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
     version,
     entry,
   }))
-  // In an entry's sentence or row, an aside is among its words, like a budget that a label has replaced.
+  // Such a sum in an entry's sentence or table row is a part of that entry, and no row of its own.
   let taken: ReadonlySet<string> | undefined
   const isTaken = ({ block, start }: Sum): boolean => {
     taken ??= new Set(entries.flatMap((row) => lineOf(version, row.block).map(({ id }) => id)))
@@ -86,13 +86,13 @@ export const rowsOfBlock = (version: Version, id = ''): PlanRow[] => rowsByBlock
 export const budgetOf = ({ entry, version }: PlanRow): PlacedSum | undefined =>
   entry && budgetsIn(version.text).get(entry)
 
-/** A field as its cell shows it, which the writer also takes. */
+/** A field's words as the task table shows them, such as 5月8日. An operation takes the same words. */
 export function wordsIn({ cells, entry, version }: PlanRow, field: FieldName): string {
   if (field !== 'status') return cells[field === 'due' ? 'time' : field]
   return entry && hasField(entry, field) ? (entry.words?.status ?? UNDECIDED[version.text.plan.lang]) : ''
 }
 
-/** Equal for two wordings of one value. Words that the reader does not understand stand for themselves. */
+/** A key for a field's value, equal for 3000元 and 0.3万元. Words that the reader does not understand are their own key. */
 function valueIn(row: PlanRow, field: FieldName): string {
   const { kind, entry, sum } = row
   const amount = field === 'budget' ? (sum?.sum.amount ?? entry?.amount) : null
@@ -108,42 +108,38 @@ export function hasSameValue(a: PlanRow, b: PlanRow, field: FieldName): boolean 
   return valueIn(a, field) === valueIn(b, field)
 }
 
-/** What is to be done, as the form shows it. Its `gist` lacks the values, so a new date in the sentence is no rename. `clauses` are those of the gist. */
-export const sentenceIn = memoizeWeak(
-  (row: PlanRow): { words: string; gist: string; clauses: string[]; values: string[] } => {
-    const { block, kind, index, cells, version } = row
-    const entry = kind === 'cost' ? null : entryIn(version.text, { block, kind, index })
-    if (entry === null)
-      return {
-        words: cells.title,
-        gist: bareWords(cells.title),
-        clauses: [bareWords(cells.title)],
-        values: [],
-      }
-    const words = titleWordsOf(entry)
-    const values = Object.values(placedOf(entry)?.spans ?? {})
-      .flat()
-      .filter(({ label }) => label === undefined)
-      .map(({ start, end }) => entry.text.slice(start, end))
-    const rest = values.reduce(withoutValue, withoutNumber(withoutLabelled(words)))
+/** A row's sentence, such as 5月组织踏青. Its `gist`, 组织踏青, lacks the values, so a new date is no rename. `clauses` divides the gist. */
+export const sentenceIn = memoizeWeak((row: PlanRow): { words: string; gist: string; clauses: string[] } => {
+  const { block, kind, index, cells, version } = row
+  const entry = kind === 'cost' ? null : entryIn(version.text, { block, kind, index })
+  if (entry === null)
     return {
-      words,
-      gist: bareWords(rest),
-      clauses: rest
-        .split(/[，,。；;（(]/u)
-        .map(bareWords)
-        .filter(Boolean),
-      values,
+      words: cells.title,
+      gist: bareWords(cells.title),
+      clauses: [bareWords(cells.title)],
     }
-  },
-)
+  const words = titleWordsOf(entry)
+  const values = Object.values(placedOf(entry)?.spans ?? {})
+    .flat()
+    .filter(({ label }) => label === undefined)
+    .map(({ start, end }) => entry.text.slice(start, end))
+  const rest = values.reduce(withoutValue, withoutNumber(withoutLabelled(words)))
+  return {
+    words,
+    gist: bareWords(rest),
+    clauses: rest
+      .split(/[，,。；;（(]/u)
+      .map(bareWords)
+      .filter(Boolean),
+  }
+})
 
-/** Whether a text has another version's cost in that row's block. Beside an entry, such a sum may be no row. */
+/** Whether a text has the words of another version's cost in the same block, whether or not they give a row here. */
 export const hasSum = ({ text }: Version, { kind, block, cells }: PlanRow): boolean =>
   kind === 'cost' && sumsOfBlock(text, block).some(({ sum }) => hasSameCells(cellsOfSum(sum), cells))
 
-/** A short word before a value goes with it, since "in July" may become "on 17 July". */
-export function withoutValue(text: string, value: string): string {
+/** Removes a value with any short word before it, since "in July" may become "on 17 July". */
+function withoutValue(text: string, value: string): string {
   const at = text.indexOf(value)
   return at < 0 ? text : text.slice(0, at).replace(/\b[a-z]{2} $/iu, '') + text.slice(at + value.length)
 }
@@ -160,7 +156,7 @@ const linesIn = memoizeWeak(({ text: { text } }: Version) => {
   return lines
 })
 
-/** The blocks that hold the words of a block's rows: the cells of its table row, or itself and its field lines. */
+/** A block's line: the cells of its table row, or the block with the field lines below it, such as 负责人：马超. */
 export const lineOf = (version: Version, id: string): readonly Block[] => linesIn(version).get(id) ?? []
 
 export const idsOfLine = (row: PlanRow | undefined): string[] =>

@@ -1,4 +1,5 @@
-/** What the rows settle is kept out of the merge of words, where it would be a conflict that may take in a neighbour. */
+/** Removes the conflicts of words that the rows answer. If both sides change a cost, their two new totals are no question. */
+import { verdictKey } from '#shared/plan/verdicts.ts'
 import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { idsOf, type Node, type Side, type Versions } from '#shared/text/merge/node.ts'
@@ -8,10 +9,11 @@ import { balanceIn, derivedSerials } from './derived.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { isTable } from './revert.ts'
+import { isTouched } from './rowEdits.ts'
 import type { PlanRow } from './rows.ts'
 import { isAboutSum } from './sumChoice.ts'
 import { blockIn, type Version } from './version.ts'
-import { isTotal, type Merge, type Wanted } from './wanted.ts'
+import { isTotal, type Merge, versionsOf, type Wanted } from './wanted.ts'
 
 /** A total's block without its figure. */
 function aroundSum({ version, block, sum }: PlanRow): string {
@@ -61,10 +63,16 @@ export function withoutDerivedEdits(merge: Merge): Versions<Tree> {
   return { base: base.tree, ours: without('ours'), theirs: without('theirs') }
 }
 
-/** Whether the rows answer a conflict of the words. An item's position is no question if each month has both sides' order. */
+/** Editing a row confirms it with the verdict 对, which is no objection to a colleague's dropping it. */
+const isConfirmation = (wanted: Wanted, key: string): boolean =>
+  versionsOf(wanted).some(({ entry }) => entry && key.endsWith(verdictKey(entry))) &&
+  [wanted.ours, wanted.theirs].some((row) => isTouched(wanted.base, row))
+
+/** Whether the rows answer a conflict of words: sumRoles.ts asks about sums itself, and two moves of an item may agree in its order. */
 export function isSettled(all: readonly Wanted[], version: Version, conflict: Conflict): boolean {
   const { kind, block } = conflict
-  if (kind === 'front') return isAboutSum(conflict)
+  if (kind === 'front')
+    return isAboutSum(conflict) || all.some((one) => isConfirmation(one, conflict.field ?? ''))
   return (
     kind === 'position' &&
     blockIn(version).get(block ?? '')?.kind === 'monthlyItem' &&

@@ -1,4 +1,4 @@
-/** The blocks of a merge's versions. Equal ones are the same object, because the reader's caches go by identity. */
+/** Turns a merge's trees into the reader's blocks. Equal blocks become one object, because the reader caches by identity. */
 import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
@@ -18,7 +18,7 @@ function textNodeOf({ type, attrs, runs, children }: Node): TextNode {
   return { type, attrs, ...joinRuns(words), children: children.map(textNodeOf) }
 }
 
-/** Each node alone, but those of neighbouring lists together. */
+/** Splits the body into parts. Adjacent list items form one part, and any other node is a part by itself. */
 function partsOf(body: Body): [Node, ...Node[]][] {
   const parts: [Node, ...Node[]][] = []
   for (const node of body) {
@@ -29,13 +29,13 @@ function partsOf(body: Body): [Node, ...Node[]][] {
   return parts
 }
 
-/** Compares field by field, which spares serializing the text. */
+/** Compares two blocks field by field, which is faster than serializing them. */
 function isSameBlock(a: Block, b: Block): boolean {
   const agree = (name: string): boolean => isSameValue(a[name as keyof Block], b[name as keyof Block])
   return Object.keys(a).every(agree) && Object.keys(b).every(agree)
 }
 
-/** A cell knows the number of its table, so the blocks hold only after as many tables. */
+/** The blocks of some nodes. A cell stores which table it is in, so they can be reused only below as many tables. */
 type Part = { nodes: Body; blocks: readonly Block[]; tablesBefore: number; tables: number }
 
 export class SharedBlocks {
@@ -66,7 +66,7 @@ export class SharedBlocks {
       tablesBefore,
       tables: nested.filter(({ type }) => type === NODES.table).length,
     }
-    // A block without an id is named by its place.
+    // A block without an id is named by its position, so it cannot be reused.
     if (blocks.every(isNamed)) addTo(this.parts, id, part)
     return part
   }

@@ -1,4 +1,4 @@
-/** A conflict between two decisions about a sum. It is stored as that of one verdict, whose key names the sum and a role. */
+/** The conflict when Anna counts a sum and Ben dismisses it. It is stored as a conflict about the verdict that gives Ben's role. */
 import type { Sum } from '#shared/plan/plan.ts'
 import { decidedRole, SUM_ROLES, type SumRole, sumVerdicts } from '#shared/plan/verdicts.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
@@ -10,13 +10,13 @@ import { isSumVerdictKey, withVerdicts } from '#shared/text/verdicts.ts'
 import { sumsOfPlan, sumsOfBlock } from '../costs/sums.ts'
 import { type Version, Versioner } from './version.ts'
 
-/** `ours` is null if our version only withdraws a decision, as one of the two conflicts that 0.7 stored for a sum does. */
+/** The two roles of a sum. `ours` is null if it only withdraws a decision, as some conflicts stored by 0.7 do. */
 export type SumChoice = { sum: Sum; theirs: SumRole | null; ours: SumRole | null }
 
 export const isAboutSum = ({ kind, field }: Pick<Conflict, 'kind' | 'field'>): boolean =>
   kind === 'front' && isSumVerdictKey(field ?? '')
 
-/** One conflict for a sum. It is that of the verdict which gives our role, and choosing it withdraws the others. */
+/** The conflict that offers `role` for a sum. It lists the block's sums, so that this one can be found after an edit. */
 export function sumConflict({ text }: Version, sum: Sum, role: SumRole): Conflict {
   const [key = ''] = Object.entries(sumVerdicts(sum, role)).find(([, verdict]) => verdict === 'right') ?? []
   const fronts = {
@@ -31,14 +31,14 @@ export function sumConflict({ text }: Version, sum: Sum, role: SumRole): Conflic
   return { ...frontConflict(Object.keys(fronts.ours)[0] ?? '', fronts), block: sum.block, role, sums }
 }
 
-/** A conflict's sum after its title or its figure changed. */
+/** Finds a conflict's sum after its title or its figure was edited. */
 function editedSum(text: Version['text'], { block, sums = [] }: Conflict): Sum | undefined {
   const before = sums.map(({ isContested, ...cells }) => ({ cells, isContested }))
   const after = (block ? sumsOfBlock(text, block) : []).map(({ sum }) => ({ cells: cellsOfSum(sum), sum }))
   return [...matchRows(before, after)].find(([, old]) => old.isContested)?.[0].sum
 }
 
-/** Null if the conflict is about anything else, or its block no longer shows which sum it is about. */
+/** The sum and the roles that a conflict is about; null if it is about anything else, or the sum is gone. */
 export function sumChoiceOf(tree: Tree, conflict: Conflict): SumChoice | null {
   if (!isAboutSum(conflict)) return null
   const { text, verdicts } = new Versioner('').read(tree)

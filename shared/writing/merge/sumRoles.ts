@@ -25,7 +25,7 @@ export const drops = (row: PlanRow | undefined): boolean => !!row && hasDroppedE
 const rowOf = (wanted: Wanted, version: Version): PlanRow | undefined =>
   versionsOf(wanted).find((row) => row.version === version)
 
-/** A row's own sum, or its entry's budget and the sums among its words that are no neighbour's budget. */
+/** The sums that belong to a row: a cost's own, or an entry's budget and any other sum among its words, such as 每人40元. */
 export function sumsOf(row: PlanRow): PlacedSum[] {
   const { version, block, entry, sum: own } = row
   if (entry === undefined) return own ? [own] : []

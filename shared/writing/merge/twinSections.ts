@@ -1,4 +1,4 @@
-/** Both sides may begin the same section, as the writer does for a plan's first cost. The merged text has it once. */
+/** If both sides add a plan's first cost, each begins a section 经费预算. The merged text gets that section once. */
 import { idsOf, mapVersions, type Node, SIDES, textOf, type Versions } from '#shared/text/merge/node.ts'
 import { type Body, hasId, isHeading, levelOf, until } from '#shared/text/merge/outline.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
@@ -6,7 +6,7 @@ import { blockIdsOf } from './revert.ts'
 
 type Has = (name: keyof Versions<Tree>, node: Node) => boolean
 
-/** Moves the earlier of two such sections down to the later, under their heading. */
+/** Joins two new sections with the same heading, at the place of the later one. */
 function withOneHeading(body: Body, has: Has): Body {
   const headings = body.filter(isHeading)
   for (const [at, second] of headings.entries()) {
@@ -24,7 +24,7 @@ function withOneHeading(body: Body, has: Has): Body {
   return body
 }
 
-/** Moves a side's lines of such a section above the further sections that the other side began. */
+/** Moves a side's new lines back under their heading, if the other side's next new section has come between. */
 function withOwnLines(body: Body, side: Body, has: Has): Body {
   let result = body
   for (const [at, heading] of side.entries()) {

@@ -19,12 +19,12 @@ import { SharedBlocks } from './sharedBlocks.ts'
 
 export type Version = {
   tree: Tree
-  /** Read without the verdicts that reject an entry or its sum, so that a row which no longer counts is still followed. */
+  /** The reading as if no entry had been dropped, so that a dropped task is still a row which the merge can follow. */
   text: ReadText
   verdicts: Verdicts
 }
 
-/** The blocks in which a goal or an item may have its sum. */
+/** The blocks in which a goal or an item may have its budget: its own, its field lines, and its row's cell for sums. */
 function blocksOfEntries({ plan, text, sources }: ReadText): Set<string> {
   const listed = new Set([...plan.goals, ...plan.monthly].map(({ block }) => block))
   const own = sources().filter(({ block }) => listed.has(block.id))
@@ -50,7 +50,7 @@ export const shownText = memoizeWeak(({ text, verdicts }: Version): ReadText => 
 export const isCostIn = (version: Version, { words }: PlacedSum): boolean =>
   sumsAt(shownText(version), words).some(({ role }) => role === 'cost')
 
-/** Taking edits back often gives a text that was read a few steps ago. */
+/** How many readings are cached. Taking edits back often gives a text that was just read. */
 const KEPT_TEXTS = 8
 
 /** Reads and writes the versions of one merge. They share a reader, so a block that they have in common is read once. */
@@ -108,7 +108,7 @@ export class Versioner {
     })
   }
 
-  /** Steps apply to a Yjs document, so they go through a scratch one. Blocks that they leave alone stay the same objects. */
+  /** Applies the writer's steps, which need a Yjs document. Blocks that they leave alone stay the same objects. */
   private edited(body: Tree['body'], steps: Change['steps']): Node[] {
     this.scratch ??= new Y.Doc()
     writeTree(this.scratch, { front: {}, body })

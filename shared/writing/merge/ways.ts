@@ -7,7 +7,7 @@ import { SIDES } from '#shared/text/merge/node.ts'
 import { fillsLine } from '../costs/costWords.ts'
 import { withDerived } from './derived.ts'
 import { type Deviation, findDeviations, spoilsOthers } from './deviations.ts'
-import { type Cover, type Dispute, isRelisted } from './disputes.ts'
+import { type Dispute, isRelisted } from './disputes.ts'
 import { hasNote } from './follow.ts'
 import { isReplayable } from './replayChecks.ts'
 import { hasOtherColumns } from './reshaped.ts'
@@ -66,7 +66,7 @@ const RULES: Rule[] = [
     way: 'replay',
     applies: ({ rows, cover, isReshaped }, merge) =>
       !isReshaped &&
-      !rows.some(isReworded) &&
+      !rows.some((row) => isReworded(row) || row.contested.includes('row')) &&
       SIDES.every((side) => isReplayable(merge, cover, side, { toTheLetter: true })),
   },
   {
@@ -81,6 +81,15 @@ const RULES: Rule[] = [
     name: 'prose',
     way: 'words',
     applies: isProse,
+  },
+  {
+    // Ben types a paragraph with a sum, which no longer reads as a cost because Anna deleted the heading above it.
+    name: 'new blocks',
+    way: 'words',
+    applies: ({ ids }, { versions }) =>
+      SIDES.some((side) =>
+        [...ids].every((id) => !blockIn(versions.base).has(id) && !blockIn(versions[side]).has(id)),
+      ),
   },
   {
     // Anna deletes a task, and Ben types a remark in it. The words keep her text, and offer his.
@@ -161,8 +170,8 @@ function isBudgetLine(wanted: Wanted): boolean {
   return isTotal(wanted) || sum.role === 'stated' || (sum.role === 'cost' && fillsLine(version.text, sum))
 }
 
-/** A dispute is prose unless it has a cell, a changed label, a line of the budget, a note, or a change of kind. */
-export function isProse({ ids, rows }: Cover, { versions }: Merge): boolean {
+/** A dispute is prose unless it has a cell, a changed label, a note, a change of kind, or a line of the budget that was not reshaped. */
+export function isProse({ ids, rows, isReshaped }: Dispute, { versions }: Merge): boolean {
   const holdsFields = (id: string): boolean =>
     Object.values(versions).some((version) => {
       const block = blockIn(version).get(id)
@@ -170,5 +179,7 @@ export function isProse({ ids, rows }: Cover, { versions }: Merge): boolean {
     })
   const isEditedInTable = ({ base, ...own }: Wanted): boolean =>
     !!base && SIDES.some((side) => hasNote(base, versions[side]) || changesKind(base, own[side]))
-  return ![...ids].some(holdsFields) && !rows.some(isBudgetLine) && !rows.some(isEditedInTable)
+  return (
+    ![...ids].some(holdsFields) && (isReshaped || !rows.some(isBudgetLine)) && !rows.some(isEditedInTable)
+  )
 }
