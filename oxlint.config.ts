@@ -192,6 +192,7 @@ export default defineConfig({
       },
     },
     ...['shared', 'client', 'server'].flatMap((folder) => layerOverrides(folder)),
+    { files: ['shared/writing/merge/**'], rules: { complexity: ['error', 15] } },
     {
       files: ['server/**'],
       rules: {

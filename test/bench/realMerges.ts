@@ -8,8 +8,11 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createPatch } from 'diff'
+import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
 import { documentsOf, linesOf } from '../harness/merge/prose.ts'
-import { plainYjs, threeWay } from '../harness/merge/replicas.ts'
+import { fork, type Merge, plainYjs } from '../harness/merge/replicas.ts'
 import { type Merged, mergeOnReturn } from '../harness/rows/product.ts'
 
 const PROSE = /\.(?:md|markdown|txt|rst|asc|adoc|asciidoc|tex)$/iu
@@ -83,6 +86,13 @@ const outcomeOf = ({ doc, conflicts }: Merged): Outcome => ({
   lines: linesOf(doc),
 })
 
+const wordsAlone: Merge = (base, ours, theirs) => {
+  const { tree, conflicts } = mergeTrees(readTree(base), readTree(ours), readTree(theirs))
+  const doc = fork(ours.clientID, ours, theirs)
+  writeTree(doc, tree)
+  return { doc, conflicts }
+}
+
 const noCounts = () => ({
   merges: 0,
   'stops to ask': 0,
@@ -112,7 +122,7 @@ export function replay(merges: Iterable<RealMerge>, out?: string): void {
   for (const merge of merges) {
     const { name, base, ours, theirs, chosen, git } = merge
     const documents = documentsOf(base, ours, theirs)
-    const [words, own] = [outcomeOf(threeWay(...documents)), outcomeOf(mergeOnReturn(...documents))]
+    const [words, own] = [outcomeOf(wordsAlone(...documents)), outcomeOf(mergeOnReturn(...documents))]
     count(counts.git, merge, git)
     count(counts['Yjs alone'], merge, outcomeOf(plainYjs(...documents)))
     count(counts['words alone'], merge, words)

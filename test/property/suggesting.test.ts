@@ -53,13 +53,11 @@ for (const [name, source, test] of [
   ['a pasted part', SOURCES.paste, 12],
 ] as const)
   property({
-    regressions: [1045, 1636, 20073, 20166, 20277, 30016, 30274, 30468, 20261213, 20261309],
+    regressions: [1045, 1152, 1636, 20073, 20166, 20277, 30016, 30274, 30468, 20261213, 20261309],
     knownFaults:
       source === SOURCES.paste
         ? { 20013: 'one order of accepting a join and two new items leaves a typed number twice' }
-        : source === SOURCES.建议模式
-          ? { 1152: 'a rewording of a goal is refused after its join with the next one was accepted' }
-          : {},
+        : {},
     title: `suggestions from ${name} agree in any order, and leave colleagues’ words alone or change nothing`,
     test,
     soak: 1_000,

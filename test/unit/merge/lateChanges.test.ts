@@ -265,13 +265,6 @@ const CHOICES: [title: string, Base, theirs: Edit[], ours: Edit[], rows: Record<
     [move('合唱比赛', 10), set('合唱比赛', 'owners', '林娟')],
     { 合唱比赛: { time: '10月', owners: '林娟' } },
   ],
-  [
-    'two tasks of a deleted paragraph',
-    planWith('## 一、主要工作\n3月召开职代会；5月举办合唱比赛。\n9月看望退休教师。', '职代会', '合唱比赛'),
-    [remove('职代会'), remove('合唱比赛')],
-    [set('职代会', 'budget', '300元'), set('合唱比赛', 'budget', '650元')],
-    { 职代会: { budget: '300' }, 合唱比赛: { budget: '650' } },
-  ],
 ]
 
 test.for(CHOICES)(
@@ -426,7 +419,7 @@ test.for<[string, Base, theirs: Edit[], suggested: Edit[]]>([
   expect(new Set(accepted(base, [], suggested).outcomes)).toEqual(new Set(['applied']))
 })
 
-test('a suggested move and date keep each sum on its row after a colleague renamed a task of the sentence', () => {
+test('a suggested move and date ask, and move no sum, after a colleague renamed a task of the sentence', () => {
   const base = planWith(
     '## 一、主要工作\n2月召开职代会（负责人：马超；预算：200元），6月检查食堂卫生（负责人：林娟；预算：900元），7月看望退休教师。',
     '食堂卫生',
@@ -434,14 +427,15 @@ test('a suggested move and date keep each sum on its row after a colleague renam
   )
   const moved: Edit = { id: '食堂卫生', type: 'reorder', place: 'after', other: '退休教师' }
   const doc = after(base, 2, [rename('退休教师', '棋赛')])
-  acceptLate(base.doc, after(base, 3, [set('食堂卫生', 'time', '7月'), moved], true), doc)
+  const results = acceptLate(base.doc, after(base, 3, [set('食堂卫生', 'time', '7月'), moved], true), doc)
+  expect(results.map(({ outcome }) => outcome)).toEqual(['changed'])
   const rows = base
     .read(doc)
     .plan.monthly.map(({ title, months, amount }) => [title, [months, amount?.value]])
   expect(Object.fromEntries(rows)).toEqual({
     召开职代会: [[2], 200],
     举办棋赛: [[7], undefined],
-    检查食堂卫生: [[7], 900],
+    检查食堂卫生: [[6], 900],
   })
 })
 
@@ -547,14 +541,6 @@ function withAllMine(base: Base, theirs: Edit[], ours: Edit[]): string[] {
   expect(conflicts.map((conflict) => chooseMine(doc, conflict))).toEqual(['applied', 'applied'])
   return linesIn(base.read(doc)).slice(1)
 }
-
-test('a task comes back alone after the first choice has deleted its paragraph', () => {
-  const base = planWith('## 一、主要工作\n3月组织植树活动，4月举办歌会（预算：800元）。', '植树', '歌会')
-  const theirs = [set('植树', 'owners', '马超'), remove('歌会')]
-  expect(withAllMine(base, theirs, [remove('植树'), set('歌会', 'budget', '950元')])).toEqual([
-    '4月举办歌会（预算：950元）。',
-  ])
-})
 
 test('two choices in a month’s merged cell leave each value in its column', () => {
   const base = planWith(

@@ -1,5 +1,6 @@
 /** The writer's operations on costs, sums and the total budget. */
 import { describe, expect, test } from 'vitest'
+import { renamedKey } from '#shared/plan/verdicts.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { undecidedSums } from '#shared/reading/table/table.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
@@ -64,7 +65,7 @@ describe.each(Object.entries(LAYOUTS))('costs in %s', (name, [source, edited, ad
   test('take a new title and amount, and their total follows', () => {
     const after = written(text, set(text, '奖品', { what: '纪念品', budget: '3500' }))
     expect([bodyOf(after), costsOf(after)]).toEqual([edited, ['纪念品 3500', '场地 1500']])
-    expect(after.front.verdicts).toBeUndefined()
+    expect(after.front.verdicts).toEqual({ [renamedKey('奖品', '纪念品')]: 'right' })
   })
 
   test('are joined by new ones before their total', () => {

@@ -1,0 +1,183 @@
+/** Edits that the words alone would lose or put on another row. Each pair reaches the server in both orders. */
+import { describe, expect, test } from 'vitest'
+import { decidedRole } from '#shared/plan/verdicts.ts'
+import { looseFigures } from '#shared/reading/reader/sums/looseFigures.ts'
+import type { ReadText } from '#shared/writing/workingCopy.ts'
+import { entryWith, linesIn, tableOf } from '../../harness/operations.ts'
+import {
+  addCost,
+  addTask,
+  dismiss,
+  type Edit,
+  inBothOrders,
+  make,
+  merged,
+  operation,
+  remove,
+  retype,
+  set,
+  shared,
+  tableOfText,
+} from './apart.ts'
+
+const COSTS = '## 一、经费预算\n1、茶点：600元\n2、奖杯：1300元\n3、租车：100元\n合计：2000元'
+const ITEMS = '## 一、月程安排\n5月：\n1、举办歌会\n2、检查食堂'
+const PARAGRAPH = '## 一、主要工作\n5月举办歌会，5月检查食堂。'
+const drop = (words: string): Edit => operation((text) => ({ type: 'drop', entry: entryWith(text, words) }))
+
+test.for<[string, string, Edit[], Edit[]]>([
+  [
+    'a deletion, and a longer name',
+    '## Schedule\nHold a quiz in May. Visit the mill in May.',
+    [remove('quiz')],
+    [set('quiz', { what: 'Hold a quiz and supper' })],
+  ],
+  [
+    'a deleted cost that became a goal',
+    COSTS,
+    [remove('茶点')],
+    [make('茶点', 'goal'), set('茶点', { owners: '马超' })],
+  ],
+  [
+    'a deleted cost that became a task under a new name',
+    COSTS,
+    [remove('茶点')],
+    [set('茶点', { what: '联欢' }), make('联欢', 'monthlyItem')],
+  ],
+  [
+    'a deleted clause, whose sentence still gives a row',
+    '## 一、主要工作\n每月放映一场电影，时间定在每月的第一个周五。',
+    [remove('电影')],
+    [set('电影', { due: '11月' })],
+  ],
+  [
+    'a clause that was deleted in the text, whose sum stays',
+    '## 一、主要工作\n3月举办歌会，预算300元。',
+    [retype('3月举办歌会，', '')],
+    [set('歌会', { owners: '马超' })],
+  ],
+  [
+    'a goal, which cannot have the task’s new frequency',
+    PARAGRAPH,
+    [make('歌会', 'goal')],
+    [set('歌会', { frequency: '每月一次' })],
+  ],
+  [
+    'a goal, and a drop',
+    '## 一、主要工作\n5月举办歌会（经费：300元）。',
+    [make('歌会', 'goal')],
+    [drop('歌会')],
+  ],
+  [
+    'two deleted tasks of a paragraph',
+    PARAGRAPH,
+    [remove('歌会'), remove('食堂')],
+    [set('歌会', { budget: '300元' }), set('食堂', { budget: '650元' })],
+  ],
+  [
+    'each deletes the task that the other edits',
+    PARAGRAPH,
+    [set('歌会', { owners: '马超' }), remove('食堂')],
+    [remove('歌会'), set('食堂', { budget: '650元' })],
+  ],
+])('one conflict, whose choices give each member’s rows: %s', ([, text, a, b]) => {
+  const base = shared(text)
+  const own = [a, b].map((edits) => tableOfText(merged(base, edits, []).kept))
+  for (const [at, { kept, outcomes, mine }] of inBothOrders(base, a, b).entries()) {
+    expect(outcomes).toEqual(['applied'])
+    expect([kept, mine].map(tableOfText)).toEqual([own[at], own[1 - at]])
+  }
+})
+
+function expectBoth(text: string, a: Edit[], b: Edit[], check: (kept: ReadText) => void): void {
+  for (const { kept, conflicts } of inBothOrders(shared(text), a, b)) {
+    expect(conflicts).toEqual([])
+    check(kept)
+  }
+}
+
+test('a goal that one member makes a task has the other’s date', () =>
+  expectBoth(
+    '## 一、工作目标\n建成阅览室2间。发展志愿者15名。',
+    [set('阅览室', { due: '6月底前' })],
+    [make('阅览室', 'monthlyItem')],
+    (kept) => expect(tableOfText(kept)).toContain('monthlyItem|建成阅览室2间|6月底前'),
+  ))
+
+describe('a budget stays with a row whose old title has passed to another', () => {
+  const renames = [set('歌会', { what: '组织郊游' }), set('食堂', { what: '举办歌会' })]
+  test.for<[string, string, Edit[]]>([
+    ['in items', ITEMS, renames],
+    ['in a paragraph', PARAGRAPH, renames],
+    ['in a table', `## 一、月程安排${tableOf('时间|工作|经费', '5月|举办歌会|', '5月|检查食堂|')}`, renames],
+    ['by typing', ITEMS, [retype('举办歌会', '组织郊游'), retype('检查食堂', '举办歌会')]],
+  ])('%s', ([, text, edits]) =>
+    expectBoth(text, edits, [set('歌会', { budget: '500元' })], (kept) =>
+      expect(tableOfText(kept)).toEqual(['monthlyItem|组织郊游|5月|500元', 'monthlyItem|举办歌会|5月']),
+    ),
+  )
+
+  test('in costs', () =>
+    expectBoth(
+      COSTS,
+      [set('茶点', { what: '饮料' }), set('奖杯', { what: '茶点' })],
+      [set('茶点', { budget: '500元' })],
+      (kept) =>
+        expect(linesIn(kept).slice(1)).toEqual([
+          '1、饮料：500元',
+          '2、茶点：1300元',
+          '3、租车：100元',
+          '合计：1900元',
+        ]),
+    ))
+})
+
+test('a dismissed sum stays dismissed when both type in its paragraph', () =>
+  expectBoth(
+    '## 一、其他\n上年结余1800元。',
+    [dismiss('1800'), retype('元。', '元。账目已经公开。')],
+    [retype('上年结余', '据统计去年共剩下')],
+    ({ plan }) => expect(plan.budget?.leftOut).toMatchObject([{ quote: '1800元', isDecided: true }]),
+  ))
+
+test('so does a figure without a unit', () => {
+  const figureIn = ({ text }: ReadText) => {
+    const found = text.blocks.flatMap(looseFigures).find(({ sum }) => sum.amount.value === 800)
+    if (found === undefined) throw new Error('no figure')
+    return found.sum
+  }
+  const dismissed = operation((text) => ({ type: 'figure', sum: figureIn(text), as: 'leftOut' }))
+  expectBoth(
+    '## 一、主要工作\n5月举办歌会，场地800。',
+    [dismissed, retype('800。', '800。欢迎参加。')],
+    [retype('场地', '礼堂场地')],
+    (kept) => expect(decidedRole(figureIn(kept), kept.front.verdicts)).toBe('leftOut'),
+  )
+})
+
+test.for<[string, Edit[], Edit[], string[]]>([
+  [
+    'a new section',
+    [addTask('送清凉', 7), addCost('茶点', '300元')],
+    [addTask('迎新', 9)],
+    ['七月份：', '九月份：', '二、经费预算'],
+  ],
+  [
+    'later months',
+    [addTask('送清凉', 7), addTask('登高', 10)],
+    [addTask('暑期托管', 7), addTask('迎新', 9)],
+    ['七月份：', '九月份：', '十月份：'],
+  ],
+])('what both add below the last month leaves each month once and in order: %s', ([, a, b, headings]) =>
+  expectBoth('## 一、月程安排\n七月份：\n1、检查食堂', a, b, (kept) =>
+    expect(linesIn(kept).filter((line) => /月份|预算/u.test(line))).toEqual(headings),
+  ),
+)
+
+test('a cell is numbered again although one of its tasks became a goal', () =>
+  expectBoth(
+    `## 一、月程安排${tableOf('月份|主要工作', '5月|1.举办歌会；2.检查食堂；3.看望退休教师', '9月|1.迎新')}`,
+    [make('食堂', 'goal')],
+    [remove('歌会')],
+    (kept) => expect(linesIn(kept)).toContain('5月|1.检查食堂；2.看望退休教师'),
+  ))
