@@ -34,8 +34,7 @@ function rowsOf(doc: Y.Doc, reader: Reader): Row[] {
   return [...table.rows, ...costRows(table)].map((row) => {
     const { title, target: figure, time, frequency: recurrence, owners, budget: amount } = row.cells
     const entry = 'entry' in row ? row.entry : null
-    const pending =
-      entry && 'pending' in entry && entry.pending ? (entry.words?.status ?? UNDECIDED[plan.lang]) : ''
+    const pending = entry && 'pending' in entry && entry.pending ? UNDECIDED[plan.lang] : ''
     return {
       ...row,
       name: entry ? entryName(entry) : title,

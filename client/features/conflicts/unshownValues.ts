@@ -26,6 +26,10 @@ export function unshownValues(
   const otherChoice = choice === 'ours' ? 'theirs' : 'ours'
   const shows = (side: Choice, value: string): boolean =>
     hasValue(`${shown.subject} ${shown.before}${shown[side]}${shown.after}`, value)
+  // A row that changed both its name and its kind is listed as two, one for each choice.
+  const kinds = new Set(
+    differences.flatMap(({ ours, theirs }) => [ours?.kind ?? [], theirs?.kind ?? []].flat()),
+  )
   return differences.flatMap(({ name, [choice]: own, [otherChoice]: other }) => {
     const line = (field: string, value: string): string =>
       changes.value(changes.subject(own?.name ?? name, field)) + value
@@ -38,7 +42,9 @@ export function unshownValues(
       return value !== '' && value !== other?.values[field] && !shows(choice, value)
     })
     return [
-      ...(own.kind === other?.kind || isExplained ? [] : [line(words.kind, words.kinds[own.kind])]),
+      ...(own.kind === other?.kind || (isExplained && kinds.size === 1)
+        ? []
+        : [line(words.kind, words.kinds[own.kind])]),
       ...fields.map((field) => line(changes.fields[field], own.values[field])),
     ]
   })

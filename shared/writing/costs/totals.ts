@@ -66,7 +66,7 @@ function sumOver(range: Range, total: PlacedSum, sums: Sums, isPart: (one: Place
   return add(parts.map(({ sum }) => ceilingOf(sum.amount)))
 }
 
-const isCounted = ({ role }: PlacedSum): boolean => role === 'cost' || role === 'entry'
+export const isCounted = ({ role }: PlacedSum): boolean => role === 'cost' || role === 'entry'
 /** A row that no longer counts is still a part of its table's arithmetic. */
 export const isListed = (one: PlacedSum): boolean =>
   isCounted(one) || (one.role === 'leftOut' && one.shape === 'plain')

@@ -42,7 +42,8 @@ function versionsOf(
   if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
   // Rows that were stored before their cells were merged do not fit into today's table.
   if (known.filter(isRagged).length > body.filter(isRagged).length) return undefined
-  // A colleague may since have marked the words as a goal. If the reader finds as many rows without marks, the change saw those.
+  // A suggestion stores no marks. If a colleague has edited its block, the marks there count as hers, and are left out
+  // of the base, unless the base would then lose a row.
   const asSeen = (text: Body): Version => {
     const marked = versioner.withBody(today, text)
     if (!hasTodaysMarks && changes.some(({ from }) => from.some(hasEntryMarks))) return marked

@@ -19,7 +19,7 @@ import { hasValueInSentence } from './rowEdits.ts'
 import { describeRow, type PlanRow, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
 import { withTasks } from './tasksInCells.ts'
 import { withTimes } from './taskTimes.ts'
-import { blockIn, type Version } from './version.ts'
+import { blockIn, shownText, type Version } from './version.ts'
 import { type Contested, idsOfRow, type Merge, versionsOf, type Wanted, withOurs } from './wanted.ts'
 import { isProse } from './ways.ts'
 
@@ -28,7 +28,7 @@ export type Choice = { conflict: Conflict; contested: Contested }
 const withOurBlocks = ({ versioner, versions }: Merge, version: Version, { ids }: Cover): Version =>
   versioner.withBody(version, revert(version.tree.body, versions.ours.tree.body, ids))
 
-/** Replays a cover's rows on `start`; undefined if the result is not faithful. The totals follow when it is chosen. */
+/** Replays a cover's rows on `start`; undefined if the result is not faithful. Its 合计 is left for Use mine to work out. */
 function rewritten(
   merge: Merge,
   before: Version,
@@ -131,22 +131,23 @@ export function blockChoice(merge: Merge, version: Version, dispute: Dispute): C
   return [{ conflict, contested }]
 }
 
+const shows = (text: Version, sum: Sum, role: PlacedSum['role']): boolean =>
+  sumsOfBlock(shownText(text), sum.block).some((one) => one.role === role && one.sum.title === sum.title)
+
 /**
  * Adds a verdict for each cost of ours that a choice brings back, if the reader would not count it by itself. It counts
  * 奖杯：4人×12元=48元 beside a second sum only while the total agrees, and the total adds up only what counts.
  */
 export function withOurCosts({ versioner, versions }: Merge, version: Version, conflict: Conflict): Conflict {
-  const has = (text: Version, sum: Sum, role: PlacedSum['role']): boolean =>
-    sumsOfBlock(text.text, sum.block).some((one) => one.role === role && one.sum.title === sum.title)
   const blocks = conflict.patch.to.flatMap(blockIdsOf)
-  const costs = (versions.ours.text.plan.costs ?? []).filter(
-    (sum) => blocks.includes(sum.block) && !has(version, sum, 'cost') && !has(version, sum, 'leftOut'),
+  const costs = (shownText(versions.ours).plan.costs ?? []).filter(
+    (sum) => blocks.includes(sum.block) && !shows(version, sum, 'cost') && !shows(version, sum, 'leftOut'),
   )
   const result = costs.length > 0 && applyChanges([conflict.patch], version.tree.body)
   if (!result || !('body' in result)) return conflict
   const chosen = versioner.withBody(version, result.body)
   const counted = costs.flatMap((sum) =>
-    has(chosen, sum, 'leftOut') ? Object.entries(sumVerdicts(sum, 'counted')) : [],
+    shows(chosen, sum, 'leftOut') ? Object.entries(sumVerdicts(sum, 'counted')) : [],
   )
   return counted.length > 0
     ? { ...conflict, verdicts: { ...Object.fromEntries(counted), ...conflict.verdicts } }

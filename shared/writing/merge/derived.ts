@@ -7,13 +7,13 @@ import { createConflict, type Report } from '#shared/text/merge/merging/conflict
 import type { Step } from '../change.ts'
 import { balanceSteps, rightBalanceBlocks } from '../costs/balance.ts'
 import { replacing } from '../costs/costWords.ts'
-import type { PlacedSum } from '../costs/sums.ts'
-import { isListed, PARTS, rightTotals, totalEdits } from '../costs/totals.ts'
+import { type PlacedSum, sumsAt, sumsOfPlan } from '../costs/sums.ts'
+import { isCounted, isListed, PARTS, rightTotals, totalEdits } from '../costs/totals.ts'
 import { sequencesOf, withSerial } from '../serials.ts'
 import type { Lineage } from './lineages.ts'
 import { patchBetween } from './patchBetween.ts'
 import { serialsIn, sumsIn } from './rows.ts'
-import { blockIn, shownText, type Version, type Versioner } from './version.ts'
+import { blockIn, isCostIn, shownText, type Version, type Versioner } from './version.ts'
 
 const totalsIn = memoizeWeak(({ text }: Version) => rightTotals(text))
 
@@ -52,13 +52,20 @@ function totalSteps(merged: Version, { seen, all }: Sides): Step[] {
       all.flatMap((row) => (isDerived(row, seen) ? [] : [row.ours?.sum ?? [], row.theirs?.sum ?? []].flat())),
     ),
   )
-  const costs = new Set(nowOf([...now.keys()].filter(({ role }) => role === 'cost')))
-  // A table row that a suggestion adds is on no side, and counts like the rows around it.
+  const costs = new Set(
+    seen.flatMap((side) =>
+      nowOf(sumsOfPlan(side.text).filter((sum) => sum.role === 'cost' || isCostIn(side, sum))),
+    ),
+  )
   const known = new Set(now.values())
-  for (const { sum } of sumsIn(merged)) if (sum.line.isRow && isListed(sum) && !known.has(sum)) costs.add(sum)
+  for (const sum of sumsOfPlan(merged.text)) {
+    // A table row that a suggestion adds is on no side, and counts like the rows around it.
+    const isNewRow = sum.line.isRow && isListed(sum) && !known.has(sum)
+    if (isNewRow || sumsAt(shownText(merged), sum.words).some(isCounted)) costs.add(sum)
+  }
   const right = seen
     .flatMap((side) => totalsIn(side).right)
-    // Only a side that has a dismissed line shows whether the total includes such lines, so that side comes first.
+    // If Anna dismissed a line and her 合计 still includes it, the merged 合计 does too. So the widest way comes first.
     .sort((a, b) => PARTS.indexOf(b.isPart) - PARTS.indexOf(a.isPart))
     .flatMap((way) => nowOf([way.total]).map((total) => ({ ...way, total })))
     .filter(({ total }, at, ways) => !typed.has(total) && ways.findIndex((one) => one.total === total) === at)

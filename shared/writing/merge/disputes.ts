@@ -24,7 +24,7 @@ export type Dispute = Cover & {
   isReshaped: boolean
 }
 
-/** What `revert` replaces if it exchanges the blocks `own` between our text and `other`. */
+/** The cover of the blocks `own`: they, and the rest of their table rows, or of their table if its shape differs in `other`. */
 export function coverOf({ versions, all }: Merge, own: ReadonlySet<string>, other = versions.base): Cover {
   const ids = revertedIds(versions.ours.tree.body, other.tree.body, own)
   return { ids, rows: all.filter((wanted) => idsOfRow(wanted).some((id) => ids.has(id))) }

@@ -91,8 +91,8 @@ const namesakesIn = (version: Version, { cells }: PlanRow): PlanRow[] =>
   rowsByTitle(version).get(cells.title) ?? []
 
 /**
- * What `old` is if it gave its title away: 踏青 is now 春游, and another row is now 踏青. A note shows that, or else that
- * both rows have kept their own blocks.
+ * Finds `old` if its title has passed to another row, the heir: 踏青 is now 春游, and 棋赛 is now 踏青. The table's note
+ * leads to 春游. If the titles were retyped, `old` is the row in its own block.
  */
 function afterHandover(old: PlanRow, side: Version): PlanRow | undefined {
   const [base, [heir]] = [old.version, namesakesIn(side, old)]

@@ -1,4 +1,5 @@
 /** Writes wanted rows with the table's own operations, such as "set this task's budget to 900元". */
+import type { BlockId } from '#shared/plan/ids.ts'
 import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
 import type { Changes } from '../fields/rewrite.ts'
 import type { Operation, RowRef } from '../operations.ts'
@@ -72,6 +73,10 @@ const setting =
     ]
   }
 
+/** Whether an entry belongs in a paragraph or a line of goals that the text has. The writer would add it somewhere else. */
+const isClause = ({ entry, block }: PlanRow, version: Version): boolean =>
+  !!entry && ['paragraph', 'goal'].includes(blockIn(version).get(block)?.kind ?? '')
+
 const adding =
   (newId: Versioner['newId']): Round =>
   (wanted, found, version) => {
@@ -79,26 +84,27 @@ const adding =
     // If every version has the row, its words are there and only misread, so adding it would double them.
     if (model === undefined || found.has(wanted) || (wanted.base && wanted.ours && wanted.theirs)) return []
     if (isStated(model)) return [{ type: 'budget', words: wordsIn(model, 'budget') }]
-    const { block, kind, entry, index } = model
+    const { block, index } = model
     // A dismissed sum must not be added as a cost, nor a sum that the text already has.
     if (index < 0 || hasSum(version, model)) return []
     const blocks = blockIn(version)
-    const mates = rowsIn(model.version).filter((row) => row.kind === kind)
-    const near = mates.slice(0, mates.indexOf(model) + 1).findLast((row) => blocks.has(row.block))?.block
-    const values = fieldsOf(model).map((field) => [field, wordsIn(model, field)] as const)
-    // An item's time is passed as `months`, so that it gets no 5月 in its words under the heading 5月.
-    const own = values.filter(([field, words]) => words !== '' && (field !== 'due' || kind === 'goal'))
-    return [
-      {
-        type: 'add',
-        id: blocks.has(block) ? newId() : block,
-        kind,
-        changes: { what: what ?? sentenceIn(model).words, ...Object.fromEntries(own) },
-        ...(entry && 'months' in entry && { months: entry.months }),
-        near,
-      },
-    ]
+    if (isClause(model, version)) return []
+    return [addition(model, what, blocks.has(block) ? newId() : block, version)]
   }
+
+/** The operation that adds a side's row, near the last row before it whose block this text has. */
+function addition(model: PlanRow, what: string | undefined, id: BlockId, version: Version): Operation {
+  const { kind, entry } = model
+  const mates = rowsIn(model.version).filter((row) => row.kind === kind)
+  const near = mates
+    .slice(0, mates.indexOf(model) + 1)
+    .findLast((row) => blockIn(version).has(row.block))?.block
+  const values = fieldsOf(model).map((field) => [field, wordsIn(model, field)] as const)
+  // An item's time is passed as `months`, so that it gets no 5月 in its words under the heading 5月.
+  const own = values.filter(([field, words]) => words !== '' && (field !== 'due' || kind === 'goal'))
+  const changes = { what: what ?? sentenceIn(model).words, ...Object.fromEntries(own) }
+  return { type: 'add', id, kind, changes, near, ...(entry && 'months' in entry && { months: entry.months }) }
+}
 
 /** The moves that give the scope's rows the order that a side gave them. Where the writer refuses one, its neighbour may move instead. */
 function reorderings(all: readonly Wanted[], scope: readonly Wanted[], found: Found): Operation[] {
@@ -131,7 +137,7 @@ export function replay({ versioner, all }: Merge, start: Version, scope: readonl
     return steps.length > 0
   }
   let found = locate(all, version)
-  // The fields follow the rename, whose sentence may have old values. They are set twice, as a new time can displace an owner.
+  // A renamed sentence may have old values, so the fields come after it. The last round restores any that another field displaced.
   for (const round of [
     deleting,
     converting,

@@ -31,6 +31,9 @@ const FORMAT = /^(?:textAlign|indent|page|level|list|fix\w*|columnRole)$/u
 const LIST_NUMBER = /(?<=^|[\s；;。])[（(]?\d+[.、．)）](?!\d)/gu
 /** The token between two lines or numbered tasks. */
 const BREAK = '¶'
+const END_OF_TASK = /[；;]?¶/u
+/** The writer moves these along with a task. */
+const SEPARATORS = `，,、。.；;：:${BREAK}`
 
 /** A block's words, images and formats, without its labelled fields and list numbers. */
 const tokensOf = memoizeWeak((node: Node): string[] => {
@@ -42,7 +45,7 @@ const tokensOf = memoizeWeak((node: Node): string[] => {
   const attributes = Object.entries(node.attrs).flatMap((pair) => (FORMAT.test(pair[0]) ? pair.join() : []))
   const words = splitTokens(withoutLabelled(ownText(node)).replace(LIST_NUMBER, BREAK) + BREAK)
   return [
-    ...words.filter((word) => word === BREAK || /[\p{L}\p{N}]/u.test(word)),
+    ...words.filter((word) => word.trim() !== ''),
     ...formatted,
     ...attributes,
     ...node.children.flatMap(tokensOf),
@@ -59,7 +62,7 @@ const proseOf = (version: Version, node: Node, ignored: string): string[] =>
 const outlineOf = (version: Version, ignored: string): string[] =>
   version.tree.body.flatMap((block) =>
     blockNodes([block])
-      .flatMap((node) => proseOf(version, node, ignored).join('').split(BREAK))
+      .flatMap((node) => proseOf(version, node, ignored).join('').split(END_OF_TASK))
       .filter(Boolean)
       .sort(),
   )
@@ -92,15 +95,13 @@ export function isReplayable(merge: Merge, cover: Cover, name: Side, { toTheLett
   const [all, rows] = [[...alone.values()], cover.rows.flatMap((wanted) => alone.get(wanted) ?? [])]
   const start = merge.versioner.withBody(side, revert(side.tree.body, base.tree.body, cover.ids))
   const written = replay({ ...merge, all }, start, rows)
-  // If the replay wrote nothing, even a comma that differs was typed.
+  // If the replay wrote nothing, even a label that differs was typed.
   const isLiteral =
     toTheLetter ||
     (written === start && !rows.some(isTotal) && ![...cover.ids].some((id) => serialsIn(side).has(id)))
   if (isLiteral && lettersOf(written) !== lettersOf(side)) return false
-  return (
-    hasRows(all, written, rows) &&
-    sameList(outlineOf(written, valuesOf(rows)), outlineOf(side, valuesOf(rows)))
-  )
+  const totals = valuesOf(rows.filter(isTotal))
+  return hasRows(all, written, rows) && sameList(outlineOf(written, totals), outlineOf(side, totals))
 }
 
 /** Whether `result` differs from their blocks only by words that we added or removed, and by those in `ignored`. */
@@ -136,6 +137,6 @@ export function isFaithful(merge: Merge, result: Version, { ids, rows }: Cover, 
   return (
     hasRows(merge.all, result, rows) &&
     !spoilsOthers(merge.all, before, result, excused) &&
-    keepsTheirWords(merge, result, blocks, valuesOf(rows) + words + BREAK)
+    keepsTheirWords(merge, result, blocks, valuesOf(rows) + words + SEPARATORS)
   )
 }

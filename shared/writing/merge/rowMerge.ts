@@ -4,7 +4,7 @@
  * 1. Merge the rows field by field, which gives the wanted rows (wanted.ts).
  * 2. Read the merged words. Blocks that deviate from the wanted rows, or have a conflict, form disputes (disputes.ts).
  * 3. Choose a way for each dispute: keep the words, replay our edits, or ask (ways.ts).
- * 4. Merge the words again without our edits in the last two, and replay (replay.ts).
+ * 4. Merge the words again without our edits of the replayed and asked disputes, and then replay (replay.ts).
  * 5. Check each replay, and write its choices (choices.ts). If that fails, choose again without replaying.
  */
 import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'
@@ -56,7 +56,7 @@ function mergeWithout(disputes: readonly Dispute[], { base, ours, theirs }: Vers
   return mergeTrees(base, { ...ours, body: revert(ours.body, base.body, ids) }, theirs)
 }
 
-/** Adds each choice's conflict once. An item and a goal among its words may be contested by the same edits. */
+/** Adds the choices' conflicts. Two rows in the same words, an item and its goal, can give one change, which is asked once. */
 function withChoices(merge: Merge, result: Attempt, choices: Choice[]): Omit<Merged, 'isReplayed'> {
   const completed = (conflict: Conflict): Conflict => withOurCosts(merge, result.version, conflict)
   const subjects = new Map<Conflict, Contested>()

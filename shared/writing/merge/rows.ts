@@ -47,7 +47,7 @@ export const rowsIn = memoizeWeak((version: Version): PlanRow[] => {
     version,
     entry,
   }))
-  // Such a sum in an entry's sentence or table row is a part of that entry, and no row of its own.
+  // The 每人40元 in a task's sentence or table row is a part of that task, and no row of its own.
   let taken: ReadonlySet<string> | undefined
   const isTaken = ({ block, start }: Sum): boolean => {
     taken ??= new Set(entries.flatMap((row) => lineOf(version, row.block).map(({ id }) => id)))

@@ -68,7 +68,10 @@ const isConfirmation = (wanted: Wanted, key: string): boolean =>
   versionsOf(wanted).some(({ entry }) => entry && key.endsWith(verdictKey(entry))) &&
   [wanted.ours, wanted.theirs].some((row) => isTouched(wanted.base, row))
 
-/** Whether the rows answer a conflict of words: sumRoles.ts asks about sums itself, and two moves of an item may agree in its order. */
+/**
+ * Whether the rows answer a conflict of words. Verdicts on sums are merged by sumRoles.ts. If both sides moved an item
+ * up, but to different places, there is no question as long as it is above every item that either side moved it past.
+ */
 export function isSettled(all: readonly Wanted[], version: Version, conflict: Conflict): boolean {
   const { kind, block } = conflict
   if (kind === 'front')

@@ -103,7 +103,8 @@ function madeCosts(version: Version, all: readonly Wanted[], merged: Version): P
 function rolesOfSide({ versions: { base }, all }: Merge, side: Version, merged: Version): Roles {
   const roles = rolesIn(base, side.verdicts, all, merged)
   for (const [sum, role] of rolesIn(side, side.verdicts, all, merged))
-    if (!roles.has(sum) || role !== decidedRole(sum.sum, base.verdicts)) roles.set(sum, role)
+    if (!roles.has(sum) || !blockIn(base).has(sum.sum.block) || role !== decidedRole(sum.sum, base.verdicts))
+      roles.set(sum, role)
   for (const sum of madeCosts(side, all, merged)) roles.set(sum, 'counted')
   return roles
 }

@@ -9,14 +9,12 @@ import { monthCellsOf } from '../monthRows.ts'
 import type { Operation } from '../operations.ts'
 import { WorkingCopy } from '../workingCopy.ts'
 import { write } from '../write.ts'
-import { isDeleted, isRenamedTo } from './follow.ts'
+import { isDeleted, isRenamedTo, notedTitle } from './follow.ts'
 import { blockIdsOf, isTable } from './revert.ts'
 import { lineOf, type PlanRow, rowsIn } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 
 type Stored = Pick<Change, 'cell' | 'from'>
-
-const titleOf = ({ entry }: PlanRow): string => entry?.title ?? ''
 
 const storedCells = ({ cell, from }: Stored): string[] =>
   cell === null ? from.filter(isTable).flatMap(blockIdsOf) : [cell]
@@ -38,7 +36,7 @@ function becomeOf(lost: readonly Row[], rows: readonly PlanRow[], { verdicts }: 
   const matches = matchRowsWithEvidence(lost, rows, 'title')
   const renames = Object.keys(verdicts).filter(isRenamedKey)
   const isRenamed = (row: PlanRow): boolean =>
-    lost.some(({ cells: { title = '' } }) => leadsTo(renames, title, titleOf(row)))
+    lost.some(({ cells: { title = '' } }) => leadsTo(renames, title, notedTitle(row)))
   return rows.filter((row) => matches.get(row)?.by === 'title' || isRenamed(row))
 }
 
@@ -81,7 +79,7 @@ export function withTasks(change: Change, base: Version, followed?: ReadonlyMap<
   if (own.length === 0 && row === undefined) return change
   const repeated = [...matchRows(others, own, 'title').keys()].map(({ cells }) => cells.title)
   const renamed = own
-    .map((task) => ({ from: titleOf(task), to: titleOf(followed?.get(task) ?? task) }))
+    .map((task) => ({ from: notedTitle(task), to: notedTitle(followed?.get(task) ?? task) }))
     .filter(({ from, to }) => from !== to)
   return { ...change, tasks: { ...change.tasks, repeated, renamed, ...(row && { row }) } }
 }
@@ -102,7 +100,7 @@ export function withRenames(
     if (!blocks.has(old.block)) return []
     const row = followed.get(old)
     const isStored = row ? isRenamedTo(old, row) : isDeleted(old, wanted)
-    return isStored ? { from: titleOf(old), to: row ? titleOf(row) : '' } : []
+    return isStored ? { from: notedTitle(old), to: row ? notedTitle(row) : '' } : []
   })
   return renamed.length > 0 ? { ...change, tasks: { repeated: [], renamed } } : change
 }

@@ -12,7 +12,7 @@ import { hasNote } from './follow.ts'
 import { isReplayable } from './replayChecks.ts'
 import { hasOtherColumns } from './reshaped.ts'
 import { changesKind, rewordersOf } from './rowEdits.ts'
-import { fieldsOf, hasSameValue, sentenceIn, wordsIn } from './rows.ts'
+import { fieldsOf, hasSameValue, rowsOfBlock, sentenceIn, wordsIn } from './rows.ts'
 import { blockIn } from './version.ts'
 import { isTotal, type Merge, type Wanted, withOurs } from './wanted.ts'
 
@@ -66,7 +66,7 @@ const RULES: Rule[] = [
     way: 'replay',
     applies: ({ rows, cover, isReshaped }, merge) =>
       !isReshaped &&
-      !rows.some((row) => isReworded(row) || row.contested.includes('row')) &&
+      !rows.some((row) => isReworded(row) || isDeletedWithOthers(row)) &&
       SIDES.every((side) => isReplayable(merge, cover, side, { toTheLetter: true })),
   },
   {
@@ -135,6 +135,10 @@ function isTheirs({ wanted: { theirs, model }, row, what }: Deviation): boolean 
   if (what === 'what' || what === 'wording') return sentenceIn(theirs).gist === sentenceIn(row).gist
   return fieldsOf(row).every((field) => field !== what || hasSameValue(theirs, row, field))
 }
+
+/** Whether a contested row shares its paragraph. Its card would not show the other sentences that were deleted with it. */
+const isDeletedWithOthers = ({ base, contested }: Wanted): boolean =>
+  !!base && contested.includes('row') && rowsOfBlock(base.version, base.block).length > 1
 
 function hasTwoDeletions({ rows }: Dispute): boolean {
   const blocks = rows.flatMap(({ base, contested }) =>

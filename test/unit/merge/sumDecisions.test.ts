@@ -90,14 +90,14 @@ test.for([
     other: [{ id: '合唱', type: 'set', field: 'owners', words: '马超', value: '马超' } satisfies Edit],
     sums: { 合唱: '850' },
   },
+  ...SENTENCES.slice(0, 2).map((text) => ({
+    title: `a cost that was renamed without its month gets a colleague’s sum: ${text}`,
+    text: `## 一、主要工作\n${text}`,
+    one: [makeCost('合唱'), rename('合唱', '服装费')],
+    other: [budget('合唱', '850元'), move('合唱', 9), budget('食堂', '260元')],
+    sums: { 合唱: '850', 食堂: '260' },
+  })),
   ...SENTENCES.flatMap((text) => [
-    {
-      title: `a cost that was renamed without its month gets a colleague’s sum: ${text}`,
-      text: `## 一、主要工作\n${text}`,
-      one: [makeCost('合唱'), rename('合唱', '服装费')],
-      other: [budget('合唱', '850元'), move('合唱', 9), budget('食堂', '260元')],
-      sums: { 合唱: '850', 食堂: '260' },
-    },
     {
       title: `a cost that a program renamed gets a colleague’s sum: ${text}`,
       text: `## 一、主要工作\n${text}`,
@@ -118,6 +118,16 @@ test.for([
     const { result, questions, faults } = judgeMerge(base, ours, theirs)
     expect({ sums: counted(result), questions, faults }).toEqual({ sums, questions: [], faults: [] })
   }
+})
+
+test('a cost’s new name that replaced two clauses is asked about, and both choices have a colleague’s sum', () => {
+  const { base, ours, theirs } = apart(
+    `## 一、主要工作\n${SENTENCES[2]}`,
+    [budget('合唱', '850元'), move('合唱', 9)],
+    [makeCost('合唱'), rename('合唱', '服装费')],
+  )
+  const { result, mine } = judgeMerge(base, ours, theirs)
+  expect([result, mine].map((one) => one && counted(one)['合唱'])).toEqual(['850', '850'])
 })
 
 test.for(SENTENCES)('a renamed cost against its deletion is one conflict: %s', (text) => {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { costsIn, linesIn } from '../../harness/operations.ts'
-import { accepted, dismiss, inBothOrders, merged, remove, retype, set, shared } from './apart.ts'
+import { accepted, dismiss, inBothOrders, make, merged, remove, retype, set, shared } from './apart.ts'
 
 const WORKINGS = shared(`## 经费预算
 1. 场地：400元（含灯光）
@@ -42,6 +42,11 @@ test('a cost that Use mine brings back is in the total again', () => {
     ['合计：780元', 7],
     ['合计：900元', 8],
   ])
+})
+
+test('so is one that became a task', () => {
+  const { mine } = merged(WORKINGS, [remove('锦旗')], [make('锦旗', 'monthlyItem')])
+  expect(linesIn(mine).at(-1)).toBe('合计：900元')
 })
 
 const LIST = shared('## 经费预算\n茶点：600元\n奖杯：300元\n租车：100元\n合计：1000元')

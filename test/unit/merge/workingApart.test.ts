@@ -140,12 +140,13 @@ test('a dismissed sum stays dismissed when both type in its paragraph', () =>
     ({ plan }) => expect(plan.budget?.leftOut).toMatchObject([{ quote: '1800元', isDecided: true }]),
   ))
 
+const figureIn = ({ text }: ReadText) => {
+  const found = text.blocks.flatMap(looseFigures).find(({ sum }) => sum.amount.value === 800)
+  if (found === undefined) throw new Error('no figure')
+  return found.sum
+}
+
 test('so does a figure without a unit', () => {
-  const figureIn = ({ text }: ReadText) => {
-    const found = text.blocks.flatMap(looseFigures).find(({ sum }) => sum.amount.value === 800)
-    if (found === undefined) throw new Error('no figure')
-    return found.sum
-  }
   const dismissed = operation((text) => ({ type: 'figure', sum: figureIn(text), as: 'leftOut' }))
   expectBoth(
     '## 一、主要工作\n5月举办歌会，场地800。',
@@ -181,3 +182,15 @@ test('a cell is numbered again although one of its tasks became a goal', () =>
     [remove('歌会')],
     (kept) => expect(linesIn(kept)).toContain('5月|1.检查食堂；2.看望退休教师'),
   ))
+
+test.for(['食堂！', '食堂。马超'])(
+  'what is typed beside a table edit is not lost in a replay: %s',
+  (words) => {
+    const { mine } = merged(
+      shared(PARAGRAPH),
+      [remove('歌会')],
+      [set('歌会', { owners: '马超' }), retype('食堂。', words)],
+    )
+    expect(linesIn(mine).join()).toContain(words)
+  },
+)
