@@ -30,13 +30,18 @@ export function unshownValues(
   const kinds = new Set(
     differences.flatMap(({ ours, theirs }) => [ours?.kind ?? [], theirs?.kind ?? []].flat()),
   )
+  // A version with words of its own may have the row under another name, so its words do not show that the row is gone.
+  const onlyDeletes = (shown[choice].match(/\p{L}/gu) ?? []).every((letter) =>
+    shown[otherChoice].includes(letter),
+  )
   return differences.flatMap(({ name, [choice]: own, [otherChoice]: other }) => {
     const line = (field: string, value: string): string =>
       changes.value(changes.subject(own?.name ?? name, field)) + value
     // The words of a deleted row, or the heading of a contested sum, say that only one choice has it.
     const isExplained =
       !(own && other) && (shows('ours', name) !== shows('theirs', name) || shown.subject.includes(name))
-    if (own === undefined) return isExplained ? [] : line('', words.noRow)
+    if (own === undefined)
+      return isExplained && (onlyDeletes || shown.subject.includes(name)) ? [] : line('', words.noRow)
     const fields = ROW_FIELDS.filter((field) => {
       const value = own.values[field]
       return value !== '' && value !== other?.values[field] && !shows(choice, value)

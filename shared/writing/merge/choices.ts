@@ -55,8 +55,10 @@ function describe(row: PlanRow | undefined, contested: Contested): string {
 function chosenText(won: Merge, version: Version, wanted: Wanted, contested: Contested): Version | undefined {
   const ids = new Set(idsOfRow(wanted))
   const cover = coverOf(won, coverOf(won, ids).ids, version)
+  // Of their words, a choice may remove only those that its card shows.
+  const wholeRow = (row: PlanRow): string => (row === wanted.theirs ? describeRow(row) : wordsOfLine(row))
   const words = versionsOf(wanted)
-    .map((row) => (contested === 'row' ? wordsOfLine(row) : sentenceIn(row).words))
+    .map((row) => sentenceIn(row).words + (contested === 'row' ? wholeRow(row) : ''))
     .join()
   const inTheirWords = (): Version | undefined => rewritten(won, version, version, cover, words)
   const inOurWords = (): Version | undefined =>
