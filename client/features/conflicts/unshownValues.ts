@@ -31,8 +31,8 @@ export function unshownValues(
     differences.flatMap(({ ours, theirs }) => [ours?.kind ?? [], theirs?.kind ?? []].flat()),
   )
   // A version with words of its own may have the row under another name, so its words do not show that the row is gone.
-  const onlyDeletes = (shown[choice].match(/\p{L}/gu) ?? []).every((letter) =>
-    shown[otherChoice].includes(letter),
+  const onlyDeletes = (shown[choice].match(/\p{L}|\d+/gu) ?? []).every((token) =>
+    shown[otherChoice].includes(token),
   )
   return differences.flatMap(({ name, [choice]: own, [otherChoice]: other }) => {
     const line = (field: string, value: string): string =>

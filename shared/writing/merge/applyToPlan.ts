@@ -156,7 +156,7 @@ export function applyToPlan(
   if (words.outcome === 'unchanged' && !known) return { outcome: 'unchanged', tree: current }
 
   const written = { front: withVerdicts(current.front, verdicts), body }
-  const base = known ? withOwnVerdicts(known.base) : today
+  const base = withOwnVerdicts(known?.base ?? today)
   const ours = withOwnVerdicts(versioner.read({ ...written, body: known?.ours.tree.body ?? body }), {
     ...renamesOf(changes),
     ...verdicts,

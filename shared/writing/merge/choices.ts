@@ -1,11 +1,12 @@
 /** Makes the conflicts of rows. Each stores the change that gives our version, which is written and checked here. */
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { sumVerdicts } from '#shared/plan/verdicts.ts'
+import { decidedRole, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
+import { matchRows } from '#shared/reading/table/matchRows.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { type Conflict, createConflict } from '#shared/text/merge/merging/conflict.ts'
 import { mapVersions } from '#shared/text/merge/node.ts'
-import { type PlacedSum, sumsOfBlock } from '../costs/sums.ts'
+import { type PlacedSum, sumsOfBlock, sumsOfPlan } from '../costs/sums.ts'
 import { mergeDecisions } from './decisions.ts'
 import { withDerived } from './derived.ts'
 import { type Cover, coverOf, type Dispute } from './disputes.ts'
@@ -16,7 +17,7 @@ import { replay } from './replay.ts'
 import { isFaithful } from './replayChecks.ts'
 import { blockIdsOf, revert } from './revert.ts'
 import { hasValueInSentence } from './rowEdits.ts'
-import { describeRow, type PlanRow, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
+import { describeRow, type PlanRow, sentenceIn, sumsIn, wordsIn, wordsOfLine } from './rows.ts'
 import { withTasks } from './tasksInCells.ts'
 import { withTimes } from './taskTimes.ts'
 import { blockIn, shownText, type Version } from './version.ts'
@@ -133,25 +134,31 @@ export function blockChoice(merge: Merge, version: Version, dispute: Dispute): C
   return [{ conflict, contested }]
 }
 
-const shows = (text: Version, sum: Sum, role: PlacedSum['role']): boolean =>
-  sumsOfBlock(shownText(text), sum.block).some((one) => one.role === role && one.sum.title === sum.title)
+const namesakeIn = (version: Version, { block, title }: Sum): PlacedSum | undefined =>
+  sumsOfBlock(shownText(version), block).find(({ sum }) => sum.title === title)
 
 /**
- * Adds a verdict for each cost of ours that a choice brings back, if the reader would not count it by itself. It counts
+ * Gives each sum that a choice brings back the role that it had for us, where the reader would not. It counts
  * 奖杯：4人×12元=48元 beside a second sum only while the total agrees, and the total adds up only what counts.
  */
-export function withOurCosts({ versioner, versions }: Merge, version: Version, conflict: Conflict): Conflict {
-  const blocks = conflict.patch.to.flatMap(blockIdsOf)
-  const costs = (shownText(versions.ours).plan.costs ?? []).filter(
-    (sum) => blocks.includes(sum.block) && !shows(version, sum, 'cost') && !shows(version, sum, 'leftOut'),
+export function withOurRoles({ versioner, versions }: Merge, version: Version, conflict: Conflict): Conflict {
+  const { patch, verdicts = {} } = conflict
+  const blocks = patch.to.flatMap(blockIdsOf)
+  const sums = sumsOfPlan(shownText(versions.ours)).filter(
+    ({ sum }) => blocks.includes(sum.block) && !namesakeIn(version, sum),
   )
-  const result = costs.length > 0 && applyChanges([conflict.patch], version.tree.body)
+  const result = sums.length > 0 && applyChanges([patch], version.tree.body)
   if (!result || !('body' in result)) return conflict
-  const chosen = versioner.withBody(version, result.body)
-  const counted = costs.flatMap((sum) =>
-    shows(chosen, sum, 'leftOut') ? Object.entries(sumVerdicts(sum, 'counted')) : [],
-  )
-  return counted.length > 0
-    ? { ...conflict, verdicts: { ...Object.fromEntries(counted), ...conflict.verdicts } }
-    : conflict
+  const chosen = versioner.apply(versioner.withBody(version, result.body), { steps: [], verdicts })
+  // A sum whose title only changes with the choice keeps today's role.
+  const kept = [...matchRows(sumsIn(version), sumsIn(chosen)).keys()].map(({ sum }) => sum.sum)
+  const roles: Verdicts = {}
+  for (const { sum, role } of sums) {
+    if (kept.some(({ block, title }) => block === sum.block && title === sum.title)) continue
+    const isUncounted = role === 'cost' && namesakeIn(chosen, sum)?.role === 'leftOut'
+    if (isUncounted && !decidedRole(sum, chosen.verdicts)) Object.assign(roles, sumVerdicts(sum, 'counted'))
+    if (decidedRole(sum, versions.ours.verdicts) === 'leftOut')
+      Object.assign(roles, sumVerdicts(sum, 'leftOut'))
+  }
+  return Object.keys(roles).length > 0 ? { ...conflict, verdicts: { ...verdicts, ...roles } } : conflict
 }

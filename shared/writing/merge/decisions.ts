@@ -9,7 +9,7 @@ import {
   droppedKey,
   isRejectable,
   judgedBlocks,
-  renamedKey,
+  startsFrom,
   sumVerdicts,
   type Verdict,
   verdictKey,
@@ -150,9 +150,12 @@ export function mergeDecisions(merge: Merge, merged: Version): Report & { verdic
 }
 
 /** Removes our note of each deletion that only became a conflict, or a third member's merge would take the row for gone. */
-export function withoutVoidNotes({ all }: Merge, merged: Version): Tree {
-  const notes = [...locate(all, merged).keys()].flatMap(({ base, ours }) =>
-    base && !ours ? [[renamedKey(notedTitle(base), ''), 'right'] as const] : [],
+export function withoutVoidNotes({ all, versions }: Merge, merged: Version): Tree {
+  const titles = [...locate(all, merged).keys()].flatMap(({ base, ours }) =>
+    base && !ours ? notedTitle(base) : [],
+  )
+  const notes = Object.entries(merged.verdicts).filter(
+    ([key]) => !(key in versions.theirs.verdicts) && titles.some((title) => startsFrom(key, title)),
   )
   const keys = Object.keys(withVerdicts({}, Object.fromEntries(notes)))
   return { ...merged.tree, front: copyValues(merged.tree.front, {}, keys) }

@@ -2,7 +2,7 @@
 import type { Block } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
-import { matchRows } from '#shared/reading/table/matchRows.ts'
+import { hasSameCells, matchRows } from '#shared/reading/table/matchRows.ts'
 import { createConflict, type Report } from '#shared/text/merge/merging/conflict.ts'
 import type { Step } from '../change.ts'
 import { balanceSteps, rightBalanceBlocks } from '../costs/balance.ts'
@@ -58,9 +58,11 @@ function totalSteps(merged: Version, { seen, all }: Sides): Step[] {
     ),
   )
   const known = new Set(now.values())
-  for (const sum of sumsOfPlan(merged.text)) {
-    // A table row that a suggestion adds is on no side, and counts like the rows around it.
-    const isNewRow = sum.line.isRow && isListed(sum) && !known.has(sum)
+  const added = all.flatMap(({ base, ours }) => (!base && ours?.sum?.role === 'cost' ? ours.cells : []))
+  for (const { sum, cells } of sumsIn(merged)) {
+    // A cost or a table row that a suggestion adds is on no seen side, and counts too.
+    const isNewRow =
+      !known.has(sum) && ((sum.line.isRow && isListed(sum)) || added.some((one) => hasSameCells(one, cells)))
     if (isNewRow || sumsAt(shownText(merged), sum.words).some(isCounted)) costs.add(sum)
   }
   const right = seen

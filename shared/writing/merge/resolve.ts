@@ -5,7 +5,7 @@ import { type Conflict, describeValue } from '#shared/text/merge/merging/conflic
 import type { Side } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
-import { writeVerdicts } from '#shared/text/verdicts.ts'
+import { withVerdicts, writeVerdicts } from '#shared/text/verdicts.ts'
 import { applyToPlan, type PlanChange } from './applyToPlan.ts'
 import { isAboutSum, sumChoiceOf } from './sumChoice.ts'
 
@@ -46,14 +46,15 @@ export function applyChoice(
   if (isAboutSum(conflict) && conflict.ours === 'right') return applyToSum(doc, conflict)
   if (conflict.kind === 'front' && conflict.field !== null)
     return applyToFront(doc, conflict.field, conflict, force)
+  const { verdicts = {} } = conflict
   const result = applyToPlan([conflict.patch], readTree(doc), {
-    verdicts: conflict.verdicts ?? {},
+    verdicts,
     isPhrase: conflict.before + conflict.after !== '',
   })
   if (result.outcome === 'unchanged') return result.outcome
   const tree = 'tree' in result ? result.tree : result.forced
   if (tree === null) return 'missing'
   if ('forced' in result && !force) return 'changed'
-  writeTree(doc, tree)
+  writeTree(doc, { ...tree, front: withVerdicts(tree.front, verdicts) })
   return 'applied'
 }

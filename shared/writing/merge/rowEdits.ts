@@ -46,12 +46,16 @@ export function isDropped(row: PlanRow | undefined): boolean {
   return !!entry && [droppedKey, verdictKey].some((keyOf) => version?.verdicts[keyOf(entry)] === 'wrong')
 }
 
+/** A base that is rebuilt for Use mine has today's `front`, so it does not show that a drop came later. */
+const isDroppedSince = (base: PlanRow, row: PlanRow): boolean =>
+  isDropped(row) && !isDropped(base) && base.version.tree.front !== row.version.tree.front
+
 /** A change of kind clashes with what the new kind cannot hold: another kind, a drop, or a task's new frequency in a goal. */
 export const clashesWithKind = (base: PlanRow, changed: PlanRow, other: PlanRow): boolean =>
   changesKind(base, changed) &&
   changed.kind !== other.kind &&
   (changesKind(base, other) ||
-    (isDropped(other) && !isDropped(base) && !isDropped(changed)) ||
+    (isDroppedSince(base, other) && !isDropped(changed)) ||
     fieldsOf(other).some((field) => !fieldsOf(changed).includes(field) && hasOtherValue(base, other, field)))
 
 /**

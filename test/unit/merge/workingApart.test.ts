@@ -194,3 +194,10 @@ test.for(['食堂！', '食堂。马超'])(
     expect(linesIn(mine).join()).toContain(words)
   },
 )
+
+test('a dropped task stays dropped whichever of two sums is chosen', () => {
+  const base = shared('## 一、主要工作\n5月举办歌会，经费300元。')
+  const edits = [set('歌会', { budget: '500元' }), drop('歌会')]
+  for (const { kept, mine, outcomes } of inBothOrders(base, edits, [set('歌会', { budget: '800元' })]))
+    expect([outcomes, tableOfText(kept), tableOfText(mine)]).toEqual([['applied'], [], []])
+})
