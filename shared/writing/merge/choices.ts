@@ -151,7 +151,9 @@ export function withOurRoles({ versioner, versions }: Merge, version: Version, c
   if (!result || !('body' in result)) return conflict
   const chosen = versioner.apply(versioner.withBody(version, result.body), { steps: [], verdicts })
   // A sum whose title only changes with the choice keeps today's role.
-  const kept = [...matchRows(sumsIn(version), sumsIn(chosen)).keys()].map(({ sum }) => sum.sum)
+  const kept = [...matchRows(sumsIn(version), sumsIn(chosen))].flatMap(([now, old]) =>
+    now.block === old.block ? now.sum.sum : [],
+  )
   const roles: Verdicts = {}
   for (const { sum, role } of sums) {
     if (kept.some(({ block, title }) => block === sum.block && title === sum.title)) continue
