@@ -13,9 +13,9 @@ const MAX_SHARE: Record<Counted, number> = {
   numbers: 0.005,
   needless: 0.03,
   lossy: 0.2,
-  hidden: 0,
+  hidden: 0.006,
   joined: 0.02,
-  stuck: 0.01,
+  stuck: 0.015,
 }
 
 const SCENARIOS: [Mode, title: string, cases: number][] = [

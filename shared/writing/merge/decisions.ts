@@ -2,13 +2,11 @@
  * A verdict is stored under the words that it is about. If Anna drops 踏青 and Ben renames it 春游, her verdict would no
  * longer find its row, so the merge stores each verdict again under the merged words.
  */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import {
   decidedRole,
   droppedKey,
   isRejectable,
-  judgedBlocks,
   startsFrom,
   sumVerdicts,
   type Verdict,
@@ -32,14 +30,12 @@ import { overruledVerdicts } from './overruled.ts'
 import { hasChosenKind, isTouched } from './rowEdits.ts'
 import { type PlanRow, wordsIn } from './rows.ts'
 import { changed, drops, mergeRoles, sumsOf } from './sumRoles.ts'
-import type { Version } from './version.ts'
+import { judgedIn, type Version } from './version.ts'
 import { type Merge, versionsOf, type Wanted } from './wanted.ts'
 
 type KeyOf = (typeof ENTRY_KEYS)[number]
 
 const hasVerdicts = ({ verdicts }: Version): boolean => Object.keys(verdicts).length > 0
-
-const judgedIn = memoizeWeak(({ verdicts }: Version) => judgedBlocks(verdicts))
 
 const isJudged = (row: PlanRow | undefined): boolean => !!row && judgedIn(row.version).has(row.block)
 

@@ -107,8 +107,10 @@ function afterHandover(old: PlanRow, side: Version): PlanRow | undefined {
 function isCertain(old: PlanRow, row: PlanRow, by: Evidence): boolean {
   if (old.kind !== row.kind) return false
   if (!old.entry || by === 'title' || by === 'order') return true
-  const renamed = hasNote(old, row.version) ? rowsIn(row.version).filter((one) => isRenamedTo(old, one)) : []
-  if (renamed.length > 0) return renamed.includes(row)
+  if (isRenamedTo(old, row)) return true
+  const isNamedByNote = (one: PlanRow): boolean =>
+    namesakesIn(old.version, one).length === 0 && isRenamedTo(old, one)
+  if (hasNote(old, row.version) && rowsIn(row.version).some(isNamedByNote)) return false
   const isOwn = ownsBlock(old) && ownsBlock(row)
   return isDeleted(old, row.version) ? by === 'likeness' && isOwn : by === 'likeness' || isOwn
 }

@@ -9,6 +9,7 @@ import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/no
 import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
 import { isRenamedInTable } from './follow.ts'
 import { fieldsOf, hasSameValue, type PlanRow, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
+import { judgedIn } from './version.ts'
 
 export const isTouched = (base: PlanRow | undefined, row: PlanRow | undefined): boolean =>
   base === undefined || row === undefined ? base !== row : wordsOfLine(base) !== wordsOfLine(row)
@@ -41,9 +42,10 @@ export const hasChosenKind = ({ base, ours, theirs }: Versions<PlanRow | undefin
 
 /** Whether a member dropped a goal or an item, or dismissed a sum. Its words stay in the text. */
 export function isDropped(row: PlanRow | undefined): boolean {
-  const { entry, sum, version } = row ?? {}
-  if (sum) return decidedRole(sum.sum, version?.verdicts) === 'leftOut'
-  return !!entry && [droppedKey, verdictKey].some((keyOf) => version?.verdicts[keyOf(entry)] === 'wrong')
+  if (!row || !judgedIn(row.version).has(row.block)) return false
+  const { entry, sum, version } = row
+  if (sum) return decidedRole(sum.sum, version.verdicts) === 'leftOut'
+  return !!entry && [droppedKey, verdictKey].some((keyOf) => version.verdicts[keyOf(entry)] === 'wrong')
 }
 
 /** A base that is rebuilt for Use mine has today's `front`, so it does not show that a drop came later. */

@@ -44,8 +44,10 @@ function attempt(merge: Merge, words: Words, replayed: readonly Dispute[] = []):
   const trees = mapVersions(merge.versions, ({ tree }) => tree)
   const read = merge.versioner.read({ ...words.tree, body: joinTwinSections(words.tree.body, trees) })
   const rows = new Set(replayed.flatMap(({ cover }) => cover.rows))
-  const derived = withDerived(merge, replay(merge, withDecisions(merge, read).version, [...rows]))
-  const { version, conflicts } = withDecisions(merge, derived.version)
+  const decided = withDecisions(merge, read)
+  const derived = withDerived(merge, replay(merge, decided.version, [...rows]))
+  const { version, conflicts } =
+    derived.version === decided.version ? decided : withDecisions(merge, derived.version)
   const open = words.conflicts.filter((conflict) => !isSettled(merge.all, version, conflict))
   return { version, conflicts: [...open, ...derived.conflicts, ...conflicts] }
 }

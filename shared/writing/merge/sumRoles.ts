@@ -1,5 +1,4 @@
 /** Merges the members' decisions about sums. If Anna dismisses 结余300元 and Ben retypes its line, it stays dismissed. */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { decidedRole, isSumKey, type SumRole, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
 import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
 import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
@@ -19,8 +18,7 @@ type Roles = Map<PlacedSum, SumRole | null>
 /** The value of the side that changed it, and theirs if both did. */
 export const changed = <T>({ base, ours, theirs }: Versions<T>): T => (theirs === base ? ours : theirs)
 
-const hasDroppedEntry = memoizeWeak((row: PlanRow) => !!row.entry && isDropped(row))
-export const drops = (row: PlanRow | undefined): boolean => !!row && hasDroppedEntry(row)
+export const drops = (row: PlanRow | undefined): boolean => !!row?.entry && isDropped(row)
 
 const rowOf = (wanted: Wanted, version: Version): PlanRow | undefined =>
   versionsOf(wanted).find((row) => row.version === version)

@@ -3,7 +3,7 @@ import * as Y from 'yjs'
 import type { Block, Front } from '#shared/plan/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { blockOfKey, isRejection, isSumKey, type Verdicts } from '#shared/plan/verdicts.ts'
+import { blockOfKey, isRejection, isSumKey, judgedBlocks, type Verdicts } from '#shared/plan/verdicts.ts'
 import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
 import { makeReader, type PlanReading } from '#shared/reading/reader/read.ts'
 import { frontOfValues } from '#shared/text/fromDoc.ts'
@@ -41,8 +41,12 @@ export const blockIn = memoizeWeak(
   ({ text }: Version) => new Map<string, Block>(text.blocks.map((block) => [block.id, block])),
 )
 
+/** The blocks that have verdicts. Looking here first spares hashing the words of every row. */
+export const judgedIn = memoizeWeak(({ verdicts }: Version) => judgedBlocks(verdicts))
+
 /** A version as its table shows it, with all of its verdicts. */
 export const shownText = memoizeWeak(({ text, verdicts }: Version): ReadText => {
+  if (isSameValue(text.front.verdicts ?? {}, verdicts)) return text
   const front = { ...text.front, verdicts }
   return { ...text, front, ...text.reread(front, text.blocks) }
 })

@@ -45,8 +45,7 @@ const RULES: Rule[] = [
     // Anna changes 300元 to 500元 and Ben to 800元, and the words ask about just that figure.
     name: 'right already',
     way: 'words',
-    applies: (dispute, merge) =>
-      dispute.deviations.length === 0 && hasOneConflictEach(dispute) && offersOurRows(dispute, merge),
+    applies: (dispute, merge) => dispute.deviations.length === 0 && asksOnlyContests(dispute, merge),
   },
   {
     // Anna deletes two tasks of a paragraph, and Ben edits both. Deciding one would put the other card out of date.
@@ -105,25 +104,28 @@ export const chooseWay = (dispute: Dispute, merge: Merge, { mayReplay = true } =
 
 const isReworded = (wanted: Wanted): boolean => rewordersOf(wanted).length > 0
 
-/** Whether the words have as many conflicts as the rows have contests. Rows cannot answer a question of format or place. */
-function hasOneConflictEach({ rows, conflicts }: Dispute): boolean {
+/** Whether the words have one conflict for each contest. Without a contest, they may ask what rows cannot answer, such as a format. */
+function asksOnlyContests(dispute: Dispute, merge: Merge): boolean {
+  const { rows, conflicts } = dispute
   const contests = rows.flatMap(({ contested }) => contested)
-  if (contests.length > 0) return conflicts.length === contests.length
+  if (contests.length > 0) return conflicts.length === contests.length && offersOurRows(dispute, merge)
   return (
     conflicts.some(keepingBoth) || conflicts.every(({ kind }) => kind === 'attribute' || kind === 'position')
   )
 }
 
-/** Whether choosing our version in each conflict of the words gives the contested and deviating rows our values. */
-function offersOurRows({ rows, merged, conflicts, deviations }: Dispute, merge: Merge): boolean {
-  if (deviations.length === 0 && rows.every(({ contested }) => contested.length === 0)) return true
+/** Whether choosing our version in each conflict of the words gives the dispute's rows, with our values. */
+function offersOurRows({ rows, merged, conflicts }: Dispute, merge: Merge): boolean {
   const patches = conflicts.map(({ patch }) => patch)
   const result = applyChanges(patches, merged.tree.body)
   if (!('body' in result)) return false
   const chosen = withDerived(merge, merge.versioner.withBody(merged, result.body)).version
   const ours = withOurs(merge, rows)
+  // Without a contest, the question may be whether a deleted row comes back with the remark that we typed in it.
+  const hasContest = rows.some(({ contested }) => contested.length > 0)
+  const checked = ours.rows.filter(({ model, ours: own }) => hasContest || model || !own)
   return (
-    !findDeviations(ours.all, chosen).some(({ wanted }) => ours.rows.includes(wanted)) &&
+    !findDeviations(ours.all, chosen).some(({ wanted }) => checked.includes(wanted)) &&
     !spoilsOthers(ours.all, merged, chosen, ours.rows)
   )
 }

@@ -31,7 +31,8 @@ function sumsIn({ id: block, text }: Block): Line[] {
   const sums = Array.from(text.matchAll(NAMED_SUM), ([words, own = '']) => ({
     block,
     words,
-    value: valueIn(own),
+    // A working without its result stands for the product: 2条×45元.
+    value: valueIn(own) * Number(/(\d+)\D×[\d,.]+元$/u.exec(words)?.[1] ?? 1),
   }))
   return sums.length > 1 ? sums : [{ block, words: text, value: sums[0]?.value ?? 0 }]
 }

@@ -201,3 +201,11 @@ test('a dropped task stays dropped whichever of two sums is chosen', () => {
   for (const { kept, mine, outcomes } of inBothOrders(base, edits, [set('歌会', { budget: '800元' })]))
     expect([outcomes, tableOfText(kept), tableOfText(mine)]).toEqual([['applied'], [], []])
 })
+
+test('a task that moved to another cell is there once after choosing a label that was typed behind it', () => {
+  const base = shared(
+    `## 一、月程安排${tableOf('月份|主要工作', '5月|1.举办歌会；2.检查食堂', '9月|1.迎新')}`,
+  )
+  const { mine } = merged(base, [set('食堂', { due: '9月' })], [retype('食堂', '食堂（时间：5月）')])
+  expect(tableOfText(mine).filter((row) => row.includes('食堂'))).toHaveLength(1)
+})
