@@ -85,9 +85,11 @@ export function positionsIn(wrapped: Schema, known: Known = {}, isNested = false
   )
 }
 
-/** The body with these items at the position. */
+/** The body with these items at the position. A record's keys have two words, as those of verdicts must. */
 export const bodyWith = ({ container, around }: Position, items: unknown[]): unknown =>
-  around(container instanceof z.ZodArray ? items : Object.fromEntries(items.entries()))
+  around(
+    container instanceof z.ZodArray ? items : Object.fromEntries(items.map((item, at) => [`k ${at}`, item])),
+  )
 
 /** Items of a wrong type, format, length or size, which zod treats differently. */
 export const invalidItems = ({ item }: Position): unknown[] =>
