@@ -105,7 +105,13 @@ export function isReplayable(merge: Merge, cover: Cover, name: Side, { toTheLett
 }
 
 /** Whether `result` differs from their blocks only by words that we added or removed, and by those in `ignored`. */
-function keepsTheirWords({ versions }: Merge, result: Version, ids: Set<string>, ignored: string): boolean {
+function keepsTheirWords(
+  { versions }: Merge,
+  result: Version,
+  ids: Set<string>,
+  ignored: string,
+  contested: string,
+): boolean {
   const tokensIn = (version: Version): Map<string, string[]> =>
     Map.groupBy(
       blockNodes(version.tree.body)
@@ -117,6 +123,8 @@ function keepsTheirWords({ versions }: Merge, result: Version, ids: Set<string>,
   return [...texts.theirs.keys(), ...written.keys()].every((token) => {
     const { base, ours, theirs } = mapVersions(texts, (tokens) => tokens.get(token)?.length ?? 0)
     const change = (written.get(token)?.length ?? 0) - theirs
+    // A choice may replace a contested row's words, but not remove a clause that both sides kept.
+    if (contested.includes(token)) return Math.min(0, ours - base, ours - theirs) <= change
     return Math.min(0, ours - base) <= change && change <= Math.max(0, ours - base)
   })
 }
@@ -137,6 +145,6 @@ export function isFaithful(merge: Merge, result: Version, { ids, rows }: Cover, 
   return (
     hasRows(merge.all, result, rows) &&
     !spoilsOthers(merge.all, before, result, excused) &&
-    keepsTheirWords(merge, result, blocks, valuesOf(rows) + words + SEPARATORS)
+    keepsTheirWords(merge, result, blocks, valuesOf(rows) + SEPARATORS, words)
   )
 }
