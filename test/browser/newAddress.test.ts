@@ -4,7 +4,7 @@ import { LoginMade } from '#shared/wire/api.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { adopt } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
-import { databasesOf, expectRegistered, storeOf } from '../harness/databases.ts'
+import { databasesOf, expectRegistered, storedFor, storeOf } from '../harness/databases.ts'
 import { Device } from '../harness/device.ts'
 import { OfficeServer, primed, shiftClock, startBrowser } from '../harness/office.ts'
 import { Proxy } from '../harness/proxy.ts'
@@ -46,6 +46,8 @@ test('[L10][L11] when the office PC gets a new address, a phone says so, and its
   server.environment['GONGNI_URL'] = `http://new.test:${link.target}`
   await server.start()
   await progress.checkbox('太极拳讲座').click()
+  // Leaving the page in the same instant would abort the write.
+  await expect.poll(() => storedFor(page, adopted)).toContain('work-ticked')
   await phone.goto(`/plan/${plan}`)
   await phone.append('教工书画展', '两场')
   await comments.open()

@@ -17,3 +17,22 @@ export function expectRegistered(databases: readonly string[]): void {
   const unknown = databases.filter((name) => storeOf(name) < 0 && !name.startsWith('gongni.scratch.'))
   expect(unknown, 'databases that client/sync/holdings/stores.ts lacks').toEqual([])
 }
+
+/** All that the page has stored for a plan, as JSON. */
+export async function storedFor(page: Page, plan: string): Promise<string> {
+  const names = (await databasesOf(page)).filter((name) => name.includes(plan))
+  return page.evaluate(async (own) => {
+    const values: unknown[] = []
+    for (const name of own) {
+      const opening = indexedDB.open(name)
+      await new Promise((resolve) => opening.addEventListener('success', resolve))
+      for (const store of Array.from(opening.result.objectStoreNames)) {
+        const reading = opening.result.transaction(store).objectStore(store).getAll()
+        await new Promise((resolve) => reading.addEventListener('success', resolve))
+        values.push(reading.result)
+      }
+      opening.result.close()
+    }
+    return JSON.stringify(values)
+  }, names)
+}
