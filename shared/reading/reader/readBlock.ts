@@ -214,8 +214,8 @@ function readText(block: Block, context: BlockContext, withTwins: boolean): Bloc
   const items = isItem
     ? [withDay(row?.item ?? readItemBlock(text, heading), context.day)]
     : proseItems(block, text, context, readings)
-  const targets =
-    withTwins || isItem || context.cell !== null ? readings : withoutTaskObjects(readings, items)
+  const keepsAll = withTwins || isItem || isGoal || context.cell !== null
+  const targets = keepsAll ? readings : withoutTaskObjects(readings, items)
   const inheritsDeadline =
     readings.length > 0 && context.deadline !== null && REFERS_TO_EARLIER_DATE.test(written)
   const goals = targets.map((reading): Goal => {

@@ -58,9 +58,8 @@ function hasDecidedSum({ item, end }: Twin, { costs = [], budget }: Plan, verdic
 export function isKeptTwin(twin: Twin, plan: Plan, verdicts: Verdicts, former: Verdicts): boolean {
   const { goal, item, hasOwnLabel } = twin
   if (hasOwnLabel || verdicts[verdictKey(goal)] === 'right') return true
-  // Only 0.8 listed the twin of a season's item.
-  const rejections = startsWithSeason(item.quote) ? former : verdicts
-  return (
-    isRejectable(item) && rejections[verdictKey(item)] === 'wrong' && !hasDecidedSum(twin, plan, verdicts)
-  )
+  if (!isRejectable(item)) return false
+  // Only 0.8 listed the twin of a season's item, and it stored its verdicts under other words.
+  if (startsWithSeason(item.quote)) return former[verdictKey(item)] === 'wrong'
+  return verdicts[verdictKey(item)] === 'wrong' && !hasDecidedSum(twin, plan, verdicts)
 }

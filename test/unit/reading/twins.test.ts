@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { verdictKey } from '#shared/plan/verdicts.ts'
+import { sumVerdicts, verdictKey } from '#shared/plan/verdicts.ts'
 import { applyToText } from '#shared/writing/change.ts'
 import { type OperationRequest, writeRequests } from '#shared/writing/request.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
@@ -91,3 +91,29 @@ test.each([SHOWER, FISHING, '年底前购置一台冰箱', '夏季开展一次�
     expect(inShort(written(text, { type: 'drop', entry: entryWith(text, '一') }))).toEqual([])
   },
 )
+
+test('[O5] the goal that 0.8 left beside a season’s item keeps its budget after that item was made a cost', () => {
+  const text = droppedEarlier(FISHING)
+  const sum = {
+    block: text.blocks.at(-1)?.id ?? expect.unreachable(),
+    quote: '900元',
+    title: '春季组织一次钓鱼比赛',
+  }
+  const counted = readText(applyToText(text, { steps: [], verdicts: sumVerdicts(sum, 'counted') }))
+  expect(inShort(counted)).toEqual(['goal 春季组织一次钓鱼比赛 900'])
+})
+
+test('under 工作目标 a season’s work is one row too', () => {
+  expect(inShort(planOf(`一、工作目标\n1、${FISHING}。\n2、发展会员20人。`))).toEqual([
+    'monthlyItem 春季组织一次钓鱼比赛 900',
+    'goal 发展会员20人',
+  ])
+})
+
+test('[O5] a goal block that 0.8 made of a season’s work keeps its target', () => {
+  const { front, blocks } = planWith('春季组织一次钓鱼比赛')
+  const stored = blocks.map((block) =>
+    block.kind === 'paragraph' ? { ...block, kind: 'goal' as const } : block,
+  )
+  expect(readText({ front, blocks: stored }).plan.goals).toMatchObject([{ value: 1, unit: '次' }])
+})

@@ -8,6 +8,8 @@ const SEASON_LENGTH = 2
 
 export const startsWithSeason = (words: string): boolean => words.search(COUNTED_SEASON) === 0
 
+export const isSeasonalWork = (line: string): boolean => seasonalItems(line, line).length > 0
+
 /** Each clause that starts with such a season is an item. Its values may be in the next clauses. */
 export function seasonalItems(sentence: string, masked: string): ItemReading[] {
   const from = markerLength(sentence)

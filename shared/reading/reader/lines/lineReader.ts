@@ -12,6 +12,7 @@ import { isMonthNumber } from '../items/monthNumbers.ts'
 import { MonthRun, type NewBlock, undatedItem } from '../items/monthRun.ts'
 import { recordOf } from '../items/records.ts'
 import { isListLine, routineHeadingOf } from '../items/routine.ts'
+import { isSeasonalWork } from '../items/seasonalItems.ts'
 import { spacedColumns } from '../items/tables.ts'
 import { namesWork } from '../items/workWords.ts'
 import { type Line, type MarkedHeadings, UNFINISHED } from '../text/lines.ts'
@@ -422,7 +423,8 @@ export class LineReader {
 
   private readProse({ lead, text }: Line, number: TypedNumber | null): void {
     if (spacedColumns(text) !== null) this.section = 'schedule' // 月份 活动内容 负责人: rows follow.
-    if (isGoalLine(text, this.section === 'goals')) {
+    // 春季举办一次书法比赛 is a task here too, and as a goal block it would give two rows.
+    if (isGoalLine(text, this.section === 'goals') && !isSeasonalWork(text)) {
       const prefix = number?.text ?? listMarker(text)
       this.blocks.push({ kind: 'goal', lead, text: text.slice(prefix.length), number: prefix })
     } else this.blocks.push({ kind: 'paragraph', lead, text })
