@@ -131,7 +131,10 @@ export function applySuggestion(
   const tree = readTree(doc)
   const read = readChange(doc, tree.body, stored)
   if (read === null) return { outcome: 'missing' }
-  const result = applyToPlan([read.change], tree, { hasTodaysMarks: stored.patch === undefined })
+  const result = applyToPlan([read.change], tree, {
+    isSuggestion: true,
+    hasTodaysMarks: stored.patch === undefined,
+  })
   if (result.outcome === 'unchanged') return { outcome: 'unchanged' }
   const next = 'forced' in result ? result.forced : result.tree
   // New blocks whose section is gone still have a likely place.

@@ -16,6 +16,7 @@ import { type Merged, mergeRows } from './rowMerge.ts'
 import { rowsIn } from './rows.ts'
 import { canFollowTasks, inTodaysCell, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
 import { clashingTime } from './taskTimes.ts'
+import { undoneKind } from './undoneKinds.ts'
 import type { Version, Versioner } from './version.ts'
 import { mergeOf } from './wanted.ts'
 
@@ -85,6 +86,7 @@ type Application = Versions<Version> & {
   changes: readonly Change[]
   written: Tree
   isPhrase: boolean | undefined
+  isSuggestion: boolean | undefined
   refusal: { outcome: 'missing' | 'changed'; current: string } | undefined
 }
 
@@ -107,15 +109,23 @@ function merged(application: Application): Merged {
   return mergeRows(merge, refusal ? { ...words, tree: theirs.tree } : words)
 }
 
+/** What `result` overrides although the merge found no conflict: a colleague's total budget, time or kind. */
+function overridden(
+  { changes, theirs: today, isSuggestion }: Application,
+  result: Version,
+): string | undefined {
+  const isInsertion = changes.every(({ from }) => from.length === 0)
+  return (
+    (isInsertion ? displacedBudget(today, result) : undefined) ??
+    changes.flatMap((one) => clashingTime(one, today, result) ?? [])[0] ??
+    (isSuggestion ? undoneKind(today, result) : undefined)
+  )
+}
+
 function applyByRows(application: Application): PlanChange {
   const { versioner, changes, theirs: today, refusal } = application
   const { tree, conflicts, subjects, isReplayed } = merged(application)
-  const result = versioner.read(tree)
-  const isInsertion = changes.every(({ from }) => from.length === 0)
-  const [clash] = changes.flatMap(
-    (one) =>
-      (isInsertion ? displacedBudget(today, result) : undefined) ?? clashingTime(one, today, result) ?? [],
-  )
+  const clash = overridden(application, versioner.read(tree))
   if (clash !== undefined) return { outcome: 'changed', current: clash, forced: tree }
   if (conflicts.length === 0 && (!refusal || isReplayed))
     return isSameTree(tree, today.tree)
@@ -136,6 +146,8 @@ type Options = {
   hasTodaysMarks?: boolean
   /** The change chooses a few words. If a sentence has two such conflicts, the first choice is no rival rename. */
   isPhrase?: boolean
+  /** The changes cannot set a row's kind, so none may change. */
+  isSuggestion?: boolean
   /** The verdicts that go with the changes. */
   verdicts?: Verdicts
 }
@@ -144,7 +156,7 @@ type Options = {
 export function applyToPlan(
   stored: readonly Change[],
   current: Tree,
-  { hasTodaysMarks, isPhrase, verdicts = {} }: Options = {},
+  { hasTodaysMarks, isPhrase, isSuggestion, verdicts = {} }: Options = {},
 ): PlanChange {
   const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
   const today = versioner.read(current)
@@ -161,7 +173,17 @@ export function applyToPlan(
     ...renamesOf(changes),
     ...verdicts,
   })
-  const application = { versioner, changes, base, ours, theirs: today, written, refusal, isPhrase }
+  const application = {
+    versioner,
+    changes,
+    base,
+    ours,
+    theirs: today,
+    written,
+    refusal,
+    isPhrase,
+    isSuggestion,
+  }
   if (refusal && !(known && mayOverrule(refusal.outcome, changes)))
     return { ...refusal, forced: forced(application) }
   return applyByRows(application)
