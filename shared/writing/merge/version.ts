@@ -10,6 +10,7 @@ import { frontOfValues } from '#shared/text/fromDoc.ts'
 import { deriveId, idsOf, type Node, sameList, sameNode, withoutSource } from '#shared/text/merge/node.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
 import type { Change } from '../change.ts'
 import { type PlacedSum, sumsAt } from '../costs/sums.ts'
@@ -114,6 +115,12 @@ export class Versioner {
 
   /** Applies the writer's steps, which need a Yjs document. Blocks that they leave alone stay the same objects. */
   private edited(body: Tree['body'], steps: Change['steps']): Node[] {
+    const [step, other] = steps
+    // Rewriting one paragraph, such as a 合计, needs only that in the document.
+    const at =
+      step?.type === 'edit' && !other ? body.findIndex(({ attrs }) => attrs['id'] === step.block) : -1
+    if (body.length > 1 && body[at]?.type === NODES.paragraph && !('list' in body[at].attrs))
+      return body.toSpliced(at, 1, ...this.edited(body.slice(at, at + 1), steps))
     this.scratch ??= new Y.Doc()
     writeTree(this.scratch, { front: {}, body })
     applyToDoc(this.scratch, { steps, verdicts: {} }, this.newId)

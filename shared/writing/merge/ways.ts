@@ -13,7 +13,7 @@ import { isReplayable } from './replayChecks.ts'
 import { hasOtherColumns } from './reshaped.ts'
 import { changesKind, rewordersOf } from './rowEdits.ts'
 import { fieldsOf, hasSameValue, rowsOfBlock, sentenceIn, wordsIn } from './rows.ts'
-import { blockIn } from './version.ts'
+import { blockIn, type Version } from './version.ts'
 import { isTotal, type Merge, type Wanted, withOurs } from './wanted.ts'
 
 /**
@@ -119,15 +119,16 @@ function offersOurRows({ rows, merged, conflicts }: Dispute, merge: Merge): bool
   const patches = conflicts.map(({ patch }) => patch)
   const result = applyChanges(patches, merged.tree.body)
   if (!('body' in result)) return false
-  const chosen = withDerived(merge, merge.versioner.withBody(merged, result.body)).version
+  const chosen = merge.versioner.withBody(merged, result.body)
   const ours = withOurs(merge, rows)
   // Without a contest, the question may be whether a deleted row comes back with the remark that we typed in it.
   const hasContest = rows.some(({ contested }) => contested.length > 0)
   const checked = ours.rows.filter(({ model, ours: own }) => hasContest || model || !own)
-  return (
-    !findDeviations(ours.all, chosen).some(({ wanted }) => checked.includes(wanted)) &&
-    !spoilsOthers(ours.all, merged, chosen, ours.rows)
-  )
+  const hasRows = (text: Version): boolean =>
+    !findDeviations(ours.all, text).some(({ wanted }) => checked.includes(wanted)) &&
+    !spoilsOthers(ours.all, merged, text, ours.rows)
+  // Working out the 合计 takes another reading, and matters only to lines that count while it agrees.
+  return hasRows(chosen) || hasRows(withDerived(merge, chosen).version)
 }
 
 /** Whether a deviation only means that our edit waits in a conflict, while the text has the row as they left it. */
