@@ -1,7 +1,7 @@
 /** Makes the conflicts of rows. Each stores the change that gives our version, which is written and checked here. */
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { decidedRole, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
+import { decidedRole, droppedKey, sumVerdicts, verdictKey, type Verdicts } from '#shared/plan/verdicts.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { type Conflict, createConflict } from '#shared/text/merge/merging/conflict.ts'
@@ -10,13 +10,13 @@ import { type PlacedSum, sumsOfBlock, sumsOfPlan } from '../costs/sums.ts'
 import { mergeDecisions } from './decisions.ts'
 import { withDerived } from './derived.ts'
 import { type Cover, coverOf, type Dispute } from './disputes.ts'
-import { follow } from './follow.ts'
+import { follow, notesOf } from './follow.ts'
 import { locate } from './locate.ts'
 import { patchBetween } from './patchBetween.ts'
 import { replay } from './replay.ts'
 import { isFaithful } from './replayChecks.ts'
 import { blockIdsOf, revert } from './revert.ts'
-import { hasValueInSentence } from './rowEdits.ts'
+import { hasValueInSentence, isDropped } from './rowEdits.ts'
 import { describeRow, type PlanRow, sentenceIn, sumsIn, wordsIn, wordsOfLine } from './rows.ts'
 import { withTasks } from './tasksInCells.ts'
 import { withTimes } from './taskTimes.ts'
@@ -41,8 +41,19 @@ function rewritten(
   return isFaithful(merge, withDerived(merge, result).version, cover, { before, words }) ? result : undefined
 }
 
-function verdictsFor(won: Merge, chosen: Version): Pick<Conflict, 'verdicts'> {
+/**
+ * The verdicts of a choice. Use mine takes no others for ours, so they repeat what we decided about its rows: the note
+ * that we deleted 踏青, or our dropping 歌会. Without the note, our new task in that place would pass for 踏青.
+ */
+function verdictsFor(won: Merge, chosen: Version, rows: readonly Wanted[]): Pick<Conflict, 'verdicts'> {
   const { verdicts } = mergeDecisions(won, chosen)
+  for (const wanted of rows) {
+    const { base, ours, contested } = wanted
+    for (const key of base && !ours ? notesOf(base, won.versions.ours) : []) verdicts[key] = 'right'
+    const entry = contested.includes('row') && isDropped(ours) && locate(won.all, chosen).get(wanted)?.entry
+    for (const key of entry ? [droppedKey(entry), verdictKey(entry)] : [])
+      if (chosen.verdicts[key] === 'wrong') verdicts[key] ??= 'wrong'
+  }
   return Object.keys(verdicts).length > 0 ? { verdicts } : {}
 }
 
@@ -89,7 +100,7 @@ function contestChoice(
     block: (row ?? ours)?.block ?? null,
     patch: row ? withTasks(timed, version, renamed) : timed,
     ...mapVersions(wanted, (one) => describe(one, contested)),
-    ...(contested === 'row' && ours && verdictsFor(won, chosen)),
+    ...(contested === 'row' && ours && verdictsFor(won, chosen, [own])),
   })
   return { conflict, contested }
 }
@@ -128,7 +139,7 @@ export function blockChoice(merge: Merge, version: Version, dispute: Dispute): C
     block: block ?? null,
     patch,
     ...texts,
-    ...verdictsFor(won, chosen),
+    ...verdictsFor(won, chosen, rows),
   })
   const [contested = 'what'] = rows.flatMap((wanted) => wanted.contested)
   return [{ conflict, contested }]

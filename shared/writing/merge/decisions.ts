@@ -24,6 +24,7 @@ import type { Tree } from '#shared/text/merge/tree.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
 import { type PlacedSum, sumsOfBlock } from '../costs/sums.ts'
 import { ENTRY_KEYS } from '../verdicts.ts'
+import { isUncounted } from './deviations.ts'
 import { notedTitle } from './follow.ts'
 import { locate } from './locate.ts'
 import { overruledVerdicts } from './overruled.ts'
@@ -143,6 +144,18 @@ export function mergeDecisions(merge: Merge, merged: Version): Report & { verdic
   Object.assign(verdicts, overruledVerdicts(merge, merged, verdicts))
   const lacking = Object.entries(verdicts).filter(([key, verdict]) => merged.verdicts[key] !== verdict)
   return { verdicts: Object.fromEntries(lacking), conflicts }
+}
+
+/**
+ * Counts each old cost that every version counts and the merged text does not. If the two sides' edits put 170元 and
+ * 70元 below 保险：240元, the reader takes that line for their subtotal.
+ */
+export function withKeptCosts({ all, versioner }: Merge, merged: Version): Version {
+  const sums = [...locate(all, merged)].flatMap(([wanted, row]) =>
+    wanted.base && wanted.model && row.sum && isUncounted(wanted, row) ? row.sum.sum : [],
+  )
+  const verdicts = Object.fromEntries(sums.flatMap((sum) => Object.entries(sumVerdicts(sum, 'counted'))))
+  return versioner.apply(merged, { steps: [], verdicts })
 }
 
 /** Removes our note of each deletion that only became a conflict, or a third member's merge would take the row for gone. */

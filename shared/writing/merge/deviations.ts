@@ -70,8 +70,8 @@ function isLeftBare({ base, ours, theirs }: Wanted, version: Version): boolean {
 }
 
 /** Whether the reader counts a cost in every version but not in this text, where it may have landed below the 合计. */
-const isUncounted = (wanted: Wanted, { sum, version }: PlanRow): boolean =>
-  sum?.role === 'leftOut' &&
+export const isUncounted = (wanted: Wanted, { sum, version }: PlanRow): boolean =>
+  (sum?.role === 'leftOut' || sum?.role === 'subtotal') &&
   !decidedRole(sum.sum, version.verdicts) &&
   versionsOf(wanted).every(
     (one) => one.sum?.role === 'cost' && !decidedRole(one.sum.sum, one.version.verdicts),

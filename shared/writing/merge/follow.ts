@@ -38,8 +38,10 @@ function isNoted(old: PlanRow, side: Version, title: string): boolean {
   return notes.length > 0 && leadsTo(notes, notedTitle(old), title)
 }
 
-export const hasNote = (old: PlanRow, side: Version): boolean =>
-  notesSince(old.version)(side).some((key) => startsFrom(key, notedTitle(old)))
+export const notesOf = (old: PlanRow, side: Version): string[] =>
+  notesSince(old.version)(side).filter((key) => startsFrom(key, notedTitle(old)))
+
+export const hasNote = (old: PlanRow, side: Version): boolean => notesOf(old, side).length > 0
 
 export const isDeleted = (old: PlanRow, side: Version): boolean => isNoted(old, side, '')
 
@@ -99,8 +101,10 @@ function afterHandover(old: PlanRow, side: Version): PlanRow | undefined {
   if (heir === undefined || heir.cells === old.cells || namesakesIn(base, old).length > 1) return undefined
   const isNew = (row: PlanRow): boolean => row.kind === old.kind && namesakesIn(base, row).length === 0
   if (hasNote(old, side)) return only(rowsIn(side), (row) => isNew(row) && isRenamedTo(old, row))
-  const keepBlocks = ownsBlock(old) && ownsBlock(heir) && rowsOfBlock(base, heir.block).length > 0
-  return keepBlocks ? only(rowsOfBlock(side, old.block), isNew) : undefined
+  const isOtherRow = heir.block !== old.block && rowsOfBlock(base, heir.block).length > 0
+  return isOtherRow && ownsBlock(old) && ownsBlock(heir)
+    ? only(rowsOfBlock(side, old.block), isNew)
+    : undefined
 }
 
 /** Whether a match of `matchRows` needs no other sign. The clause that is left of a deleted task may pass for that task. */

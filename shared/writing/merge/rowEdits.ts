@@ -35,7 +35,7 @@ export const hasOtherValue = (base: PlanRow | undefined, row: PlanRow, field: Fi
 export const changesKind = (base: PlanRow, row: PlanRow | undefined): boolean =>
   !!row?.entry &&
   row.kind !== base.kind &&
-  (isMarked(row.entry) || (!base.entry && row.entry.source === 'block'))
+  (isMarked(row.entry) || (!base.entry && (row.entry.source === 'block' || row.block !== base.block)))
 
 export const hasChosenKind = ({ base, ours, theirs }: Versions<PlanRow | undefined>): boolean =>
   !!base && [ours, theirs].some((row) => changesKind(base, row))

@@ -12,7 +12,7 @@ import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { mapVersions, sameValue, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { blockChoice, type Choice, contestChoices, withOurRoles } from './choices.ts'
-import { mergeDecisions, withoutVoidNotes } from './decisions.ts'
+import { mergeDecisions, withKeptCosts, withoutVoidNotes } from './decisions.ts'
 import { withDerived } from './derived.ts'
 import { type Dispute, findDisputes } from './disputes.ts'
 import { replay } from './replay.ts'
@@ -39,13 +39,14 @@ function withDecisions(merge: Merge, version: Version): Attempt {
   return { version: merge.versioner.apply(version, { steps: [], verdicts }), conflicts }
 }
 
-/** Reads merged words, replays our edits of these disputes on them, and works out the totals and the verdicts. */
-function attempt(merge: Merge, words: Words, replayed: readonly Dispute[] = []): Attempt {
+/** Reads merged words, and works out their totals and verdicts. To settle disputes, it first replays our edits of the `replayed` ones. */
+function attempt(merge: Merge, words: Words, replayed?: readonly Dispute[]): Attempt {
   const trees = mapVersions(merge.versions, ({ tree }) => tree)
   const read = merge.versioner.read({ ...words.tree, body: joinTwinSections(words.tree.body, trees) })
-  const rows = new Set(replayed.flatMap(({ cover }) => cover.rows))
+  const rows = new Set(replayed?.flatMap(({ cover }) => cover.rows))
   const decided = withDecisions(merge, read)
-  const derived = withDerived(merge, replay(merge, decided.version, [...rows]))
+  const written = replayed ? withKeptCosts(merge, replay(merge, decided.version, [...rows])) : decided.version
+  const derived = withDerived(merge, written)
   const { version, conflicts } =
     derived.version === decided.version ? decided : withDecisions(merge, derived.version)
   const open = words.conflicts.filter((conflict) => !isSettled(merge.all, version, conflict))

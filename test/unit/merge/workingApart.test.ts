@@ -3,8 +3,9 @@ import { describe, expect, test } from 'vitest'
 import { decidedRole } from '#shared/plan/verdicts.ts'
 import { looseFigures } from '#shared/reading/reader/sums/looseFigures.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
-import { entryWith, linesIn, tableOf } from '../../harness/operations.ts'
+import { costWith, entryWith, linesIn, tableOf } from '../../harness/operations.ts'
 import {
+  accepted,
   addCost,
   addTask,
   dismiss,
@@ -208,4 +209,81 @@ test('a task that moved to another cell is there once after choosing a label tha
   )
   const { mine } = merged(base, [set('食堂', { due: '9月' })], [retype('食堂', '食堂（时间：5月）')])
   expect(tableOfText(mine).filter((row) => row.includes('食堂'))).toHaveLength(1)
+})
+
+const CELLS = `## 一、月程安排${tableOf('月份|主要工作', '5月|1.检查食堂；2.举办歌会（预算：900元）', '9月|1.迎新')}`
+
+test('a new task does not inherit the drop of the deleted one in its place', () => {
+  const { mine } = merged(
+    shared(CELLS),
+    [make('歌会', 'goal'), drop('歌会')],
+    [addTask('举办棋赛', 5), remove('歌会')],
+  )
+  expect(tableOfText(mine)).toContain('monthlyItem|举办棋赛|5月')
+})
+
+test('nor does a task that a choice brings back inherit its neighbour’s', () => {
+  const { mine } = merged(
+    shared('## 一、主要工作\n5月举办歌会。确保3万名技工轮训任务的完成。'),
+    [remove('歌会'), make('轮训', 'monthlyItem'), drop('轮训')],
+    [set('轮训', { target: '91' }), set('歌会', { budget: '300元' })],
+  )
+  expect(tableOfText(mine)).toContain('monthlyItem|举办歌会|5月|300元')
+})
+
+test('choosing a dropped goal over a task leaves it dropped', () => {
+  const { kept, mine } = merged(
+    shared('## 一、工作目标\n征集建议18条。培养能手28名。'),
+    [drop('能手'), make('建议', 'monthlyItem')],
+    [set('建议', { budget: '440元' }), drop('建议')],
+  )
+  const kinds = [kept, mine].map((text) => tableOfText(text).filter((row) => row.includes('建议')))
+  expect(kinds).toEqual([[expect.stringMatching(/^monthlyItem/u)], []])
+})
+
+test('a cost that one member dismisses and another makes a row of the schedule is a question', () => {
+  const schedule = tableOf('时间|工作|经费', '5月|举办歌会|300')
+  const costs = tableOf('项目|金额（元）', '保险|700', '奖杯|1300')
+  const base = shared(`## 一、月程安排${schedule}\n## 二、经费预算${costs}`)
+  const dismissed = operation((text) => ({ type: 'drop', entry: costWith(text, '保险') }))
+  const texts = inBothOrders(base, [make('保险', 'monthlyItem')], [dismissed]).flatMap(({ kept, mine }) => [
+    kept,
+    mine,
+  ])
+  expect(texts.map((text) => tableOfText(text).join().includes('保险'))).toEqual([true, false, false, true])
+})
+
+test('a cost still counts although it now equals the lines below it', () => {
+  const base = shared(
+    '## 一、经费预算\n1、场地：600元\n2、保险：440元\n3、布置用品：\n横幅：170元\n合计：1210元',
+  )
+  for (const { kept } of inBothOrders(base, [addCost('跳绳', '70元')], [set('保险', { budget: '240元' })])) {
+    expect(tableOfText(kept)).toEqual(['cost|场地|600', 'cost|保险|240', 'cost|横幅|170', 'cost|跳绳|70'])
+    expect(linesIn(kept).at(-1)).toBe('合计：1080元')
+  }
+})
+
+describe('a late suggestion for a task that has become a goal', () => {
+  test.for<[string, string, Edit]>([
+    ['a new name', PARAGRAPH, set('歌会', { what: '组织郊游' })],
+    [
+      'another month’s cell',
+      CELLS,
+      operation((text) => ({ type: 'move', entry: entryWith(text, '歌会'), months: [9] })),
+    ],
+  ])('does not make it a task again unasked: %s', ([, text, edit]) => {
+    const { outcomes, kept } = accepted(shared(text), [make('歌会', 'goal')], [edit])
+    expect(outcomes).toEqual(['changed'])
+    expect(tableOfText(kept).filter((row) => row.includes('歌会'))).toEqual([expect.stringMatching(/^goal/u)])
+  })
+
+  test('applies if it stays a goal', () => {
+    const { outcomes, kept } = accepted(
+      shared(ITEMS),
+      [make('歌会', 'goal')],
+      [set('歌会', { owners: '马超' })],
+    )
+    expect(outcomes).toEqual(['applied'])
+    expect(tableOfText(kept)).toContainEqual(expect.stringMatching(/^goal.*歌会.*马超/u))
+  })
 })
