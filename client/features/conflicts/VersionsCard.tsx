@@ -21,6 +21,7 @@ import { useTask } from '../../ui/useTask.ts'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { onScreen } from '../fieldChanges/fieldChanges.ts'
 import { fieldChangeWords } from '../fieldChanges/messages.ts'
+import { movedWords } from './conflictPlace.ts'
 import { contestedRow } from './contestedRow.ts'
 import { describeConflict } from './describeConflict.ts'
 import { rowDifferences } from './rowDifferences.ts'
@@ -88,7 +89,8 @@ export function VersionsCard({
   const both = useMemo(() => keepBoth?.(doc, conflict), [keepBoth, doc, conflict])
   const changed =
     conflict.kind === 'text' || subject === '' ? fields.slice(0, 1).map(({ field }) => field) : []
-  const name = row?.name ?? entry
+  const moved = useMemo(() => movedWords(doc, conflict), [doc, conflict])
+  const name = row?.name ?? (entry || (before === '' ? moved : ''))
   const fieldNames = list((row?.fields ?? changed).map((field) => changes.fields[field]))
   // A cell's place names its row and column, but the cell may hold several tasks.
   const isNamed = place !== '' && ((row === null && fieldNames === '') || place.includes(name))

@@ -1,7 +1,9 @@
 /** Where a conflict is, for naming its row and tracing its authors. */
+import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
-import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { type Conflict, CONTEXT_LENGTH } from '#shared/text/merge/merging/conflict.ts'
 import { idsOf, type Node, textOf } from '#shared/text/merge/node.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { ChangeAuthors, TracedChange } from '#shared/wire/history.ts'
@@ -31,6 +33,14 @@ export function cellNames(
       .join(' '),
     column: header?.text ?? '',
   }
+}
+
+/** The first words of the block whose place is contested, since its versions name only its neighbours. */
+export function movedWords(doc: Y.Doc, { kind, patch }: Conflict): string {
+  const block =
+    kind === 'position' ? blocksOfDoc(doc).blocks.find(({ id }) => id === patch.move[0]) : undefined
+  const letters = Array.from(block?.text ?? '')
+  return letters.slice(0, CONTEXT_LENGTH).join('') + (letters.length > CONTEXT_LENGTH ? '…' : '')
 }
 
 const blocksIn = (nodes: readonly Node[]): Node[] =>

@@ -30,18 +30,13 @@ export function unshownValues(
   const kinds = new Set(
     differences.flatMap(({ ours, theirs }) => [ours?.kind ?? [], theirs?.kind ?? []].flat()),
   )
-  // A version with words of its own may have the row under another name, so its words do not show that the row is gone.
-  const onlyDeletes = (shown[choice].match(/\p{L}|\d+/gu) ?? []).every((token) =>
-    shown[otherChoice].includes(token),
-  )
   return differences.flatMap(({ name, [choice]: own, [otherChoice]: other }) => {
     const line = (field: string, value: string): string =>
       changes.value(changes.subject(own?.name ?? name, field)) + value
-    // The words of a deleted row, or the heading of a contested sum, say that only one choice has it.
+    // An empty version, or the heading of a contested sum, already says that only one choice has the row.
     const isExplained =
-      !(own && other) && (shows('ours', name) !== shows('theirs', name) || shown.subject.includes(name))
-    if (own === undefined)
-      return isExplained && (onlyDeletes || shown.subject.includes(name)) ? [] : line('', words.noRow)
+      !(own && other) && (shown[own ? otherChoice : choice] === '' || shown.subject.includes(name))
+    if (own === undefined) return isExplained ? [] : line('', words.noRow)
     const fields = ROW_FIELDS.filter((field) => {
       const value = own.values[field]
       return value !== '' && value !== other?.values[field] && !shows(choice, value)

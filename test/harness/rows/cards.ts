@@ -18,6 +18,7 @@ if (lacksStorage) Reflect.deleteProperty(globalThis, 'localStorage')
 const valueLines = existsSync(
   new URL('../../../client/features/conflicts/unshownValues.ts', import.meta.url),
 ) && {
+  ...(await import('../../../client/features/conflicts/conflictPlace.ts')),
   ...(await import('../../../client/features/conflicts/rowDifferences.ts')),
   ...(await import('../../../client/features/conflicts/unshownValues.ts')),
 }
@@ -36,7 +37,8 @@ export function cardOf(doc: Y.Doc, conflict: Conflict): string {
       ...(valueLines ? valueLines.unshownValues(differences, shown, choice, 'zh-Hans') : []),
     ].join('\n'),
   )
-  return [shown.subject, ...versions].join(' | ')
+  const moved = valueLines ? valueLines.movedWords(doc, conflict) : ''
+  return [moved + shown.subject, ...versions].join(' | ')
 }
 
 const NOT_COUNTED = /不计入|不在任务表中/u

@@ -5,6 +5,7 @@ import { readTree } from '#shared/text/merge/tree.ts'
 import { planOf } from '../../harness/operations.ts'
 import { baseOf } from '../../harness/rows/base.ts'
 import { cardOf } from '../../harness/rows/cards.ts'
+import { mergeOnReturn } from '../../harness/rows/product.ts'
 import { type Edit, edited, startOf } from '../../harness/rows/member.ts'
 
 /** The lines below both versions, if choosing ours makes `edit` in the plan's last block. */
@@ -40,4 +41,29 @@ test('a task that a choice deletes is shown with the month of its heading', () =
 test('a value that the words have is not repeated', () => {
   const edit = { type: 'set', id: '健步走', field: 'budget', words: '1200元', value: '1200' } as const
   expect(linesOf(SENTENCE, edit)).toEqual([[], []])
+})
+
+/** The card of the one conflict between two members' edits. */
+function cardFor(plan: string, first: Edit, second: Edit): string {
+  const base = baseOf(planOf(plan))
+  const [theirs, ours] = [first, second].map((edit, at) => edited(base, startOf(base, at + 2), edit))
+  if (typeof theirs !== 'object' || typeof ours !== 'object') throw new Error('An edit was not made.')
+  const { doc, conflicts } = mergeOnReturn(base.doc, ours.doc, theirs.doc)
+  expect(conflicts).toHaveLength(1)
+  return conflicts.map((conflict) => cardOf(doc, conflict)).join()
+}
+
+test('a choice that has a row’s words but no row says so', () => {
+  const plan = '## 一、主要措施\n4月组织健步走，6月开展普法宣传，家属也可参加。'
+  const card = cardFor(plan, { type: 'drop', id: '普法宣传' }, { type: 'makeGoal', id: '普法宣传' })
+  expect(card).toMatch(/不在任务表中.*类别：目标/su)
+})
+
+test('a conflict about a line’s place names that line', () => {
+  const card = cardFor(
+    '## 一、经费预算\n服装：450元\n车费：460元\n奖品：3650元\n饮用水：3750元',
+    { type: 'reorder', id: '奖品', other: '服装', place: 'before' },
+    { type: 'reorder', id: '车费', other: '奖品', place: 'after' },
+  )
+  expect(card).toMatch(/^奖品：3650元段落位置/u)
 })
