@@ -47,7 +47,7 @@ function judged(
     const theirs = steps.at(-1)?.result ?? first
     // After a wrong result, nothing says what the next merge should give.
     if (theirs === undefined || steps.some(({ faults }) => faults.some(({ kind }) => kind === 'wrong'))) break
-    steps.push((mode === 'late' ? judgeSuggestions : judgeMerge)(base, member, theirs))
+    steps.push((mode === 'late' ? judgeSuggestions : judgeMerge)(base, member, theirs, steps.at(-1)?.cards))
   }
   return { steps, faults: steps.flatMap(({ faults }) => faults) }
 }

@@ -47,6 +47,11 @@ function changesOf(side: Version, id: string, old: Row): Values {
   )
 }
 
+const isEntry = (kind: string | undefined): boolean => kind === 'goal' || kind === 'monthlyItem'
+
+/** A dropped task and a dismissed sum are one decision: the words stay, and do not count. */
+const asDecision = (kind: string | undefined): string | undefined => (kind === 'dismissed' ? 'dropped' : kind)
+
 /** The changes of a member to a row that both kept, with those that her own table does not show as changes. */
 function keptChangesOf(side: Version, other: Version, id: string, old: Row, isAsked: boolean): Values {
   const [changes, edits] = [changesOf(side, id, old), editsOf(side, id)]
@@ -61,8 +66,14 @@ function keptChangesOf(side: Version, other: Version, id: string, old: Row, isAs
   // The counted sum of a dropped row is a cost.
   if (counts && changes.counted === 'yes' && otherKind === 'dropped') changes.kind = 'cost'
   // The other member counted the sum too, and went on to make a goal or a task of it.
-  const wentOn = editsOf(other, id).some(makesEntry) && (otherKind === 'goal' || otherKind === 'monthlyItem')
+  const wentOn = editsOf(other, id).some(makesEntry) && isEntry(otherKind)
   if (!old.ref && kind === 'cost' && wentOn) delete changes.kind
+  // The other member gave the row the same kind, and went on to drop it or to make it a cost.
+  const [made, last] = editsOf(other, id)
+    .filter((edit) => fieldsOf(edit).includes('kind'))
+    .slice(-2)
+  const isSameKind = last && made?.type === edits.findLast(makesEntry)?.type
+  if (isSameKind && isEntry(kind) && !isEntry(otherKind)) delete changes.kind
   return changes
 }
 
@@ -104,7 +115,9 @@ function addKept(expected: Expected, id: string, old: Row, ours: Version, theirs
     keptChangesOf(ours, theirs, id, old, isAsked),
     keptChangesOf(theirs, ours, id, old, isAsked),
   ]
-  const differ = FIELDS.filter((field) => field in mine && field in other && mine[field] !== other[field])
+  const differ = FIELDS.filter(
+    (field) => field in mine && field in other && asDecision(mine[field]) !== asDecision(other[field]),
+  )
   // Whether a budget counts goes with the budget that is chosen.
   if (differ.includes('budget')) {
     mine.counted = ours.view.get(id)?.values.counted ?? ''
@@ -301,8 +314,8 @@ export function differences(
       for (const field of FIELDS) {
         const [want, is] = [wanted[field], actual[field]]
         // A date, a figure or an owner in the title may stand there or in a label, and is compared as its own field.
-        const shown = (words: string): string =>
-          field === 'title' ? words.replace(FIGURES, '').replace(FRAME, '') : words
+        const shown = (words: string): string | undefined =>
+          field === 'title' ? words.replace(FIGURES, '').replace(FRAME, '') : asDecision(words)
         if (want !== undefined && is !== undefined && shown(want) !== shown(is))
           found.set(`${id}: ${field}`, `${id}: ${field} is “${is}”, not “${want}”`)
       }

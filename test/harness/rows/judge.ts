@@ -8,7 +8,7 @@ import { cardOf, isOnCards } from './cards.ts'
 import { differences, type Expected, expectedOf } from './expected.ts'
 import type { Version } from './member.ts'
 import { acceptLate, chooseMine, mergeOnReturn } from './product.ts'
-import { viewOf } from './view.ts'
+import { FIELDS, viewOf } from './view.ts'
 
 /**
  * - `wrong`: a row is silently wrong: no card offers the right value, or asks whether the row is to stay.
@@ -42,6 +42,8 @@ export type Judged = {
   clashes: number
   /** The conflicts or refusals, and the text after Use mine. */
   questions: string[]
+  /** The cards that are open in `result`, those of earlier merges included. */
+  cards: string[]
   mine?: Version
 }
 
@@ -94,7 +96,15 @@ const clashKeys = ({ clashes }: Expected): string[] =>
 const unasked = (expected: Expected): Fault[] =>
   faultsOf('wrong', clashKeys(expected), 'nobody is asked about ')
 
-export function judgeMerge(base: Base, ours: Version, theirs: Version): Judged {
+/** What a key of `differences` names: a row's field, or whether the row is there. */
+function valueAt({ view }: Version, key: string): string | boolean | undefined {
+  const [id = '', part] = key.split(': ')
+  const field = FIELDS.find((one) => one === part)
+  return field ? view.get(id)?.values[field] : view.has(id)
+}
+
+/** `openCards` are those of the merges that gave `theirs`. A value that waits in one of them is not hidden. */
+export function judgeMerge(base: Base, ours: Version, theirs: Version, openCards: string[] = []): Judged {
   const { doc, conflicts } = mergeOnReturn(base.doc, ours.doc, theirs.doc)
   const askedSums = new Set(conflicts.flatMap(({ role, block }) => (role ? [block] : [])))
   const expected = expectedOf(base.view, ours, theirs, askedSums)
@@ -105,6 +115,7 @@ export function judgeMerge(base: Base, ours: Version, theirs: Version): Judged {
     result,
     faults,
     clashes: expected.clashes.length,
+    cards: [...openCards, ...conflicts.map((conflict) => cardOf(doc, conflict))],
     questions: conflicts.map(
       (one) => `${one.kind} ${one.field ?? ''}: “${one.base}” → theirs “${one.theirs}”, ours “${one.ours}”`,
     ),
@@ -135,14 +146,18 @@ export function judgeMerge(base: Base, ours: Version, theirs: Version): Judged {
     .join('\n')
   const isNamed = (key: string): boolean =>
     result.names.some(({ id, word }) => key.split(/: | #/u)[0] === id && cards.includes(word))
-  const shown = kept.size + after.size === 0 ? [] : conflicts.map((conflict) => cardOf(doc, conflict))
-  judged.questions.push(...shown.map((card) => `card ${card}`))
+  const shown = judged.cards
   const addLoss = (key: string, detail: string, isInNeither: boolean, isShown: boolean): void => {
     const kind = isInNeither && !isNamed(key) ? 'wrong' : 'lossy'
     faults.push({ kind, detail, ...(kind === 'lossy' && !isShown && { isHidden: true }) })
   }
-  for (const [key, detail] of kept)
-    addLoss(key, detail, after.has(key), isOnCards(shown, key, expected.theirs, result))
+  for (const [key, detail] of kept) {
+    const isShown = isOnCards(shown, key, expected.theirs, result)
+    // A clash that was settled in silence is no choice's loss, although another row has a conflict.
+    const isUnasked =
+      !isShown && clashKeys(expected).includes(key) && valueAt(result, key) === valueAt(mine, key)
+    addLoss(key, isUnasked ? `nobody is asked, ${detail}` : detail, after.has(key) || isUnasked, isShown)
+  }
   for (const [key, detail] of after)
     if (!kept.has(key))
       addLoss(
@@ -209,6 +224,7 @@ export function judgeSuggestions(base: Base, draft: Version, theirs: Version): J
     result,
     faults,
     clashes: expected.clashes.length,
+    cards: [],
     questions: refusals.map((one) => JSON.stringify(one)),
   }
 }

@@ -98,10 +98,11 @@ export function storyOf({ mode, layout, seed, base, members, steps, faults }: Ca
         ? []
         : [`  ${roles[at]}: ${member.edits.map(describeEdit).join('; ')}`, ...show(member)],
     ),
-    ...steps.flatMap(({ result, questions, mine }) => [
+    ...steps.flatMap(({ result, questions, cards, mine }) => [
       '  result:',
       ...show(result),
       ...questions.map((question) => `  asks: ${question.replaceAll('\n', '¶')}`),
+      ...cards.map((card) => `  open card: ${card.replaceAll('\n', '¶')}`),
       ...(mine ? ['  after Use mine:', ...show(mine)] : []),
     ]),
     `  replay: node test/harness/rows/main.ts --mode ${mode} --layout ${layout} --seed ${seed} --cases 1`,
