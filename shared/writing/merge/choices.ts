@@ -1,7 +1,14 @@
 /** Makes the conflicts of rows. Each stores the change that gives our version, which is written and checked here. */
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { decidedRole, droppedKey, sumVerdicts, verdictKey, type Verdicts } from '#shared/plan/verdicts.ts'
+import {
+  decidedRole,
+  droppedKey,
+  renamedKey,
+  sumVerdicts,
+  verdictKey,
+  type Verdicts,
+} from '#shared/plan/verdicts.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { type Conflict, createConflict } from '#shared/text/merge/merging/conflict.ts'
@@ -10,7 +17,7 @@ import { type PlacedSum, sumsOfBlock, sumsOfPlan } from '../costs/sums.ts'
 import { mergeDecisions } from './decisions.ts'
 import { withDerived } from './derived.ts'
 import { type Cover, coverOf, type Dispute } from './disputes.ts'
-import { follow, notesOf } from './follow.ts'
+import { follow, notedTitle } from './follow.ts'
 import { locate } from './locate.ts'
 import { patchBetween } from './patchBetween.ts'
 import { replay } from './replay.ts'
@@ -42,14 +49,14 @@ function rewritten(
 }
 
 /**
- * The verdicts of a choice. Use mine takes no others for ours, so they repeat what we decided about its rows: the note
+ * The verdicts of a choice. Use mine takes no others for ours, so they repeat what we decided about its rows: a note
  * that we deleted 踏青, or our dropping 歌会. Without the note, our new task in that place would pass for 踏青.
  */
 function verdictsFor(won: Merge, chosen: Version, rows: readonly Wanted[]): Pick<Conflict, 'verdicts'> {
   const { verdicts } = mergeDecisions(won, chosen)
   for (const wanted of rows) {
-    const { base, ours, contested } = wanted
-    for (const key of base && !ours ? notesOf(base, won.versions.ours) : []) verdicts[key] = 'right'
+    const { ours, theirs, model, isDeleted, contested } = wanted
+    if (theirs && isDeleted && !model) verdicts[renamedKey(notedTitle(theirs), '')] = 'right'
     const entry = contested.includes('row') && isDropped(ours) && locate(won.all, chosen).get(wanted)?.entry
     for (const key of entry ? [droppedKey(entry), verdictKey(entry)] : [])
       if (chosen.verdicts[key] === 'wrong') verdicts[key] ??= 'wrong'

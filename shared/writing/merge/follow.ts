@@ -38,10 +38,8 @@ function isNoted(old: PlanRow, side: Version, title: string): boolean {
   return notes.length > 0 && leadsTo(notes, notedTitle(old), title)
 }
 
-export const notesOf = (old: PlanRow, side: Version): string[] =>
-  notesSince(old.version)(side).filter((key) => startsFrom(key, notedTitle(old)))
-
-export const hasNote = (old: PlanRow, side: Version): boolean => notesOf(old, side).length > 0
+export const hasNote = (old: PlanRow, side: Version): boolean =>
+  notesSince(old.version)(side).some((key) => startsFrom(key, notedTitle(old)))
 
 export const isDeleted = (old: PlanRow, side: Version): boolean => isNoted(old, side, '')
 
@@ -92,6 +90,13 @@ const rowsByTitle = memoizeWeak((version: Version) =>
 const namesakesIn = (version: Version, { cells }: PlanRow): PlanRow[] =>
   rowsByTitle(version).get(cells.title) ?? []
 
+/** Finds `old` under another kind by its title. The cost 茶点 is the new goal 茶点, and not the new cost in its old place. */
+function asOtherKind(old: PlanRow, side: Version): PlanRow | undefined {
+  const [row, other] = namesakesIn(side, old)
+  const isOnly = !other && namesakesIn(old.version, old).length === 1
+  return row?.kind !== old.kind && isOnly && !hasNote(old, side) ? row : undefined
+}
+
 /**
  * Finds `old` if its title has passed to another row, the heir: 踏青 is now 春游, and 棋赛 is now 踏青. The table's note
  * leads to 春游. If the titles were retyped, `old` is the row in its own block.
@@ -101,10 +106,8 @@ function afterHandover(old: PlanRow, side: Version): PlanRow | undefined {
   if (heir === undefined || heir.cells === old.cells || namesakesIn(base, old).length > 1) return undefined
   const isNew = (row: PlanRow): boolean => row.kind === old.kind && namesakesIn(base, row).length === 0
   if (hasNote(old, side)) return only(rowsIn(side), (row) => isNew(row) && isRenamedTo(old, row))
-  const isOtherRow = heir.block !== old.block && rowsOfBlock(base, heir.block).length > 0
-  return isOtherRow && ownsBlock(old) && ownsBlock(heir)
-    ? only(rowsOfBlock(side, old.block), isNew)
-    : undefined
+  const keepBlocks = ownsBlock(old) && ownsBlock(heir) && rowsOfBlock(base, heir.block).length > 0
+  return keepBlocks ? only(rowsOfBlock(side, old.block), isNew) : undefined
 }
 
 /** Whether a match of `matchRows` needs no other sign. The clause that is left of a deleted task may pass for that task. */
@@ -169,7 +172,7 @@ export function trailOf(base: Version, side: Version): Trail {
     }
   }
   for (const old of lost) {
-    const row = afterHandover(old, side)
+    const row = asOtherKind(old, side) ?? afterHandover(old, side)
     if (row && fresh.has(row)) pair(old, row)
   }
   for (const [row, { old, by }] of matchRowsWithEvidence([...lost], [...fresh]))

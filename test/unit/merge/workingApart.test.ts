@@ -231,6 +231,24 @@ test('nor does a task that a choice brings back inherit its neighbour’s', () =
   expect(tableOfText(mine)).toContain('monthlyItem|举办歌会|5月|300元')
 })
 
+test('nor that of a deleted neighbour which had become a goal', () => {
+  const { mine } = merged(
+    shared('## 一、主要工作\n5月举办歌会，6月检查食堂，地点设在后楼。'),
+    [remove('歌会'), make('食堂', 'goal'), drop('食堂')],
+    [remove('食堂'), set('歌会', { due: '4月' })],
+  )
+  expect(tableOfText(mine)).toEqual(['monthlyItem|举办歌会|4月'])
+})
+
+test('a new name for a cost that became a goal does not go to the new cost in its place', () => {
+  const { mine } = merged(
+    shared('## 一、经费预算\n锦旗：560元，纪念册：390元'),
+    [make('纪念册', 'goal'), retype('560元', '560元，朗诵会580元')],
+    [set('纪念册', { what: '灯谜会' })],
+  )
+  expect(tableOfText(mine)).toContain('cost|朗诵会|580')
+})
+
 test('choosing a dropped goal over a task leaves it dropped', () => {
   const { kept, mine } = merged(
     shared('## 一、工作目标\n征集建议18条。培养能手28名。'),
