@@ -242,7 +242,7 @@ test('nor that of a deleted neighbour which had become a goal', () => {
 
 test('a new name for a cost that became a goal does not go to the new cost in its place', () => {
   const { mine } = merged(
-    shared('## 一、经费预算\n锦旗：560元，纪念册：390元'),
+    shared('## 一、经费预算\n场地：100元\n锦旗：20人×28元=560元 纪念册：26人×15元=390元\n合计：1050元'),
     [make('纪念册', 'goal'), retype('560元', '560元，朗诵会580元')],
     [set('纪念册', { what: '灯谜会' })],
   )
