@@ -9,6 +9,7 @@ import {
   verdictKey,
   type Verdicts,
 } from '#shared/plan/verdicts.ts'
+import { quoteSpan, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { type Conflict, createConflict } from '#shared/text/merge/merging/conflict.ts'
@@ -24,7 +25,16 @@ import { replay } from './replay.ts'
 import { isFaithful } from './replayChecks.ts'
 import { blockIdsOf, revert } from './revert.ts'
 import { hasValueInSentence, isDropped } from './rowEdits.ts'
-import { describeRow, type PlanRow, sentenceIn, sumsIn, wordsIn, wordsOfLine } from './rows.ts'
+import {
+  describeRow,
+  lineOf,
+  type PlanRow,
+  rowsOfBlock,
+  sentenceIn,
+  sumsIn,
+  wordsIn,
+  wordsOfLine,
+} from './rows.ts'
 import { withTasks } from './tasksInCells.ts'
 import { withTimes } from './taskTimes.ts'
 import { blockIn, shownText, type Version } from './version.ts'
@@ -48,6 +58,10 @@ function rewritten(
   return isFaithful(merge, withDerived(merge, result).version, cover, { before, words }) ? result : undefined
 }
 
+/** The keys of the verdicts that drop a row. */
+const dropsOf = ({ entry, version }: PlanRow): string[] =>
+  (entry ? [droppedKey(entry), verdictKey(entry)] : []).filter((key) => version.verdicts[key] === 'wrong')
+
 /**
  * The verdicts of a choice. Use mine takes no others for ours, so they repeat what we decided about its rows: a note
  * that we deleted 踏青, or our dropping 歌会. Without the note, our new task in that place would pass for 踏青.
@@ -57,9 +71,8 @@ function verdictsFor(won: Merge, chosen: Version, rows: readonly Wanted[]): Pick
   for (const wanted of rows) {
     const { ours, theirs, model, isDeleted, contested } = wanted
     if (theirs && isDeleted && !model) verdicts[renamedKey(notedTitle(theirs), '')] = 'right'
-    const entry = contested.includes('row') && isDropped(ours) && locate(won.all, chosen).get(wanted)?.entry
-    for (const key of entry ? [droppedKey(entry), verdictKey(entry)] : [])
-      if (chosen.verdicts[key] === 'wrong') verdicts[key] ??= 'wrong'
+    const row = contested.includes('row') && isDropped(ours) && locate(won.all, chosen).get(wanted)
+    for (const key of row ? dropsOf(row) : []) verdicts[key] ??= 'wrong'
   }
   return Object.keys(verdicts).length > 0 ? { verdicts } : {}
 }
@@ -70,12 +83,21 @@ function describe(row: PlanRow | undefined, contested: Contested): string {
   return contested === 'what' ? sentenceIn(row).words : wordsIn(row, contested)
 }
 
+/** A row's line, without the other sentences of a paragraph. */
+function ownWords(row: PlanRow): string {
+  const { version, block, entry } = row
+  const [own, other] = lineOf(version, block)
+  if (!entry || !own || other) return wordsOfLine(row)
+  const { start, end } = sentenceAround(own.text, quoteSpan(entry))
+  return rowsOfBlock(version, block).length > 1 ? own.text.slice(start, end) : wordsOfLine(row)
+}
+
 /** The text if we win one contest. A deleted row, or a sum that we typed in its sentence, returns in our own words if it can. */
 function chosenText(won: Merge, version: Version, wanted: Wanted, contested: Contested): Version | undefined {
   const ids = new Set(idsOfRow(wanted))
   const cover = coverOf(won, coverOf(won, ids).ids, version)
-  // Of their words, a choice may remove only those that its card shows.
-  const wholeRow = (row: PlanRow): string => (row === wanted.theirs ? describeRow(row) : wordsOfLine(row))
+  // A choice may remove only the words that its card shows, and bring back only the row's own sentence.
+  const wholeRow = (row: PlanRow): string => (row === wanted.theirs ? describeRow(row) : ownWords(row))
   const words = versionsOf(wanted)
     .map((row) => sentenceIn(row).words + (contested === 'row' ? wholeRow(row) : ''))
     .join()
@@ -181,4 +203,12 @@ export function withOurRoles({ versioner, versions }: Merge, version: Version, c
       Object.assign(roles, sumVerdicts(sum, 'leftOut'))
   }
   return Object.keys(roles).length > 0 ? { ...conflict, verdicts: { ...verdicts, ...roles } } : conflict
+}
+
+/** A deleted block that a choice brings back returns with our drops: 踏青 was a cost for us, and must not be a task again. */
+export function withOurDrops({ versions }: Merge, version: Version, conflict: Conflict): Conflict {
+  const back = new Set(conflict.patch.to.flatMap(blockIdsOf).filter((id) => !blockIn(version).has(id)))
+  const keys = [...back].flatMap((id) => rowsOfBlock(versions.ours, id)).flatMap(dropsOf)
+  const drops: Verdicts = Object.fromEntries(keys.map((key) => [key, 'wrong']))
+  return keys.length > 0 ? { ...conflict, verdicts: { ...drops, ...conflict.verdicts } } : conflict
 }

@@ -4,6 +4,7 @@ import { decidedRole } from '#shared/plan/verdicts.ts'
 import { looseFigures } from '#shared/reading/reader/sums/looseFigures.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { costWith, entryWith, linesIn, tableOf } from '../../harness/operations.ts'
+import { runCase } from '../../harness/rows/cases.ts'
 import {
   accepted,
   addCost,
@@ -247,6 +248,22 @@ test('a new name for a cost that became a goal does not go to the new cost in it
     [set('纪念册', { what: '灯谜会' })],
   )
   expect(tableOfText(mine)).toContain('cost|朗诵会|580')
+})
+
+test('a deleted line comes back as the cost that its editor made of it', () => {
+  const { steps, faults } = runCase('triple', 8401160, 'cellLines')
+  expect(steps.at(-1)?.mine?.view.get('上级补助')?.values).toMatchObject({ kind: 'cost', budget: '2510' })
+  expect(faults).toEqual([])
+})
+
+test('a choice that brings back a deleted clause of another sentence shows it', () => {
+  const { conflicts, mine } = merged(
+    shared('## 一、其他事项\n去年购置音响花了2600元，目前状况良好。争取赞助5000元。'),
+    [remove('赞助'), retype('，目前状况良好', '')],
+    [set('赞助', { owners: '马超' })],
+  )
+  const texts = [conflicts.map(({ ours }) => ours), linesIn(mine)]
+  expect(texts.map((lines) => lines.join().includes('状况良好'))).toEqual([true, true])
 })
 
 test('choosing a dropped goal over a task leaves it dropped', () => {
