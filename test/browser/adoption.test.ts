@@ -9,7 +9,7 @@ import { wordText } from '../pages/adoption.ts'
 const { open, visit, leave, ...people } = await fullStack()
 
 test(
-  'five people take a plan from import to a verified bundle and an adopted amendment',
+  '[soak] five people take a plan from import to a verified bundle and an adopted amendment',
   { timeout: 480_000 },
   async () => {
     const chair = await visit(people.chair, '/')

@@ -8,7 +8,7 @@ import { wordText } from '../pages/adoption.ts'
 
 const { chair, open, visit, leave } = await fullStack()
 
-test('one message admits a guest, a roster name is confirmed before the vote, and both are heard', async () => {
+test('[soak] one message admits a guest, a roster name is confirmed before the vote, and both are heard', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   await chair.request('POST', '/roster', { names: ['杨老师'] })
   const desk = await open(chair, plan)

@@ -34,7 +34,7 @@ async function deviceOf(person: Person, plans: number): Promise<Device> {
   return device
 }
 
-test('[O9] the data folder is deleted, and the chair recovers the committee from three devices', async () => {
+test('[soak] [O9] the data folder is deleted, and the chair recovers the committee from three devices', async () => {
   const { server, chair, member } = await startTestServer({ GONGNI_BACKUP_KEEP: '1' })
   onTestFinished(() => server.remove())
   const colleague = await chair.bring('member', '赵老师')

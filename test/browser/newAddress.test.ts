@@ -18,7 +18,7 @@ import { RecoveryPages } from '../pages/recovery.ts'
 /** A past year, so that its work is due whenever the test runs. */
 const LAST_YEAR = '2024年工会工作计划\n一、月程安排\n3月：\n1、举办太极拳讲座'
 
-test('[L10][L11] when the office PC gets a new address, a phone says so, and its recovery file carries its work there', async () => {
+test('[soak] [L10][L11] when the office PC gets a new address, a phone says so, and its recovery file carries its work there', async () => {
   const link = await new Proxy().start()
   onTestFinished(() => link.close())
   link.sockets = 'pass'

@@ -17,7 +17,6 @@ import { source } from '../harness/programs.ts'
 import { MAIN_JOURNEYS } from '../runner/sets.ts'
 
 const SIDES = ['client', 'server', 'shared']
-const MAIN_JOB = 'test/browser/mainJob.test.ts'
 
 function copyTree(): string {
   const root = mkdtempSync(join(tmpdir(), 'gongni-core-'))
@@ -65,10 +64,7 @@ test('the linter refuses an import from the core to a plugin, and between plugin
   expect([...new Set(refused)].sort()).toEqual(Object.keys(imports).slice(0, -1).sort())
 })
 
-test.each([
-  ['the main job', [MAIN_JOB]],
-  ['the other main journeys', MAIN_JOURNEYS.filter((file) => file !== MAIN_JOB)],
-])('[variant %$] without its plugins the core type-checks, builds and passes %s', async (_name, journeys) => {
+test('[soak] without its plugins the core type-checks, builds and passes the main journeys', async () => {
   const root = copyTree()
   const plugins = globSync(
     [...SIDES, 'test'].map((side) => `${side}/plugins/*/`),
@@ -90,7 +86,7 @@ test.each([
     output: '',
   })
   // The runner builds the client and the server first.
-  const { isOk, output } = await run(root, 'test/run.ts', ...journeys)
+  const { isOk, output } = await run(root, 'test/run.ts', ...MAIN_JOURNEYS)
   expect(isOk, output).toBe(true)
   expect(output).toMatch(/^[1-9]\d* passed, 0 failed, 0 skipped$/mu)
 })

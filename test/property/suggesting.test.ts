@@ -109,7 +109,7 @@ property({
   ),
   maxRefused: 0.3,
   title: 'a draft that is submitted after colleagues’ edits keeps theirs, unless it is marked as contested',
-  test: 15,
+  test: 8,
   soak: 2_000,
   run(seed, counts) {
     const { base, edited } = randomPlan(seed)

@@ -132,7 +132,7 @@ test.each(['zh-Hans', 'en'] as const)('a write holds, and changes nothing else: 
       }
     },
   )
-  fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(50, 3000) })
+  fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(25, 3000) })
 })
 
 const TITLES = {
@@ -193,6 +193,6 @@ test.each(['zh-Hans', 'en'] as const)(
         }
       },
     )
-    fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(50, 1500) })
+    fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(25, 1500) })
   },
 )

@@ -73,7 +73,7 @@ test('a seed also decides the ids that Yjs draws', async () => {
   expect(await draw()).toBe(await draw())
 })
 
-test('a seed gives the same trace each time, whatever ran before it', async () => {
+test('[soak] a seed gives the same trace each time, whatever ran before it', async () => {
   const [first, other] = [await traceOf(FIRST_SEED), await traceOf(FIRST_SEED + 1)]
   expect(other).not.toBe(first)
   expect([await traceOf(FIRST_SEED), await traceOf(FIRST_SEED + 1)]).toEqual([first, other])

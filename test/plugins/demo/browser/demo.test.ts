@@ -46,7 +46,7 @@ async function openDemo(url: string, width: number): Promise<DemoPage> {
   return screen
 }
 
-test('npm run demo leads by its instructions from a typed goal to the adopted paper, and leaves no data', async () => {
+test('[soak] npm run demo leads by its instructions from a typed goal to the adopted paper, and leaves no data', async () => {
   // The script builds the client first, which the test run has done.
   const [, command = ''] = manifest.scripts.demo.split(' && node ')
   const folder = tempFolder()

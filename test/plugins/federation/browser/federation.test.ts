@@ -12,7 +12,7 @@ import { DraftsNote } from '../../../pages/drafts.ts'
 
 const { server, chair, visit } = await fullStack()
 
-test('a federation invites two committees, then reads, scores, returns and exports what one submits', async () => {
+test('[soak] a federation invites two committees, then reads, scores, returns and exports what one submits', async () => {
   const head = await addCommittee({ name: '区总工会', chair: '孙主席', isFederation: true })
   await head.request('POST', '/templates', { name: '全区通用', content: templateContent('统一的格式。') })
   const district = await visit(head, '/', PHONE)

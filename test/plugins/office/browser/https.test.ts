@@ -27,7 +27,7 @@ function trust(home: string, certificate: Buffer): void {
 }
 
 test.skipIf(!existsSync(CERTUTIL))(
-  'a colleague installs the authority, moves to https once her work is synced, and starts offline',
+  '[soak] a colleague installs the authority, moves to https once her work is synced, and starts offline',
   async () => {
     const [httpsPort, home] = [await freePort(), tempFolder()]
     const server = await startOffice('gongni.test', { GONGNI_HTTPS_PORT: String(httpsPort) })

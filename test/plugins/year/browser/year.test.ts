@@ -11,7 +11,7 @@ import { withStore } from '../../../harness/testServer.ts'
 const { server, open, visit, ...people } = await fullStack()
 
 test(
-  'three people work through a year, from adoption to the summary and the next plan',
+  '[soak] three people work through a year, from adoption to the summary and the next plan',
   { timeout: 480_000 },
   async () => {
     // A past year, so that everything is due whenever the test runs.
