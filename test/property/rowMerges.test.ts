@@ -13,8 +13,7 @@ const MAX_SHARE: Record<Counted, number> = {
   numbers: 0.005,
   needless: 0.03,
   lossy: 0.2,
-  // The oracle cannot see a budget that was set on a dropped row, and in a soak may take the old one for lost.
-  hidden: sampled(0, 0.001),
+  hidden: 0,
   joined: 0.02,
   stuck: 0.015,
 }

@@ -204,11 +204,3 @@ export function withOurRoles({ versioner, versions }: Merge, version: Version, c
   }
   return Object.keys(roles).length > 0 ? { ...conflict, verdicts: { ...verdicts, ...roles } } : conflict
 }
-
-/** A deleted block that a choice brings back returns with our drops: 踏青 was a cost for us, and must not be a task again. */
-export function withOurDrops({ versions }: Merge, version: Version, conflict: Conflict): Conflict {
-  const back = new Set(conflict.patch.to.flatMap(blockIdsOf).filter((id) => !blockIn(version).has(id)))
-  const keys = [...back].flatMap((id) => rowsOfBlock(versions.ours, id)).flatMap(dropsOf)
-  const drops: Verdicts = Object.fromEntries(keys.map((key) => [key, 'wrong']))
-  return keys.length > 0 ? { ...conflict, verdicts: { ...drops, ...conflict.verdicts } } : conflict
-}

@@ -11,7 +11,7 @@ import { type Dispute, isRelisted } from './disputes.ts'
 import { hasNote } from './follow.ts'
 import { isReplayable } from './replayChecks.ts'
 import { hasOtherColumns } from './reshaped.ts'
-import { changesKind, rewordersOf } from './rowEdits.ts'
+import { changesKind, isDropped, rewordersOf } from './rowEdits.ts'
 import { fieldsOf, hasSameValue, rowsOfBlock, sentenceIn, wordsIn } from './rows.ts'
 import { blockIn, type Version } from './version.ts'
 import { isTotal, type Merge, type Wanted, withOurs } from './wanted.ts'
@@ -116,6 +116,8 @@ function asksOnlyContests(dispute: Dispute, merge: Merge): boolean {
 
 /** Whether choosing our version in each conflict of the words gives the dispute's rows, with our values. */
 function offersOurRows({ rows, merged, conflicts }: Dispute, merge: Merge): boolean {
+  // A conflict of words stores no verdicts, so a task that we dropped or made a cost could come back as a task.
+  if (rows.some(({ ours, contested }) => contested.includes('row') && isDropped(ours))) return false
   const patches = conflicts.map(({ patch }) => patch)
   const result = applyChanges(patches, merged.tree.body)
   if (!('body' in result)) return false

@@ -4,7 +4,6 @@ import { decidedRole } from '#shared/plan/verdicts.ts'
 import { looseFigures } from '#shared/reading/reader/sums/looseFigures.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { costWith, entryWith, linesIn, tableOf } from '../../harness/operations.ts'
-import { runCase } from '../../harness/rows/cases.ts'
 import {
   accepted,
   addCost,
@@ -250,10 +249,17 @@ test('a new name for a cost that became a goal does not go to the new cost in it
   expect(tableOfText(mine)).toContain('cost|朗诵会|580')
 })
 
-test('a deleted line comes back as the cost that its editor made of it', () => {
-  const { steps, faults } = runCase('triple', 8401160, 'cellLines')
-  expect(steps.at(-1)?.mine?.view.get('上级补助')?.values).toMatchObject({ kind: 'cost', budget: '2510' })
-  expect(faults).toEqual([])
+test('a deleted line comes back as the cost that its editor made of it, although its deleter had confirmed those words', () => {
+  const retarget = set('赞助', { target: '90元' })
+  const { mine } = merged(
+    shared('## 一、主要工作\n5月举办歌会。\n## 二、其他事项\n争取赞助5000元。'),
+    [retarget, remove('赞助')],
+    [retarget, set('赞助', { budget: '2510元' }), make('赞助', 'cost')],
+  )
+  expect(tableOfText(mine)).toEqual([
+    'monthlyItem|举办歌会|5月',
+    expect.stringMatching(/^cost\|.*赞助.*2510$/u),
+  ])
 })
 
 test('a choice that brings back a deleted clause of another sentence shows it', () => {
