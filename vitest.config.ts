@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { traditional } from './server/build/traditional.ts'
 import { SOAK_PROJECTS } from './test/runner/sets.ts'
 
@@ -63,9 +64,18 @@ const SHARE = process.env['GONGNI_TEST_SHARE']
   ? { runner: join(import.meta.dirname, 'test/runner/shareRunner.ts'), passWithNoTests: true }
   : {}
 
+/** Vitest orders a group's projects by name. The install test takes minutes, and would run last with the other cores idle. */
+class InstallFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ project }: TestSpecification): number => (project.name === 'install' ? 0 : 1)
+    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b))
+  }
+}
+
 export default defineConfig({
   test: {
     ...SHARE,
+    sequence: { sequencer: InstallFirst },
     // One more than the cores, because tests also wait for timers and other processes.
     maxWorkers: Math.min(availableParallelism() + 1, 6),
     projects: [
@@ -113,18 +123,8 @@ export default defineConfig({
           sequence: PAGES.sequence,
         },
       },
-      {
-        test: { ...PAGES, name: 'webkit', include: ['test/webkit/{offline,review}.test.ts'], setupFiles: [] },
-      },
       // Only `npm run soak` runs these three.
-      {
-        test: {
-          ...PAGES,
-          name: 'webkit-faults',
-          include: [SOAK_PROJECTS['webkit-faults']],
-          setupFiles: [],
-        },
-      },
+      { test: { ...PAGES, name: 'webkit', include: [SOAK_PROJECTS.webkit], setupFiles: [] } },
       {
         test: {
           name: 'firefox',

@@ -5,7 +5,7 @@ import { textFor } from '../harness/testServer.ts'
 
 const { chair, member, open } = await fullStack()
 
-test('each tab, link and unsynced edit stays with its committee, offline too', async () => {
+test('[soak] each tab, link and unsynced edit stays with its committee, offline too', async () => {
   const street = await addCommittee({ name: '街道工会', chair: '孙主席' })
   const schoolPlan = await chair.createPlan('学校工会2026年工作计划\n组织春游。')
   const streetPlan = await street.createPlan('街道2026年工作计划\n走访企业。')

@@ -40,7 +40,7 @@ const corrupt = (page: Page, plan: string, from: string, to: string): Promise<nu
     [plan, [...Buffer.from(from)], [...Buffer.from(to)]] as const,
   )
 
-test('[W17][T16] a corrupted local copy is detected, reported in each language and resynced, and both texts remain', async () => {
+test('[soak][W17][T16] a corrupted local copy is detected, reported in each language and resynced, and both texts remain', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const stored = await textFor(chair, plan)
   const laptop = await newDevice(member)

@@ -49,7 +49,7 @@ test.each([
   // It compresses or splits the larger values.
   ['SQLite', ['--enable-features=IdbSqliteBackingStore'], SECRETS.slice(0, 1)],
 ])(
-  '[variant %$][J5] the chair erases a note, a file and a name, and a device that does not open the plan again forgets them, in %s',
+  '[soak][J5] the chair erases a note, a file and a name, and a device that does not open the plan again forgets them, in %s',
   async (_store, flags, legible) => {
     const plan = await chair.createPlan(YEAR_PLAN)
     await adopt(chair, plan)

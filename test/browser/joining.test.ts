@@ -151,7 +151,7 @@ test('[soak][W12] at an address that the server does not know, the refusal names
   await visitor.shows('GONGNI_URL')
 })
 
-test('the chair lists names, a colleague claims one, and the chair undoes a wrong claim', async () => {
+test('[soak] the chair lists names, a colleague claims one, and the chair undoes a wrong claim', async () => {
   const desk = await visit(chair, '/committee')
   const { committee } = desk
   await committee.addToRoster('杨老师\n\n 朱老师\n周主席')

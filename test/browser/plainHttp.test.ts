@@ -61,29 +61,34 @@ async function writeBehindRouter(
   await once(router.close(), 'close')
 }
 
-test('[L5] on plain http, plans open with the server off: by any link, whatever else answers, across upgrades and after an eviction', async () => {
+/** A member comes by her invitation in WeChat, once, and does not open the other plan. Then the server stops. */
+async function afterOneVisit() {
   const [server, home] = [await startOffice('gongni.test'), tempFolder()]
   const chair = await foundCommittee(server)
   const [plan, other] = [await chair.createPlan(TEXT), await chair.createPlan(TEXT)]
   const { link } = await chair.invite('member', plan)
-  let identity: { userAgent?: string } = { userAgent: WECHAT }
   /** Opens an address in a new browser process, and closes that after `work`. */
-  const session = async (address: string, work: (device: Device) => Promise<unknown>): Promise<void> => {
-    const device = await startBrowser(home, server.origin, identity)
-    const close = closerOf(device.page)
-    await device.page.goto(new URL(address, server.origin).href, { waitUntil: 'commit' })
-    await work(device)
-    await close()
-  }
-
-  // She comes by her invitation, once, and does not open the other plan.
-  await session(link, async (device) => {
+  const sessionAs =
+    (identity: { userAgent?: string }) =>
+    async (address: string, work: (device: Device) => Promise<unknown>): Promise<void> => {
+      const device = await startBrowser(home, server.origin, identity)
+      const close = closerOf(device.page)
+      await device.page.goto(new URL(address, server.origin).href, { waitUntil: 'commit' })
+      await work(device)
+      await close()
+    }
+  const [inWeChat, inBrowser] = [sessionAs({ userAgent: WECHAT }), sessionAs({})]
+  await inWeChat(link, async (device) => {
     await device.entry.join('李老师')
     await primed(device, other)
   })
-
   await server.stop()
-  await session(link, async (device) => {
+  return { server, home, chair, plan, other, link, inWeChat, inBrowser }
+}
+
+test('[L5] on plain http, plans open with the server off: by any link, whatever else answers, and after an upgrade', async () => {
+  const { server, chair, plan, other, link, inWeChat, inBrowser } = await afterOneVisit()
+  await inWeChat(link, async (device) => {
     await write(device, '（邀请）')
     expect(device.id).toBe(plan)
     await device.comments.open()
@@ -98,11 +103,9 @@ test('[L5] on plain http, plans open with the server off: by any link, whatever 
     ])
   })
 
-  // Two upgrades, in an ordinary browser: she looks in after the first, and the second finds a chunk evicted as well.
-  identity = {}
   const second = server.upgrade()
   await server.start()
-  await session(`/plan/${other}`, async (device) => {
+  await inBrowser(`/plan/${other}`, async (device) => {
     await expect.poll(() => releaseOf(device)).toBe(second.name)
     await device.ready()
     await primed(device, plan)
@@ -115,11 +118,26 @@ test('[L5] on plain http, plans open with the server off: by any link, whatever 
     await write(await device.goto(link), '（升级）')
     await expect.poll(() => releaseOf(device)).toBe(second.name)
     await expect.poll(() => device.text('https').count()).toBe(0)
+    await server.start()
+    await device.ready()
   })
+  expect(await textFor(chair, plan)).toContain('（200）（升级）')
+})
+
+test('[soak][L5] on plain http, a visit puts back the chunks that were evicted, across upgrades', async () => {
+  const { server, home, chair, plan, other, inBrowser } = await afterOneVisit()
+  const second = server.upgrade()
+  await server.start()
+  await inBrowser(`/plan/${other}`, async (device) => {
+    await expect.poll(() => releaseOf(device)).toBe(second.name)
+    await device.ready()
+    await primed(device, plan)
+  })
+  await server.stop()
 
   evict(home, second.assets.find((path) => path.includes('-index-')) ?? 'the entry script')
   const third = server.upgrade()
-  await session(`/plan/${plan}`, async (device) => {
+  await inBrowser(`/plan/${plan}`, async (device) => {
     await device.entry.incompleteNotice.waitFor()
     await server.start()
     await device.ready()
@@ -128,9 +146,9 @@ test('[L5] on plain http, plans open with the server off: by any link, whatever 
 
   // Any visit puts back a chunk that the page itself does not need.
   evict(home, third.assets.find((path) => path.includes('-editor-')) ?? 'the editor')
-  await session('/', (device) => primed(device, other))
+  await inBrowser('/', (device) => primed(device, other))
   await server.stop()
-  await session(`/plan/${plan}`, async (device) => {
+  await inBrowser(`/plan/${plan}`, async (device) => {
     await write(device, '（再升级）')
     await expect.poll(() => releaseOf(device)).toBe(third.name)
     await expect(device.reload()).rejects.toThrow('ERR_CONNECTION_REFUSED')
@@ -139,5 +157,5 @@ test('[L5] on plain http, plans open with the server off: by any link, whatever 
     await server.start()
     await again.ready()
   })
-  expect(await textFor(chair, plan)).toContain('（200）（升级）（再升级）')
+  expect(await textFor(chair, plan)).toContain('（再升级）')
 })

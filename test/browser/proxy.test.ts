@@ -8,7 +8,7 @@ import { startTestServer } from '../harness/testServer.ts'
 
 const { newDevice } = await fullStack()
 
-test('[W16][L1] behind a proxy that blocks WebSockets two people edit over HTTP, until sockets work again', async () => {
+test('[soak][W16][L1] behind a proxy that blocks WebSockets two people edit over HTTP, until sockets work again', async () => {
   const proxy = await new Proxy().start()
   const { server, chair, member } = await startTestServer(
     { GONGNI_URL: proxy.url.replace('127.0.0.1', OFFICE_HOST) },

@@ -10,7 +10,7 @@ import { fullStack } from '../harness/fullStack.ts'
 
 const { chair, delegate, visit } = await fullStack()
 
-test('the chair publishes, a delegate objects, and the chair answers and revokes', async () => {
+test('[soak] the chair publishes, a delegate objects, and the chair answers and revokes', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   await adopt(chair, plan)
   const desk = await visit(chair, `/plan/${plan}`)

@@ -294,15 +294,15 @@ test('[P3] unsynced table edits in a browser store of 4cc5ad1 reach their rows, 
 })
 
 test.each([
+  { button: '采用', letterhead: '青杨路小学工会文件', text: /女职工（经费：2500元）/u, costs: [1200, 800] },
   {
     button: '保留',
     letterhead: '青杨路小学工会委员会',
     text: /女职工（经费：3000元）/u,
     costs: [1200, 800, 5000],
   },
-  { button: '采用', letterhead: '青杨路小学工会文件', text: /女职工（经费：2500元）/u, costs: [1200, 800] },
 ])(
-  '[L7][O5] $button settles each conflict that 4cc5ad1 left open',
+  '[variant %$][L7][O5] $button settles each conflict that 4cc5ad1 left open',
   async ({ button, letterhead, text, costs }) => {
     const { expected, member, context } = await upgrade('4cc5ad1')
     const plan = expected.plans.conflicts
@@ -327,7 +327,7 @@ test.each([
   },
 )
 
-test('[P3][L11] a member imports her recovery file of 4cc5ad1 in another browser', async () => {
+test('[soak][P3][L11] a member imports her recovery file of 4cc5ad1 in another browser', async () => {
   const { expected, member } = await upgrade('4cc5ad1')
   const context = await contextOf(await browser(), member)
   onTestFinished(() => context.close())

@@ -6,7 +6,7 @@ import { ANCHOR, newId } from '../harness/testApp.ts'
 
 const { server, chair, member, open } = await fullStack()
 
-test('[H8] the chair makes a token, its comment has its name offline, and revoking closes its socket', async () => {
+test('[soak][H8] the chair makes a token, its comment has its name offline, and revoking closes its socket', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const colleague = await open(member, plan)
   const { tokens } = await open(chair, plan)

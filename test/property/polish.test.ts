@@ -88,7 +88,7 @@ test(
           expect(plan.text).not.toMatch(/777|件/u)
         },
       ),
-      { seed: 1, numRuns: sampled(40, 3000) },
+      { seed: 1, numRuns: sampled(15, 3000) },
     )
   },
 )

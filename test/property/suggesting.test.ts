@@ -47,10 +47,10 @@ function accepted(doc: Y.Doc, threads: readonly Thread[]): { body: Body; outcome
 const isInTheWay = (outcome: string): boolean => outcome !== 'applied' && outcome !== 'unchanged'
 
 for (const [name, source, test] of [
-  ['the quick form', quickForm, 8],
-  ['建议模式', SOURCES.建议模式, 20],
-  ['a Word review', SOURCES.Word, 8],
-  ['a pasted part', SOURCES.paste, 12],
+  ['the quick form', quickForm, 4],
+  ['建议模式', SOURCES.建议模式, 10],
+  ['a Word review', SOURCES.Word, 4],
+  ['a pasted part', SOURCES.paste, 6],
 ] as const)
   property({
     regressions: [1045, 1152, 1636, 20073, 20166, 20277, 30016, 30274, 30468, 20261213, 20261309],

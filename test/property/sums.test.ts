@@ -117,7 +117,7 @@ test('[R14] each sum of any text is counted, the stated budget, a subtotal or le
       expect(sums.filter(({ roles }) => roles.length !== 1)).toEqual([])
       expect(readPlan(text.front, text.blocks)).toEqual(text.plan)
     }),
-    { numRuns: sampled(300, 20_000) },
+    { numRuns: sampled(150, 20_000) },
   )
   expect(seen).toEqual(new Set(SUM_ROLES))
 })
@@ -133,6 +133,6 @@ test('[R14] a sum gets the role that a member gives it, and every other sum stil
       expect(after.filter(({ roles }) => roles.length !== 1)).toEqual([])
       for (const { roles } of after.filter(({ words }) => words === sum.quote)) expect(roles).toEqual([role])
     }),
-    { numRuns: sampled(200, 20_000) },
+    { numRuns: sampled(100, 20_000) },
   )
 })

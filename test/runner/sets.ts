@@ -50,7 +50,7 @@ const isMain = (file: string): boolean =>
 /** These need Wine, Firefox or fcitx5, or repeat a story in WebKit. Only `npm run soak` runs them. */
 export const SOAK_PROJECTS = {
   wine: 'test/install/windows.test.ts',
-  'webkit-faults': 'test/webkit/storageFaults.test.ts',
+  webkit: 'test/webkit/*.test.ts',
   firefox: 'test/firefox/*.test.ts',
 }
 

@@ -91,8 +91,8 @@ export const ITEMS: readonly Item[] = [
   { item: 14, what: 'the Windows download under Wine', files: ['install/windows'], scenarios: 0, weight: 1 },
   {
     item: 21,
-    what: 'starting offline, and merging under each storage fault, in WebKit',
-    files: ['webkit/offline', 'webkit/storageFaults'],
+    what: 'starting offline, commenting, and merging under each storage fault, in WebKit',
+    files: ['webkit/offline', 'webkit/review', 'webkit/storageFaults'],
     scenarios: 0,
     weight: 1,
   },

@@ -28,7 +28,7 @@ function scrollTo(quote: string): void {
 }
 
 test.skipIf(!hasWebKit)(
-  '[soak] WebKit shows twelve comments in the margin and in a narrow window, and keys answer them',
+  'WebKit shows twelve comments in the margin and in a narrow window, and keys answer them',
   async () => {
     const chair = await foundCommittee(await startOffice(INSECURE_HOST))
     const plan = await chair.createPlan(SCHOOL_YEAR)

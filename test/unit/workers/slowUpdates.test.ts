@@ -84,7 +84,7 @@ test('[P7] a reader’s edit is refused without loading a replica', async () => 
   expect([reader.refused, load.mock.calls]).toEqual([[{ nth: reader.sent, code: 'not-allowed' }], []])
 })
 
-test('[W18] a slow but legitimate replacement in 20,000 blocks is accepted', () => {
+test('[soak][W18] a slow but legitimate replacement in 20,000 blocks is accepted', () => {
   const [doc, replica] = [new Y.Doc(), new Y.Doc()]
   const blocks = Array.from({ length: 20_000 }, () => paragraphOf('组织召开职工书屋座谈会，'.repeat(3)))
   doc.getXmlFragment(BODY).insert(0, blocks)

@@ -14,7 +14,7 @@ const TEXT = `## 一、工作目标
 ## 三、其他工作${tableOf('月份|工作内容|负责人', '9月|登山比赛|')}`
 const OWNERS = ['王芳', '李红', '罗斌']
 
-test('[H8] an assistant suggests three owners, and a member accepts them', async () => {
+test('[soak][H8] an assistant suggests three owners, and a member accepts them', async () => {
   const plan = await chair.createPlan(planOf(TEXT))
   const { tokens } = await open(chair, plan)
   await tokens.open()

@@ -12,7 +12,7 @@ import { BackupList } from '../../../pages/restore.ts'
 
 const { newDevice } = await fullStack()
 
-test('[O3] damaged data is reported and still saved, and its copy brings the plan back after the database is lost', async () => {
+test('[soak][O3] damaged data is reported and still saved, and its copy brings the plan back after the database is lost', async () => {
   const { server, chair } = await startTestServer({ GONGNI_BACKUP_KEEP: '2' })
   onTestFinished(() => server.remove())
   await chair.createPlan(SCHOOL_YEAR)

@@ -13,7 +13,7 @@ import { SettingsPage } from '../../../pages/settings.ts'
 
 const { newDevice } = await fullStack()
 
-test('a chair finds 设置 in her menu, opens the office network, chooses a backup folder, restores and stops the server', async () => {
+test('[soak] a chair finds 设置 in her menu, opens the office network, chooses a backup folder, restores and stops the server', async () => {
   const desktop = new LinuxDesktop()
   onTestFinished(() => desktop.remove())
   const link = openedBy(

@@ -42,7 +42,7 @@ const waitingFor = async (chair: Person): Promise<number | undefined> =>
   reminderApi.robot.response.parse(await (await chair.request('GET', '/robot')).json())?.waiting
 
 test.for([1, 2])(
-  '[O7] with %i relays, kill -9 loses no reminder, and repeats one only between sending and recording',
+  '[variant %$][O7] with %i relays, kill -9 loses no reminder, and repeats one only between sending and recording',
   async (count, { skip }) => {
     skip(count > 1 && !hasPostgres)
     const robot = await new MockRobot().start()

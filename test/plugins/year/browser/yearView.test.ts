@@ -6,7 +6,7 @@ import { YEAR_PLAN } from '../../../harness/progress.ts'
 
 const { server, chair, member, open } = await fullStack()
 
-test('a draft’s year and calendar feed follow edits; the year prints on one page and opens offline', async () => {
+test('[soak] a draft’s year and calendar feed follow edits; the year prints on one page and opens offline', async () => {
   const plan = await chair.createPlan(YEAR_PLAN.replace('2026', '2024').replace('王芳', '李老师'))
   const [viewer, writer] = [await open(member, plan), await open(chair, plan)]
   const { year } = viewer
