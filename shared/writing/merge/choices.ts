@@ -20,6 +20,7 @@ import { withDerived } from './derived.ts'
 import { type Cover, coverOf, type Dispute } from './disputes.ts'
 import { follow, notedTitle } from './follow.ts'
 import { locate } from './locate.ts'
+import { listsWith } from './order.ts'
 import { patchBetween } from './patchBetween.ts'
 import { replay } from './replay.ts'
 import { isFaithful } from './replayChecks.ts'
@@ -147,7 +148,7 @@ export function contestChoices(merge: Merge, version: Version, { rows }: Cover):
  * they changed, where those can be written. The card shows both texts whole, and so whatever a choice loses.
  */
 export function blockChoice(merge: Merge, version: Version, dispute: Dispute): Choice[] {
-  const { ids, cover } = dispute
+  const { ids, cover, deviations } = dispute
   const { rows, ...won } = withOurs(merge, cover.rows)
   const own = withOurBlocks(merge, version, cover)
   // Here it is our words that a replay must keep, so the sides change places.
@@ -156,8 +157,11 @@ export function blockChoice(merge: Merge, version: Version, dispute: Dispute): C
   const chosen = (!isProse(dispute, merge) && rewritten(swapped, own, own, { ...cover, rows }, '')) || own
   const patch = patchBetween(version.tree.body, chosen.tree.body)
   if (patch === null) return []
+  // Two orders of a list can only be compared with all of its rows in view.
+  const misplaced = deviations.flatMap(({ wanted, what }) => (what === 'order' ? wanted : []))
+  const shown = new Set([...ids, ...listsWith(merge.all, misplaced).flatMap(idsOfRow)])
   const isShown = (id: string): boolean =>
-    ids.has(id) || blockIn(version).get(id)?.text !== blockIn(chosen).get(id)?.text
+    shown.has(id) || blockIn(version).get(id)?.text !== blockIn(chosen).get(id)?.text
   const texts = mapVersions({ base, ours: chosen, theirs: version }, ({ text }) =>
     text.blocks.flatMap(({ id, text: words }) => (isShown(id) && words !== '' ? words : [])).join('\n'),
   )

@@ -1,7 +1,7 @@
 /** Merges the order of rows. If Anna moves 慰问 above 踏青, it stays above, whatever Ben does to either. */
 import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import type { Side } from '#shared/text/merge/node.ts'
+import { type Side, SIDES } from '#shared/text/merge/node.ts'
 import type { Reorder } from '../operations.ts'
 import { type PlanRow, rowsIn } from './rows.ts'
 import type { Version } from './version.ts'
@@ -39,6 +39,10 @@ const reorderedBy = memoizeWeak((all: readonly Wanted[]) => {
   return { ours: listsOf('ours'), theirs: listsOf('theirs') }
 })
 
+/** Every row of the lists that we reordered and that have one of these `rows`. */
+export const listsWith = (all: readonly Wanted[], rows: readonly Wanted[]): Wanted[] =>
+  [...reorderedBy(all).ours.values()].filter((list) => rows.some((row) => list.includes(row))).flat()
+
 /** The fewest moves that give a text's rows the order of `list`. They apply one after another. */
 function movesTo(list: readonly Wanted[], found: Found): Move[] {
   const kept = new Set(longestIncreasingSubsequence(list.map((one) => placeOf(found.get(one)))))
@@ -50,12 +54,18 @@ function movesTo(list: readonly Wanted[], found: Found): Move[] {
   })
 }
 
-/** For a list that both sides reordered: the pairs of rows that this side reversed, and that the text has as they were. */
-const unreversed = (list: readonly Wanted[], found: Found, name: string | undefined): Move[] =>
+const isBeforeForBoth = (first: Wanted, second: Wanted): boolean =>
+  SIDES.every((side) => placeOf(first[side]) < placeOf(second[side]))
+
+/**
+ * For a list that both sides reordered, a pair of rows keeps the order that this side gave it, or that both sides have.
+ * If Anna moves 慰问 down and Ben moves it up, no order does that for every pair, and the merge asks.
+ */
+const movesOfPairs = (list: readonly Wanted[], found: Found, name: string | undefined): Move[] =>
   list.flatMap((wanted, at) =>
     list
       .slice(at + 1)
-      .filter((other) => basePlace(other, name) < basePlace(wanted, name))
+      .filter((other) => basePlace(other, name) < basePlace(wanted, name) || isBeforeForBoth(wanted, other))
       .filter((other) => placeOf(found.get(other)) < placeOf(found.get(wanted)))
       .map((other) => ({ wanted, place: 'before', other })),
   )
@@ -67,6 +77,6 @@ export function missingMoves(all: readonly Wanted[], found: Found): Move[] {
     const lists = [ours.get(name), theirs.get(name)].filter((list) => !!list)
     return lists
       .map((list) => list.filter((one) => listOf(found.get(one)) === name))
-      .flatMap((list) => (lists.length === 1 ? movesTo(list, found) : unreversed(list, found, name)))
+      .flatMap((list) => (lists.length === 1 ? movesTo(list, found) : movesOfPairs(list, found, name)))
   })
 }

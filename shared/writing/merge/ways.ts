@@ -76,6 +76,13 @@ const RULES: Rule[] = [
       conflicts.length === 0 && !isReshaped && (rows.some(hasTwoValues) || deviations.some(losesTime)),
   },
   {
+    // Anna moves a task down its list and Ben moves it up, and the words keep one of the moves without asking.
+    name: 'lost move',
+    way: 'ask',
+    applies: ({ deviations, conflicts, isReshaped }) =>
+      conflicts.length === 0 && !isReshaped && deviations.some(({ what }) => what === 'order'),
+  },
+  {
     // Each adds a clause to one sentence. If the reader now finds other rows there, the words are still what they meant.
     name: 'prose',
     way: 'words',
