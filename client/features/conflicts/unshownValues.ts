@@ -26,7 +26,6 @@ export function unshownValues(
   const otherChoice = choice === 'ours' ? 'theirs' : 'ours'
   const shows = (side: Choice, value: string): boolean =>
     hasValue(`${shown.subject} ${shown.before}${shown[side]}${shown.after}`, value)
-  // A row that changed both its name and its kind is listed as two, one for each choice.
   const kinds = new Set(
     differences.flatMap(({ ours, theirs }) => [ours?.kind ?? [], theirs?.kind ?? []].flat()),
   )
@@ -41,10 +40,11 @@ export function unshownValues(
       const value = own.values[field]
       return value !== '' && value !== other?.values[field] && !shows(choice, value)
     })
+    // Two rows with different names are only guessed to be one, so among several kinds each says its own.
+    const needsKind =
+      kinds.size > 1 ? own.kind !== other?.kind || own.name !== other.name : !other && !isExplained
     return [
-      ...(own.kind === other?.kind || (isExplained && kinds.size === 1)
-        ? []
-        : [line(words.kind, words.kinds[own.kind])]),
+      ...(needsKind ? [line(words.kind, words.kinds[own.kind])] : []),
       ...fields.map((field) => line(changes.fields[field], own.values[field])),
     ]
   })

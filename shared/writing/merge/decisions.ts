@@ -18,7 +18,7 @@ import type { Cells } from '#shared/reading/table/cells.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
-import type { Report } from '#shared/text/merge/merging/conflict.ts'
+import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'
 import { mapVersions, SIDES } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
@@ -92,6 +92,12 @@ function entryVerdicts(all: readonly Wanted[], merged: Version): Verdicts {
   return verdicts
 }
 
+/** Whether one side dropped a row and the other confirmed it, with no change of its words. That is a conflict about the verdict. */
+function hasRivalVerdicts({ base, ours, theirs }: Wanted): boolean {
+  const [old, own, other] = [base, ours, theirs].map((row) => verdictOf(row, verdictKey))
+  return !old && !!own && !!other && own !== other && ![ours, theirs].some((row) => isTouched(base, row))
+}
+
 /** A contested row stays or returns as its editor had it, although its deleter may first have dropped it or counted its sum. */
 function keptVerdicts(own: PlanRow, row: PlanRow, verdicts: Verdicts): Verdicts {
   const kept: Verdicts = {}
@@ -136,7 +142,7 @@ export function mergeDecisions(merge: Merge, merged: Version): Report & { verdic
   if (!Object.values(versions).some(hasVerdicts)) return { verdicts: {}, conflicts: [] }
   const { verdicts: ofSums, conflicts } = mergeRoles(merge, merged)
   const verdicts = { ...dismissedFigures(merge, merged), ...entryVerdicts(all, merged), ...ofSums }
-  for (const wanted of all.filter(({ contested }) => contested.includes('row'))) {
+  for (const wanted of all.filter((one) => one.contested.includes('row') || hasRivalVerdicts(one))) {
     const own = wanted.model ?? wanted.ours ?? wanted.theirs
     for (const row of [own, wanted.model && locate(all, merged).get(wanted)])
       if (own && row) Object.assign(verdicts, keptVerdicts(own, row, { ...merged.verdicts, ...verdicts }))
@@ -144,6 +150,16 @@ export function mergeDecisions(merge: Merge, merged: Version): Report & { verdic
   Object.assign(verdicts, overruledVerdicts(merge, merged, verdicts))
   const lacking = Object.entries(verdicts).filter(([key, verdict]) => merged.verdicts[key] !== verdict)
   return { verdicts: Object.fromEntries(lacking), conflicts }
+}
+
+/** A drop also dismisses the task's sums. So a conflict about that verdict stores the roles that the sums have for us. */
+export function withOurSums({ all }: Merge, merged: Version, conflict: Conflict): Conflict {
+  for (const wanted of conflict.kind === 'front' ? all.filter(hasRivalVerdicts) : []) {
+    const row = locate(all, merged).get(wanted)
+    if (wanted.ours && row?.entry && conflict.field?.endsWith(verdictKey(row.entry)))
+      return { ...conflict, verdicts: keptVerdicts(wanted.ours, row, merged.verdicts) }
+  }
+  return conflict
 }
 
 /**

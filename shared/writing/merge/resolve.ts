@@ -15,14 +15,15 @@ export type ChoiceResult = PlanChange['outcome']
 function applyToFront(
   doc: Y.Doc,
   field: string,
-  { ours, theirs, patch }: Conflict,
+  { ours, theirs, patch, verdicts = {} }: Conflict,
   force: boolean,
 ): ChoiceResult {
   const tree = readTree(doc)
   const value = describeValue(tree.front[field] ?? undefined)
   if (value === ours) return 'unchanged'
   if ((value !== theirs || patch.isContested) && !force) return 'changed'
-  writeTree(doc, { ...tree, front: copyValues(tree.front, ours === '' ? {} : { [field]: ours }, [field]) })
+  const front = copyValues(tree.front, ours === '' ? {} : { [field]: ours }, [field])
+  writeTree(doc, { ...tree, front: withVerdicts(front, verdicts) })
   return 'applied'
 }
 

@@ -12,7 +12,7 @@ import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { mapVersions, sameValue, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { blockChoice, type Choice, contestChoices, withOurRoles } from './choices.ts'
-import { mergeDecisions, withKeptCosts, withoutVoidNotes } from './decisions.ts'
+import { mergeDecisions, withKeptCosts, withOurSums, withoutVoidNotes } from './decisions.ts'
 import { withDerived } from './derived.ts'
 import { type Dispute, findDisputes } from './disputes.ts'
 import { replay } from './replay.ts'
@@ -61,7 +61,8 @@ function mergeWithout(disputes: readonly Dispute[], { base, ours, theirs }: Vers
 
 /** Adds the choices' conflicts. Two rows in the same words, an item and its goal, can give one change, which is asked once. */
 function withChoices(merge: Merge, result: Attempt, choices: Choice[]): Omit<Merged, 'isReplayed'> {
-  const completed = (conflict: Conflict): Conflict => withOurRoles(merge, result.version, conflict)
+  const completed = (conflict: Conflict): Conflict =>
+    withOurRoles(merge, result.version, withOurSums(merge, result.version, conflict))
   const subjects = new Map<Conflict, Contested>()
   for (const { conflict, contested } of choices)
     if (![...subjects.keys()].some(({ patch }) => sameValue(patch, conflict.patch)))

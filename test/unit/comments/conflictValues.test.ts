@@ -6,7 +6,7 @@ import { planOf } from '../../harness/operations.ts'
 import { baseOf } from '../../harness/rows/base.ts'
 import { cardOf } from '../../harness/rows/cards.ts'
 import { mergeOnReturn } from '../../harness/rows/product.ts'
-import { type Edit, edited, startOf } from '../../harness/rows/member.ts'
+import { type Edit, edited, startOf, type Version } from '../../harness/rows/member.ts'
 
 /** The lines below both versions, if choosing ours makes `edit` in the plan's last block. */
 function linesOf(plan: string, edit: Edit): string[][] {
@@ -44,10 +44,18 @@ test('a value that the words have is not repeated', () => {
 })
 
 /** The card of the one conflict between two members' edits. */
-function cardFor(plan: string, first: Edit, second: Edit): string {
+function cardFor(plan: string, first: Edit | Edit[], second: Edit | Edit[]): string {
   const base = baseOf(planOf(plan))
-  const [theirs, ours] = [first, second].map((edit, at) => edited(base, startOf(base, at + 2), edit))
-  if (typeof theirs !== 'object' || typeof ours !== 'object') throw new Error('An edit was not made.')
+  const after = (client: number, edits: Edit[]): Version =>
+    edits.reduce(
+      (version, edit) => {
+        const next = edited(base, version, edit)
+        if (typeof next === 'string') throw new Error(`An edit was ${next}.`)
+        return next
+      },
+      startOf(base, client),
+    )
+  const [theirs, ours] = [after(2, [first].flat()), after(3, [second].flat())]
   const { doc, conflicts } = mergeOnReturn(base.doc, ours.doc, theirs.doc)
   expect(conflicts).toHaveLength(1)
   return conflicts.map((conflict) => cardOf(doc, conflict)).join()
@@ -66,4 +74,23 @@ test('a conflict about a line’s place names that line', () => {
     { type: 'reorder', id: '车费', other: '奖品', place: 'after' },
   )
   expect(card).toMatch(/^奖品：3650元段落位置/u)
+})
+
+test('if each member made another goal of a line a task, each choice names the kinds of both rows', () => {
+  const card = cardFor(
+    '## 一、工作目标\n慰问一线班组29个（预算：1500元）。举办业务培训16期。',
+    [
+      { type: 'set', id: '业务培训', field: 'target', words: '61期', value: '61期' },
+      { type: 'makeTask', id: '一线班组' },
+    ],
+    [
+      { type: 'makeTask', id: '业务培训' },
+      { type: 'set', id: '一线班组', field: 'budget', words: '1140元', value: '1140' },
+    ],
+  )
+  const [, theirs, ours] = card.split(' | ')
+  for (const line of ['慰问一线班组29个，类别：工作', '举办业务培训61期，类别：目标'])
+    expect(theirs).toContain(line)
+  for (const line of ['慰问一线班组29个，类别：目标', '举办业务培训16期，类别：工作'])
+    expect(ours).toContain(line)
 })

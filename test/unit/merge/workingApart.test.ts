@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { decidedRole } from '#shared/plan/verdicts.ts'
 import { looseFigures } from '#shared/reading/reader/sums/looseFigures.ts'
+import { taskTableOf } from '#shared/reading/table/table.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { costWith, entryWith, linesIn, tableOf } from '../../harness/operations.ts'
 import {
@@ -24,6 +25,7 @@ import {
 const COSTS = '## 一、经费预算\n1、茶点：600元\n2、奖杯：1300元\n3、租车：100元\n合计：2000元'
 const ITEMS = '## 一、月程安排\n5月：\n1、举办歌会\n2、检查食堂'
 const PARAGRAPH = '## 一、主要工作\n5月举办歌会，5月检查食堂。'
+const totalOf = ({ plan, blocks }: ReadText): number => taskTableOf(plan, blocks).totals[0]?.value ?? 0
 const drop = (words: string): Edit => operation((text) => ({ type: 'drop', entry: entryWith(text, words) }))
 
 test.for<[string, string, Edit[], Edit[]]>([
@@ -261,6 +263,27 @@ test('a deleted line comes back as the cost that its editor made of it, although
     expect.stringMatching(/^cost\|.*赞助.*2510$/u),
   ])
 })
+
+test.for([
+  ['drops', drop('歌会'), []],
+  ['makes a cost of', make('歌会', 'cost'), [expect.stringMatching(/^cost.*800$/u)]],
+] as const)(
+  'if one member %s a task and the other confirms it, its sum goes with the choice',
+  ([, edit, rows]) => {
+    const base = shared('## 一、主要工作\n3月举办歌会，由郑军负责，预算800元。')
+    const task = tableOfText(base.text)
+    const results = inBothOrders(base, [edit], [set('歌会', { owners: '郑军' })])
+    expect(results.map(({ conflicts }) => conflicts.length)).toEqual([1, 1])
+    expect(results.map(({ kept, mine }) => [kept, mine].map(tableOfText))).toEqual([
+      [rows, task],
+      [task, rows],
+    ])
+    expect(results.map(({ kept, mine }) => [kept, mine].map(totalOf))).toEqual([
+      [rows.length * 800, 800],
+      [800, rows.length * 800],
+    ])
+  },
+)
 
 test('a choice that brings back a deleted clause of another sentence shows it', () => {
   const { conflicts, mine } = merged(
