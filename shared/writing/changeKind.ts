@@ -3,6 +3,7 @@ import { endOfWords, tailsIn } from '#shared/plan/fields.ts'
 import { droppedKey, rejectedBlocks, verdictKey, withoutRejected } from '#shared/plan/verdicts.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
+import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
 import { clausesOf, type Span } from '#shared/reading/reader/text/clauses.ts'
 import {
   hasField,
@@ -87,8 +88,12 @@ function means(text: string, words: Span, { name }: Touched): boolean {
   return hasShare(words, name) || hasShare(words, { ...name, start: name.start + lead })
 }
 
-const mark = (copy: WorkingCopy, words: Passage, kind: EntryKind, months?: readonly number[]): void =>
-  copy.apply({ type: 'mark', block: words.block, ...entryMark(words, kind, months) })
+/** Marks the words without their line's number. Deleting the entry keeps the 2. of its line, which would then be a goal. */
+function mark(copy: WorkingCopy, words: Passage, kind: EntryKind, months?: readonly number[]): void {
+  const first = markerLength(copy.block(words.block)?.text ?? '')
+  const start = words.start < first && first < words.end ? first : words.start
+  copy.apply({ type: 'mark', block: words.block, ...entryMark({ ...words, start }, kind, months) })
+}
 
 /** Marks all of the entry that the words mean, if that gives one entry with its name and takes in no other. */
 function markWhole(copy: WorkingCopy, words: Passage, old: Touched, { kind, months }: ToEntry): boolean {

@@ -132,11 +132,13 @@ export function VersionsCard({
           <div key={choice}>
             <dt id={`${id}-${choice}`}>{labels[choice]}</dt>
             {wording(versions[choice])}
-            {unshownValues(differences, shown, choice, language).map((line, index) => (
-              <dd key={index} className="review-value">
-                {line}
-              </dd>
-            ))}
+            {unshownValues({ patch: conflict.patch, differences }, shown, choice, language).map(
+              (line, index) => (
+                <dd key={index} className="review-value">
+                  {line}
+                </dd>
+              ),
+            )}
             {actions[choice] !== undefined && (
               <dd className="review-choice">
                 <Button

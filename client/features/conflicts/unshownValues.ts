@@ -1,5 +1,7 @@
 /** The values that go with a choice although its words on the card lack them: "Summer fair, kind: Goal". */
+import { fieldsIn } from '#shared/plan/fields.ts'
 import type { Choice } from '#shared/record/conflicts.ts'
+import { describe, type Patch } from '#shared/text/merge/merging/conflict.ts'
 import type { Language } from '../../i18n/language.ts'
 import { fieldChangeWords } from '../fieldChanges/messages.ts'
 import { reviewWords } from './messages/review.ts'
@@ -15,8 +17,11 @@ const hasValue = (text: string, value: string): boolean =>
     .slice(0, -1)
     .some((before) => !/^\d/u.test(value) || !/\d$/u.test(before))
 
-/** One line for each value that only `choice` gives. */
-export function unshownValues(
+const wordsOf = (shown: Shown, choice: Choice): string =>
+  `${shown.subject} ${shown.before}${shown[choice]}${shown.after}`
+
+/** One line for each value of a row that only `choice` gives. */
+function rowValues(
   differences: readonly RowDifference[],
   shown: Shown,
   choice: Choice,
@@ -24,8 +29,6 @@ export function unshownValues(
 ): string[] {
   const [words, changes] = [reviewWords[language], fieldChangeWords[language]]
   const otherChoice = choice === 'ours' ? 'theirs' : 'ours'
-  const shows = (side: Choice, value: string): boolean =>
-    hasValue(`${shown.subject} ${shown.before}${shown[side]}${shown.after}`, value)
   const kinds = new Set(
     differences.flatMap(({ ours, theirs }) => [ours?.kind ?? [], theirs?.kind ?? []].flat()),
   )
@@ -38,7 +41,7 @@ export function unshownValues(
     if (own === undefined) return isExplained ? [] : line('', words.noRow)
     const fields = ROW_FIELDS.filter((field) => {
       const value = own.values[field]
-      return value !== '' && value !== other?.values[field] && !shows(choice, value)
+      return value !== '' && value !== other?.values[field] && !hasValue(wordsOf(shown, choice), value)
     })
     // Two rows with different names are only guessed to be one, so among several kinds each says its own.
     const needsKind =
@@ -48,4 +51,23 @@ export function unshownValues(
       ...fields.map((field) => line(changes.fields[field], own.values[field])),
     ]
   })
+}
+
+/** The values of rows, and then the labels that only this choice has and that no row reads, such as a goal's 频次：每周一次. */
+export function unshownValues(
+  { patch, differences }: { patch: Patch; differences: readonly RowDifference[] },
+  shown: Shown,
+  choice: Choice,
+  language: Language,
+): string[] {
+  const lines = rowValues(differences, shown, choice, language)
+  const texts = { theirs: describe(patch.from), ours: describe(patch.to) }
+  const own = texts[choice]
+  const known = [texts[choice === 'ours' ? 'theirs' : 'ours'], wordsOf(shown, choice), ...lines].join('\n')
+  const labels = fieldsIn(own).flatMap(({ start, from, to }) =>
+    /[\p{L}\p{N}]/u.test(own.slice(from, to)) && !hasValue(known, own.slice(from, to))
+      ? own.slice(start, to)
+      : [],
+  )
+  return [...lines, ...labels]
 }

@@ -1,14 +1,7 @@
 /** Makes the conflicts of rows. Each stores the change that gives our version, which is written and checked here. */
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import {
-  decidedRole,
-  droppedKey,
-  renamedKey,
-  sumVerdicts,
-  verdictKey,
-  type Verdicts,
-} from '#shared/plan/verdicts.ts'
+import { decidedRole, renamedKey, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
 import { quoteSpan, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
@@ -25,7 +18,7 @@ import { patchBetween } from './patchBetween.ts'
 import { replay } from './replay.ts'
 import { isFaithful } from './replayChecks.ts'
 import { blockIdsOf, revert } from './revert.ts'
-import { hasValueInSentence, isDropped } from './rowEdits.ts'
+import { dropKeysOf, hasValueInSentence, isDropped } from './rowEdits.ts'
 import {
   describeRow,
   lineOf,
@@ -60,8 +53,8 @@ function rewritten(
 }
 
 /** The keys of the verdicts that drop a row. */
-const dropsOf = ({ entry, version }: PlanRow): string[] =>
-  (entry ? [droppedKey(entry), verdictKey(entry)] : []).filter((key) => version.verdicts[key] === 'wrong')
+const dropsOf = (row: PlanRow): string[] =>
+  dropKeysOf(row).filter((key) => row.version.verdicts[key] === 'wrong')
 
 /**
  * The verdicts of a choice. Use mine takes no others for ours, so they repeat what we decided about its rows: a note

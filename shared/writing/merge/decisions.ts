@@ -28,7 +28,7 @@ import { isUncounted } from './deviations.ts'
 import { notedTitle } from './follow.ts'
 import { locate } from './locate.ts'
 import { overruledVerdicts } from './overruled.ts'
-import { hasChosenKind, isTouched } from './rowEdits.ts'
+import { dropKeysOf, hasChosenKind, isTouched } from './rowEdits.ts'
 import { type PlanRow, wordsIn } from './rows.ts'
 import { changed, drops, mergeRoles, sumsOf } from './sumRoles.ts'
 import { judgedIn, type Version } from './version.ts'
@@ -94,14 +94,16 @@ function entryVerdicts(all: readonly Wanted[], merged: Version): Verdicts {
 
 /** Whether one side dropped a row and the other confirmed it, with no change of its words. That is a conflict about the verdict. */
 function hasRivalVerdicts({ base, ours, theirs }: Wanted): boolean {
-  const [old, own, other] = [base, ours, theirs].map((row) => verdictOf(row, verdictKey))
-  return !old && !!own && !!other && own !== other && ![ours, theirs].some((row) => isTouched(base, row))
+  if (!base || !ours || !theirs || !isJudged(ours) || !isJudged(theirs)) return false
+  const isRival = (key: string): boolean =>
+    new Set([base, ours, theirs].map(({ version }) => version.verdicts[key])).size === 3
+  return dropKeysOf(ours).some(isRival) && !isTouched(base, ours) && !isTouched(base, theirs)
 }
 
 /** A contested row stays or returns as its editor had it, although its deleter may first have dropped it or counted its sum. */
 function keptVerdicts(own: PlanRow, row: PlanRow, verdicts: Verdicts): Verdicts {
   const kept: Verdicts = {}
-  const keys = row.entry && !drops(own) ? [droppedKey(row.entry), verdictKey(row.entry)] : []
+  const keys = drops(own) ? [] : dropKeysOf(row)
   for (const key of keys) if (verdicts[key] === 'wrong') kept[key] = 'right'
   for (const { sum, isLabelled } of sumsWithin(row)) {
     // A label may repeat the sum of its sentence.
@@ -156,7 +158,7 @@ export function mergeDecisions(merge: Merge, merged: Version): Report & { verdic
 export function withOurSums({ all }: Merge, merged: Version, conflict: Conflict): Conflict {
   for (const wanted of conflict.kind === 'front' ? all.filter(hasRivalVerdicts) : []) {
     const row = locate(all, merged).get(wanted)
-    if (wanted.ours && row?.entry && conflict.field?.endsWith(verdictKey(row.entry)))
+    if (wanted.ours && row && dropKeysOf(row).some((key) => conflict.field?.endsWith(key)))
       return { ...conflict, verdicts: keptVerdicts(wanted.ours, row, merged.verdicts) }
   }
   return conflict

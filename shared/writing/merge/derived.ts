@@ -1,6 +1,7 @@
 /** Works out what follows from a merged text's rows: each 小计 and 合计, the balance lines, and the row numbers (序号). */
 import type { Block } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { decidedRole } from '#shared/plan/verdicts.ts'
 import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import { hasSameCells, matchRows } from '#shared/reading/table/matchRows.ts'
 import { createConflict, type Report } from '#shared/text/merge/merging/conflict.ts'
@@ -70,8 +71,16 @@ function totalSteps(merged: Version, { seen, all }: Sides): Step[] {
     // If Anna dismissed a line and her 合计 still includes it, the merged 合计 does too. So the widest way comes first.
     .sort((a, b) => PARTS.indexOf(b.isPart) - PARTS.indexOf(a.isPart))
     .flatMap((way) => nowOf([way.total]).map((total) => ({ ...way, total })))
-    .filter(({ total }, at, ways) => !typed.has(total) && ways.findIndex((one) => one.total === total) === at)
-  return totalEdits(merged.text, right, totals, costs)
+    .filter(({ total }, at, own) => !typed.has(total) && own.findIndex((one) => one.total === total) === at)
+  // Such a 合计 also keeps a dismissed line that now shares its block with another sum, which makes it unclear.
+  const isDismissed = ({ sum, shape }: PlacedSum): boolean =>
+    shape === 'unclear' && decidedRole(sum, merged.verdicts) === 'leftOut'
+  const ways = right.map((way) =>
+    way.isPart === isCounted
+      ? way
+      : { ...way, isPart: (one: PlacedSum) => way.isPart(one) || isDismissed(one) },
+  )
+  return totalEdits(merged.text, ways, totals, costs)
 }
 
 /** The 序号 cells of each table. */

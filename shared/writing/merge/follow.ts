@@ -113,8 +113,8 @@ function afterHandover(old: PlanRow, side: Version): PlanRow | undefined {
 /** Whether a match of `matchRows` needs no other sign. The clause that is left of a deleted task may pass for that task. */
 function isCertain(old: PlanRow, row: PlanRow, by: Evidence): boolean {
   if (old.kind !== row.kind) return false
-  if (!old.entry || by === 'title' || by === 'order') return true
-  if (isRenamedTo(old, row)) return true
+  if (by === 'title' || by === 'order' || isRenamedTo(old, row)) return true
+  if (!old.entry) return !isDeleted(old, row.version)
   const isNamedByNote = (one: PlanRow): boolean =>
     namesakesIn(old.version, one).length === 0 && isRenamedTo(old, one)
   if (hasNote(old, row.version) && rowsIn(row.version).some(isNamedByNote)) return false

@@ -40,12 +40,16 @@ export const changesKind = (base: PlanRow, row: PlanRow | undefined): boolean =>
 export const hasChosenKind = ({ base, ours, theirs }: Versions<PlanRow | undefined>): boolean =>
   !!base && [ours, theirs].some((row) => changesKind(base, row))
 
+/** The keys under which the verdict `wrong` drops a row. A sum has none. */
+export const dropKeysOf = ({ entry }: PlanRow): string[] =>
+  entry ? [droppedKey(entry), verdictKey(entry)] : []
+
 /** Whether a member dropped a goal or an item, or dismissed a sum. Its words stay in the text. */
 export function isDropped(row: PlanRow | undefined): boolean {
   if (!row || !judgedIn(row.version).has(row.block)) return false
-  const { entry, sum, version } = row
+  const { sum, version } = row
   if (sum) return decidedRole(sum.sum, version.verdicts) === 'leftOut'
-  return !!entry && [droppedKey, verdictKey].some((keyOf) => version.verdicts[keyOf(entry)] === 'wrong')
+  return dropKeysOf(row).some((key) => version.verdicts[key] === 'wrong')
 }
 
 /** A base that is rebuilt for Use mine has today's `front`, so it does not show that a drop came later. */

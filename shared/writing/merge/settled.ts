@@ -1,5 +1,4 @@
 /** Removes the conflicts of words that the rows answer. If both sides change a cost, their two new totals are no question. */
-import { verdictKey } from '#shared/plan/verdicts.ts'
 import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { idsOf, type Node, type Side, type Versions } from '#shared/text/merge/node.ts'
@@ -9,7 +8,7 @@ import { balanceIn, derivedSerials } from './derived.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { isTable } from './revert.ts'
-import { isTouched } from './rowEdits.ts'
+import { dropKeysOf, isTouched } from './rowEdits.ts'
 import type { PlanRow } from './rows.ts'
 import { isAboutSum } from './sumChoice.ts'
 import { blockIn, type Version } from './version.ts'
@@ -65,7 +64,9 @@ export function withoutDerivedEdits(merge: Merge): Versions<Tree> {
 
 /** Editing a row confirms it with the verdict 对, which is no objection to a colleague's dropping it. */
 const isConfirmation = (wanted: Wanted, key: string): boolean =>
-  versionsOf(wanted).some(({ entry }) => entry && key.endsWith(verdictKey(entry))) &&
+  versionsOf(wanted)
+    .flatMap(dropKeysOf)
+    .some((own) => key.endsWith(own)) &&
   [wanted.ours, wanted.theirs].some((row) => isTouched(wanted.base, row))
 
 /**

@@ -34,7 +34,9 @@ export function cardOf(doc: Y.Doc, conflict: Conflict): string {
   const versions = (['theirs', 'ours'] as const).map((choice) =>
     [
       shown.before + shown[choice] + shown.after,
-      ...(valueLines ? valueLines.unshownValues(differences, shown, choice, 'zh-Hans') : []),
+      ...(valueLines
+        ? valueLines.unshownValues({ patch: conflict.patch, differences }, shown, choice, 'zh-Hans')
+        : []),
     ].join('\n'),
   )
   const moved = valueLines ? valueLines.movedWords(doc, conflict) : ''

@@ -57,8 +57,13 @@ function keptChangesOf(side: Version, other: Version, id: string, old: Row, isAs
   const [changes, edits] = [changesOf(side, id, old), editsOf(side, id)]
   const [kind, otherKind] = [side, other].map(({ view }) => view.get(id)?.values.kind)
   const budget = edits.findLast((edit) => edit.type === 'set' && edit.field === 'budget')
-  // A dropped row shows no budget, but still has the one that she gave it.
-  if (kind === 'dropped' && budget?.type === 'set' && budget.value !== '')
+  // A dropped row shows no budget, but still has the one that she gave it, unless that went with her deleting the row.
+  if (
+    kind === 'dropped' &&
+    !edits.some(({ type }) => type === 'delete') &&
+    budget?.type === 'set' &&
+    budget.value !== ''
+  )
     if (!moves(other, id, ['budget'])) changes.budget = budget.value
   const counts = edits.some(({ type }) => type === 'count') && !edits.some(({ type }) => type === 'dismiss')
   // Counting a cost again only undoes her own dropping. A question about that is fair, and each choice must then hold.

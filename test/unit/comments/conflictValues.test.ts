@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { createConflict, describe } from '#shared/text/merge/merging/conflict.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
-import { planOf } from '../../harness/operations.ts'
+import { planOf, tableOf } from '../../harness/operations.ts'
 import { baseOf } from '../../harness/rows/base.ts'
 import { cardOf } from '../../harness/rows/cards.ts'
 import { mergeOnReturn } from '../../harness/rows/product.ts'
@@ -93,4 +93,20 @@ test('if each member made another goal of a line a task, each choice names the k
     expect(theirs).toContain(line)
   for (const line of ['慰问一线班组29个，类别：目标', '举办业务培训16期，类别：工作'])
     expect(ours).toContain(line)
+})
+
+test('a label that no row reads is shown with the choice that keeps it', () => {
+  const card = cardFor(
+    `## 一、月程安排${tableOf('月份|主要工作', '4月|1.举办拔河赛；2.组织职工体检', '9月|1.举办读书会')}`,
+    [
+      { type: 'makeGoal', id: '职工体检' },
+      { type: 'set', id: '拔河赛', field: 'frequency', words: '每周一次', value: '每周一次' },
+      { type: 'makeGoal', id: '拔河赛' },
+    ],
+    [
+      { type: 'makeGoal', id: '拔河赛' },
+      { type: 'drop', id: '职工体检' },
+    ],
+  )
+  expect(card).toMatch(/类别：目标\n频次：每周一次 \| .*不在任务表中$/su)
 })

@@ -15,7 +15,7 @@ import { acceptLate, chooseMine, mergeOnReturn } from '../../harness/rows/produc
 
 export type Edit = (text: ReadText) => Change
 
-const rowWith = (text: ReadText, words: string): RowRef =>
+export const rowWith = (text: ReadText, words: string): RowRef =>
   costsIn(text).some(({ title }) => title.includes(words)) ? costWith(text, words) : entryWith(text, words)
 
 export const operation =

@@ -17,6 +17,7 @@ import {
   operation,
   remove,
   retype,
+  rowWith,
   set,
   shared,
   tableOfText,
@@ -26,7 +27,7 @@ const COSTS = '## 一、经费预算\n1、茶点：600元\n2、奖杯：1300元\
 const ITEMS = '## 一、月程安排\n5月：\n1、举办歌会\n2、检查食堂'
 const PARAGRAPH = '## 一、主要工作\n5月举办歌会，5月检查食堂。'
 const totalOf = ({ plan, blocks }: ReadText): number => taskTableOf(plan, blocks).totals[0]?.value ?? 0
-const drop = (words: string): Edit => operation((text) => ({ type: 'drop', entry: entryWith(text, words) }))
+const drop = (words: string): Edit => operation((text) => ({ type: 'drop', entry: rowWith(text, words) }))
 
 test.for<[string, string, Edit[], Edit[]]>([
   [
@@ -284,6 +285,36 @@ test.for([
     ])
   },
 )
+
+test('a task that both made of a goal stays dropped, with the budget that its dropper gave it', () => {
+  const base = shared('## 一、工作目标\n1、新建职工书屋37个；培养技术能手32名。')
+  const asTask = make('书屋', 'monthlyItem')
+  const results = inBothOrders(base, [asTask, set('书屋', { budget: '1260元' }), drop('书屋')], [asTask])
+  for (const { kept, conflicts } of results) {
+    expect([conflicts, totalOf(kept)]).toEqual([[], 0])
+    expect(tableOfText(kept)).toEqual([expect.stringContaining('技术能手')])
+  }
+})
+
+const PRIZES = `## 一、经费预算
+场地：800元
+奖杯：30人×24元=720元 奖牌：10人×34元=340元
+锦旗：29人×35元=1015元 纪念册：5人×33元=165元
+合计：3040元`
+
+test('a deleted cost is not taken for the new cost in its line', () => {
+  const { mine } = merged(shared(PRIZES), [make('锦旗', 'goal')], [addCost('陶艺课', '90元'), remove('锦旗')])
+  expect(tableOfText(mine).filter((row) => /锦旗|陶艺课/u.test(row))).toEqual(['cost|陶艺课|90'])
+})
+
+test('a 合计 that includes dismissed lines keeps one that a choice puts beside another sum', () => {
+  const { mine } = merged(
+    shared(PRIZES),
+    [make('奖牌', 'goal')],
+    [drop('纪念册'), drop('奖杯'), make('奖牌', 'monthlyItem')],
+  )
+  expect(linesIn(mine)).toContain('合计：3040元')
+})
 
 test('a choice that brings back a deleted clause of another sentence shows it', () => {
   const { conflicts, mine } = merged(

@@ -102,3 +102,11 @@ describe.each([
     expect([counted, goal, turned(goal, 'monthlyItem')].map(totalOf)).toEqual([900, 900, 900])
   })
 })
+
+test('a numbered task that became a goal is named without its number, and leaves no goal when it is deleted', () => {
+  const text = planOf('## 主要工作\n1. 每季度开展技能比武。\n2. 每月走访困难家庭，具体办法另行通知。')
+  const goal = written(text, { type: 'kind', of: entryWith(text, '走访'), kind: 'goal' })
+  expect(goal.plan.goals.map(({ title }) => title)).toEqual(['每月走访困难家庭'])
+  const after = written(goal, { type: 'delete', entry: entryWith(goal, '走访') })
+  expect([after.plan.goals, linesIn(after).at(-1)]).toEqual([[], '2. 具体办法另行通知。'])
+})
