@@ -428,7 +428,7 @@ const VARIANTS: Variant[] = [
     title: 'two moves in one list of costs',
     text: COSTS,
     theirs: [reorder('租车', 'before', '奖杯')],
-    ours: [reorder('茶点', 'after', '奖杯')],
+    ours: [reorder('茶点', 'after', '租车')],
     rows: { 茶点: { budget: '600' }, 奖杯: { budget: '1300' }, 租车: { budget: '2100' } },
     lines: ['1、租车：2100元', '2、奖杯：1300元', '3、茶点：600元', '合计：4800元'],
   },

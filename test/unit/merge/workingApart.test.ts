@@ -289,11 +289,9 @@ test.for([
 test('a task that both made of a goal stays dropped, with the budget that its dropper gave it', () => {
   const base = shared('## 一、工作目标\n1、新建职工书屋37个；培养技术能手32名。')
   const asTask = make('书屋', 'monthlyItem')
-  const results = inBothOrders(base, [asTask, set('书屋', { budget: '1260元' }), drop('书屋')], [asTask])
-  for (const { kept, conflicts } of results) {
-    expect([conflicts, totalOf(kept)]).toEqual([[], 0])
-    expect(tableOfText(kept)).toEqual([expect.stringContaining('技术能手')])
-  }
+  const dropping = [asTask, set('书屋', { budget: '1260元' }), drop('书屋')]
+  for (const { kept, conflicts } of inBothOrders(base, dropping, [drop('技术能手'), asTask]))
+    expect([conflicts, tableOfText(kept), totalOf(kept)]).toEqual([[], [], 0])
 })
 
 const PRIZES = `## 一、经费预算
