@@ -64,10 +64,11 @@ const SHARE = process.env['GONGNI_TEST_SHARE']
   ? { runner: join(import.meta.dirname, 'test/runner/shareRunner.ts'), passWithNoTests: true }
   : {}
 
+const rank = ({ project }: TestSpecification): number => (project.name === 'install' ? 0 : 1)
+
 /** Vitest orders a group's projects by name. The install test takes minutes, and would run last with the other cores idle. */
 class InstallFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ project }: TestSpecification): number => (project.name === 'install' ? 0 : 1)
     return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b))
   }
 }
