@@ -1,6 +1,7 @@
 /** How a conflict's two choices differ in the task table. */
 import * as Y from 'yjs'
 import { type ChangedField, entryName } from '#shared/documents/fieldChanges/compareFields.ts'
+import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { type CostRow, costRows } from '#shared/reading/table/costRows.ts'
 import { matchRows } from '#shared/reading/table/matchRows.ts'
@@ -23,7 +24,11 @@ export const ROW_FIELDS = [
 export type Row = (TaskRow | CostRow) & { name: string; values: Record<(typeof ROW_FIELDS)[number], string> }
 
 /** One row after each choice. A choice that leaves no such row has none. */
-export type RowDifference = Partial<Record<Choice, Row>> & { name: string }
+export type RowDifference = Partial<Record<Choice, Row>> & {
+  name: string
+  /** If the choices put the row in different places of its list: the name of the row before it, or '' for the first. */
+  follows?: Record<Choice, string>
+}
 
 type Reader = ReturnType<typeof makeReader>
 
@@ -73,6 +78,22 @@ const isSame = (a: Row, b: Row): boolean =>
   a.cells.title === b.cells.title &&
   ROW_FIELDS.every((field) => a.values[field] === b.values[field])
 
+/** The fewest rows whose moving gives the new order. A row with a new kind or time has moved for that reason, and is left out. */
+function movedRows(current: readonly Row[], wanted: readonly Row[], pairs: Map<Row, Row>): Set<Row> {
+  const places = new Map(current.map((row, at) => [row, at]))
+  const rows = wanted.flatMap((row) => {
+    const old = pairs.get(row)
+    return old?.kind === row.kind && old.values.time === row.values.time
+      ? { row, at: places.get(old) ?? 0 }
+      : []
+  })
+  const staying = new Set(longestIncreasingSubsequence(rows.map(({ at }) => at)))
+  return new Set(rows.flatMap(({ row }, index) => (staying.has(index) ? [] : row)))
+}
+
+const nameBefore = (rows: readonly Row[], row: Row): string =>
+  rows.slice(0, rows.indexOf(row)).findLast(({ kind }) => kind === row.kind)?.name ?? ''
+
 /** Makes the choice on a copy, because it may change more than the conflict's words, such as a kind or a month. */
 export function rowDifferences(doc: Y.Doc, conflict: Conflict): RowDifference[] {
   const { reader, rows, state } = todayOf(doc)
@@ -81,13 +102,16 @@ export function rowDifferences(doc: Y.Doc, conflict: Conflict): RowDifference[] 
   if (applyChoice(copy, conflict, 'ours', { force: true }) !== 'applied') return []
   const wanted = rowsOf(copy, reader)
   const pairs = pairRows(rows, wanted)
-  const kept = new Set(pairs.values())
+  const [kept, moved] = [new Set(pairs.values()), movedRows(rows, wanted, pairs)]
   return [
     ...rows.flatMap((theirs) => (kept.has(theirs) ? [] : { name: theirs.name, theirs })),
-    ...wanted.flatMap((ours): RowDifference | [] => {
+    // A row that only moves may be a neighbour, and a card leads to the first row of these.
+    ...[...wanted.filter((row) => !moved.has(row)), ...moved].flatMap((ours): RowDifference | [] => {
       const theirs = pairs.get(ours)
       if (theirs === undefined) return { name: ours.name, ours }
-      return isSame(theirs, ours) ? [] : { name: theirs.name, theirs, ours }
+      const difference = { name: theirs.name, theirs, ours }
+      if (!moved.has(ours)) return isSame(theirs, ours) ? [] : difference
+      return { ...difference, follows: { theirs: nameBefore(rows, theirs), ours: nameBefore(wanted, ours) } }
     }),
   ]
 }

@@ -32,7 +32,7 @@ function rowValues(
   const kinds = new Set(
     differences.flatMap(({ ours, theirs }) => [ours?.kind ?? [], theirs?.kind ?? []].flat()),
   )
-  return differences.flatMap(({ name, [choice]: own, [otherChoice]: other }) => {
+  return differences.flatMap(({ name, follows, [choice]: own, [otherChoice]: other }) => {
     const line = (field: string, value: string): string =>
       changes.value(changes.subject(own?.name ?? name, field)) + value
     // An empty version, or the heading of a contested sum, already says that only one choice has the row.
@@ -46,9 +46,12 @@ function rowValues(
     // Two rows with different names are only guessed to be one, so among several kinds each says its own.
     const needsKind =
       kinds.size > 1 ? own.kind !== other?.kind || own.name !== other.name : !other && !isExplained
+    const above = follows?.[choice] ?? ''
+    const needsPlace = above !== '' && ![above, own.name].every((one) => wordsOf(shown, choice).includes(one))
     return [
       ...(needsKind ? [line(words.kind, words.kinds[own.kind])] : []),
       ...fields.map((field) => line(changes.fields[field], own.values[field])),
+      ...(needsPlace ? [line(words.subjects.position, words.after(above))] : []),
     ]
   })
 }

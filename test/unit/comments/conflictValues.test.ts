@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { createConflict, describe } from '#shared/text/merge/merging/conflict.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
+import { patchBetween } from '#shared/writing/merge/patchBetween.ts'
 import { planOf, tableOf } from '../../harness/operations.ts'
 import { baseOf } from '../../harness/rows/base.ts'
 import { cardOf } from '../../harness/rows/cards.ts'
@@ -109,4 +110,19 @@ test('a label that no row reads is shown with the choice that keeps it', () => {
     ],
   )
   expect(card).toMatch(/类别：目标\n频次：每周一次 \| .*不在任务表中$/su)
+})
+
+test('a choice that also moves its row says where to', () => {
+  const base = baseOf(planOf('## 一、经费预算\n奖品：165元\n场地：325元\n茶点：55元'))
+  const version = edited(base, startOf(base, 2), {
+    type: 'reorder',
+    id: '奖品',
+    place: 'after',
+    other: '茶点',
+  })
+  const patch =
+    typeof version === 'object' && patchBetween(readTree(base.doc).body, readTree(version.doc).body)
+  if (!patch) throw new Error('The row did not move.')
+  const conflict = createConflict({ kind: 'text', base: '', theirs: '奖品', ours: '奖品', patch })
+  expect(cardOf(base.doc, conflict)).toMatch(/\| 奖品 \| 奖品\n奖品，段落位置：在“茶点”之后$/u)
 })
