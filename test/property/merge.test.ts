@@ -32,6 +32,8 @@ test.each([
   ['a deleted paragraph with two goals, one of them edited, is asked about whole', 459],
   ['a typed paragraph that is read differently after the merge is not written again as a cost', 794],
   ['a sum that was typed among contested words is not also written as a label', 1239],
+  ['a paragraph that one side put into a list and the other moved stays in the text', 530],
+  ['an item that was put into a list stays in the text while another line is moved', 758],
 ])('%s', (_, seed) => {
   expect(runHistory(seed, threeWay, true).failure).toBeNull()
 })

@@ -181,8 +181,10 @@ const namesakeIn = (version: Version, { block, title }: Sum): PlacedSum | undefi
 export function withOurRoles({ versioner, versions }: Merge, version: Version, conflict: Conflict): Conflict {
   const { patch, verdicts = {} } = conflict
   const blocks = patch.to.flatMap(blockIdsOf)
+  const isDismissed = (sum: Sum): boolean => decidedRole(sum, versions.ours.verdicts) === 'leftOut'
   const sums = sumsOfPlan(shownText(versions.ours)).filter(
-    ({ sum }) => blocks.includes(sum.block) && !namesakeIn(version, sum),
+    ({ sum, role }) =>
+      blocks.includes(sum.block) && (role === 'cost' || isDismissed(sum)) && !namesakeIn(version, sum),
   )
   const result = sums.length > 0 && applyChanges([patch], version.tree.body)
   if (!result || !('body' in result)) return conflict
@@ -196,8 +198,7 @@ export function withOurRoles({ versioner, versions }: Merge, version: Version, c
     if (kept.some(({ block, title }) => block === sum.block && title === sum.title)) continue
     const isUncounted = role === 'cost' && namesakeIn(chosen, sum)?.role === 'leftOut'
     if (isUncounted && !decidedRole(sum, chosen.verdicts)) Object.assign(roles, sumVerdicts(sum, 'counted'))
-    if (decidedRole(sum, versions.ours.verdicts) === 'leftOut')
-      Object.assign(roles, sumVerdicts(sum, 'leftOut'))
+    if (isDismissed(sum)) Object.assign(roles, sumVerdicts(sum, 'leftOut'))
   }
   return Object.keys(roles).length > 0 ? { ...conflict, verdicts: { ...verdicts, ...roles } } : conflict
 }

@@ -25,9 +25,14 @@ import { type Contested, isUntouched, versionsOf, type Wanted } from './wanted.t
  * - `row`: the row is missing, left over, doubled or of the wrong kind.
  * - `what`: it has another row's sentence, or still its old one.
  * - `wording`: its sentence differs a little, which a replay may cause by moving 5月 into a label.
- * - `order`: it is not where a side moved it.
+ * - `order`: it is not where a side put it, but on the wrong side of the row `other`.
  */
-export type Deviation = { wanted: Wanted; row: PlanRow | undefined; what: Contested | 'wording' | 'order' }
+export type Deviation = {
+  wanted: Wanted
+  row: PlanRow | undefined
+  what: Contested | 'wording' | 'order'
+  other?: Wanted
+}
 
 /** Whether the text has a side's row to the letter. The merge then lost nothing, even if the reader finds no row there. */
 const hasWordsOf = (version: Version, row: PlanRow): boolean =>
@@ -126,8 +131,8 @@ function compare(all: readonly Wanted[], version: Version): Deviation[] {
     return owner ? [{ wanted: owner, row, what: 'row' as const }] : []
   })
   const misplaced = missingMoves(all, found).flatMap(({ wanted, other }): Deviation[] => [
-    { wanted, row: found.get(other), what: 'order' },
-    { wanted: other, row: found.get(wanted), what: 'order' },
+    { wanted, row: found.get(other), what: 'order', other },
+    { wanted: other, row: found.get(wanted), what: 'order', other: wanted },
   ])
   return [...own, ...doubles, ...misplaced]
 }

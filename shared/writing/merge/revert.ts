@@ -97,7 +97,9 @@ export function withRowsOf(table: Node, part: Node): Node {
 
 /** `ids` with all other blocks that `revert` would replace along with them. */
 export function revertedIds(target: Body, source: Body, ids: Ids): Set<string> {
-  const all = new Set(ids)
+  // A paragraph that was put into a list is a block under its item's id, and must return under its own.
+  const listed = [...target, ...source].filter((node) => 'listItem' in node.attrs && isNamed(node, ids))
+  const all = new Set([...ids, ...listed.flatMap(idsOf)])
   for (const table of target.filter(isTable)) {
     const twin = twinOf(table, source) ?? table
     const units = goesWhole(table, twin)

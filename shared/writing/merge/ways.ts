@@ -80,7 +80,7 @@ const RULES: Rule[] = [
     name: 'lost move',
     way: 'ask',
     applies: ({ deviations, conflicts, isReshaped }) =>
-      conflicts.length === 0 && !isReshaped && deviations.some(({ what }) => what === 'order'),
+      conflicts.length === 0 && !isReshaped && deviations.some(losesMove),
   },
   {
     // Each adds a clause to one sentence. If the reader now finds other rows there, the words are still what they meant.
@@ -173,6 +173,9 @@ function hasTwoValues(wanted: Wanted): boolean {
 /** Whether a row has a time on both sides and none now: 并慰问 was typed behind 5月走访, which the other side deleted. */
 const losesTime = ({ wanted: { ours, theirs }, row, what }: Deviation): boolean =>
   what === 'due' && row?.cells.time === '' && [ours, theirs].every((one) => !!one?.cells.time)
+
+/** Whether two rows of the base are in the wrong order. Nobody moved a new row, so it may stand on either side of a moved one. */
+const losesMove = ({ wanted, other }: Deviation): boolean => !!wanted.base && !!other?.base
 
 const labelsOf = (block: Block | undefined): string =>
   fieldsIn(block?.text ?? '')
