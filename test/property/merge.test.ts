@@ -34,6 +34,9 @@ test.each([
   ['a sum that was typed among contested words is not also written as a label', 1239],
   ['a paragraph that one side put into a list and the other moved stays in the text', 530],
   ['an item that was put into a list stays in the text while another line is moved', 758],
+  ['a paragraph that was made a goal stays one when a section is moved above it', 2015],
+  ['an item that was made a heading stays one when its section is moved', 2610],
+  ['an item that was made a goal stays one when its section is moved', 3828],
 ])('%s', (_, seed) => {
   expect(runHistory(seed, threeWay, true).failure).toBeNull()
 })

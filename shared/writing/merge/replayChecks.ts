@@ -23,7 +23,7 @@ import { locate } from './locate.ts'
 import { replay } from './replay.ts'
 import { blockNodes, isNamed, revert } from './revert.ts'
 import { fieldsOf, idsOfLine, serialsIn, wordsIn } from './rows.ts'
-import type { Version } from './version.ts'
+import { blockIn, type Version } from './version.ts'
 import { isTotal, type Merge, mergeRow, versionsOf, type Wanted } from './wanted.ts'
 
 const FORMAT = /^(?:textAlign|indent|page|level|list|fix\w*|columnRole)$/u
@@ -79,9 +79,13 @@ const hasRows = (all: readonly Wanted[], version: Version, rows: readonly Wanted
 
 const lettersOf = ({ tree }: Version): string => tree.body.map(textOf).join('\n').replace(LIST_NUMBER, '')
 
+/** Whether each of these blocks has one type in both texts. No row shows that an item was made a heading. */
+const haveSameTypes = (a: Version, b: Version, ids: ReadonlySet<string>): boolean =>
+  [...ids].every((id) => new Set([a, b].flatMap((one) => blockIn(one).get(id)?.kind ?? [])).size < 2)
+
 /**
  * Whether a side's edits of some blocks can be replayed exactly: taking them back and replaying them gives that side's
- * rows, and its other words in their order. Setting a budget can be replayed, and typing a remark cannot.
+ * rows, its types of block, and its other words in their order. Setting a budget can be replayed, and typing a remark cannot.
  */
 export function isReplayable(merge: Merge, cover: Cover, name: Side, { toTheLetter = false } = {}): boolean {
   const { base, [name]: side } = merge.versions
@@ -100,6 +104,7 @@ export function isReplayable(merge: Merge, cover: Cover, name: Side, { toTheLett
     toTheLetter ||
     (written === start && !rows.some(isTotal) && ![...cover.ids].some((id) => serialsIn(side).has(id)))
   if (isLiteral && lettersOf(written) !== lettersOf(side)) return false
+  if (!haveSameTypes(written, side, cover.ids)) return false
   const totals = valuesOf(rows.filter(isTotal))
   return hasRows(all, written, rows) && sameList(outlineOf(written, totals), outlineOf(side, totals))
 }
