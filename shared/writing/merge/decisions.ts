@@ -110,7 +110,10 @@ function keptVerdicts(own: PlanRow, row: PlanRow, verdicts: Verdicts): Verdicts 
     const twins = sumsWithin(own).filter((one) => one.sum.quote === sum.quote)
     const twin = twins.find((one) => one.isLabelled === isLabelled) ?? twins[0]
     const role = twin && decidedRole(twin.sum, own.version.verdicts)
-    if (twin && role !== decidedRole(sum, verdicts)) Object.assign(kept, sumVerdicts(sum, role ?? null))
+    const decided = decidedRole(sum, verdicts)
+    // A sum that the reader counted for her may need the verdict `counted` now, as when the 合计 no longer agrees.
+    const isAsHers = decided === role || (!role && decided === 'counted' && twin?.role === 'cost')
+    if (twin && !isAsHers) Object.assign(kept, sumVerdicts(sum, role ?? null))
   }
   return kept
 }

@@ -70,3 +70,16 @@ test('a suggestion after which the total would not add up asks first', () => {
   const { outcomes, kept } = accepted(LIST, [], [retype('租车：100元', '租车：每人20元')])
   expect([outcomes, linesIn(kept)]).toEqual([['changed'], linesIn(LIST.text)])
 })
+
+test('a cost that one member renames and the other deletes still counts, although the total no longer agrees', () => {
+  const { kept, conflicts, mine } = merged(
+    WORKINGS,
+    [set('横幅', { what: '灯笼' })],
+    [remove('横幅'), dismiss('120')],
+  )
+  const titlesIn = (text: ReadText): string[] => costsIn(text).map(({ title }) => title)
+  expect(conflicts).toHaveLength(1)
+  expect(titlesIn(kept)).toContain('灯笼')
+  expect(titlesIn(mine)).toEqual(titlesIn(kept).filter((title) => title !== '灯笼'))
+  expect(titlesIn(kept)).not.toContain('奖杯')
+})
