@@ -16,6 +16,7 @@ const WORKINGS = shared(`## 经费预算
 合计：900元`)
 
 const budgetOf = (text: ReadText) => [linesIn(text).at(-1), costsIn(text).length]
+const titlesIn = (text: ReadText): string[] => costsIn(text).map(({ title }) => title)
 const [hall, insurance] = [set('场地', { budget: '500元' }), set('保险', { budget: '52元' })]
 
 test('two changed costs give the right total, and every cost still counts', () => {
@@ -77,7 +78,6 @@ test('a cost that one member renames and the other deletes still counts, althoug
     [set('横幅', { what: '灯笼' })],
     [remove('横幅'), dismiss('120')],
   )
-  const titlesIn = (text: ReadText): string[] => costsIn(text).map(({ title }) => title)
   expect(conflicts).toHaveLength(1)
   expect(titlesIn(kept)).toContain('灯笼')
   expect(titlesIn(mine)).toEqual(titlesIn(kept).filter((title) => title !== '灯笼'))
