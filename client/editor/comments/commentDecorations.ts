@@ -6,7 +6,7 @@ import { changedMonths, movedBy } from '#shared/text/merge/applying/patchText.ts
 import { drawnEdits } from '#shared/text/suggestion.ts'
 import { messages, messagesNow } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
-import { NEW } from './commenting.ts'
+import { cardId, NEW } from './commenting.ts'
 import { keyedInline } from './keyedDecorations.ts'
 import { type EditorPassages, positionOfSpot, spanOfPlace } from './passages.ts'
 
@@ -71,12 +71,14 @@ function redlines(
 type Highlight = { id: string; from: number; to: number }
 
 /** Unmerged, many overlapping comments would cut the text into one element per character. */
-function mergeOverlapping(highlights: readonly Highlight[]): Highlight[] {
-  const merged: Highlight[] = []
+function mergeOverlapping(highlights: readonly Highlight[]): (Highlight & { cards: string[] })[] {
+  const merged: (Highlight & { cards: string[] })[] = []
   for (const next of highlights.toSorted((a, b) => a.from - b.from)) {
     const last = merged.at(-1)
-    if (last !== undefined && next.from < last.to) last.to = Math.max(last.to, next.to)
-    else merged.push({ ...next })
+    if (last !== undefined && next.from < last.to) {
+      last.to = Math.max(last.to, next.to)
+      last.cards.push(cardId(next.id))
+    } else merged.push({ ...next, cards: [cardId(next.id)] })
   }
   return merged
 }
@@ -115,8 +117,8 @@ export function commentDecorations(
     )
     .flatMap(({ id }) => highlightsOf(text, id, places.get(id)))
   const mark = { class: 'comment-mark', role: 'mark', 'aria-description': messagesNow(markWords).hint }
-  for (const { id, from, to } of mergeOverlapping(highlights))
-    decorations.push(keyedInline(from, to, { ...mark, 'data-thread': id }))
+  for (const { id, from, to, cards } of mergeOverlapping(highlights))
+    decorations.push(keyedInline(from, to, { ...mark, 'data-thread': id, 'aria-details': cards.join(' ') }))
   return decorations
 }
 

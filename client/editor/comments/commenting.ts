@@ -19,6 +19,9 @@ import type { AcceptTarget } from './acceptSuggestion.ts'
 /** The key of a comment that is being written, beside the ids of threads. */
 export const NEW = 'new'
 
+/** The id of a thread's card, to which its marked words point. */
+export const cardId = (thread: string): string => `comment-${thread}`
+
 /** Whether nothing was written in a draft. */
 export const isBlank = ({ text, suggestion, anchor }: Draft): boolean =>
   text === '' && (suggestion === undefined || suggestion === anchor?.quote)

@@ -8,7 +8,7 @@ import { quoteOf, type Remark, suggestedText, type Thread } from '#shared/record
 import { audienceOfThread } from '#shared/record/visibility.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { ThreadAnswer } from '../consultation/ThreadAnswer.tsx'
-import type { Commenting } from '../../editor/comments/commenting.ts'
+import { cardId, type Commenting } from '../../editor/comments/commenting.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { CommentForm } from './CommentForm.tsx'
@@ -210,6 +210,8 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   return (
     <article
       ref={card}
+      id={cardId(thread.id)}
+      role="comment"
       tabIndex={isListed && !isShort ? -1 : 0}
       data-short={isShort}
       className="box padded thread"

@@ -1,0 +1,52 @@
+/** Comments on the text of a `HeadlessEditor`, made and found by the code of the page. */
+import type * as Y from 'yjs'
+import { passagesOfEditor, samePassages, spanBetween } from '../../client/editor/comments/passages.ts'
+import { PlaceCache } from '../../client/editor/comments/placeCache.ts'
+import { bindingOf } from '../../client/editor/yjs/binding.ts'
+import { anchorOn, type ResolvedAnchor } from '#shared/text/anchors.ts'
+import { Anchor } from '#shared/text/anchorSchema.ts'
+import { wordsOfSpan } from '#shared/text/passages.ts'
+import type { HeadlessEditor } from './merge/headlessEditor.ts'
+
+export function yDocOf({ editor }: HeadlessEditor): Y.Doc {
+  const binding = bindingOf(editor.state)
+  if (binding === undefined) throw new Error('the editor has no Yjs document')
+  return binding.doc
+}
+
+/** A comment on `words` where they follow `prefix`, or without words on the selection. The cursor stays where it is. */
+export function commentOn(page: HeadlessEditor, words?: string, prefix = ''): Anchor {
+  const { editor } = page
+  const text = passagesOfEditor(editor.state.doc)
+  let { from, to } = editor.state.selection
+  if (words !== undefined) {
+    const passage = text.passages.findIndex((one) => one.text.includes(prefix + words))
+    const offset = text.passages[passage]?.text.indexOf(prefix + words)
+    if (offset === undefined) throw new Error(`not in the text: ${prefix}${words}`)
+    from = (text.starts[passage] ?? 0) + offset + prefix.length
+    to = from + words.length
+  }
+  const [source, span] = [samePassages(yDocOf(page), text), spanBetween(text, from, to)]
+  return Anchor.parse(source && span && anchorOn(source, span))
+}
+
+const caches = new WeakMap<HeadlessEditor, PlaceCache>()
+
+/** Where a page shows a comment now. */
+export function placeOn(page: HeadlessEditor, anchor: Anchor): ResolvedAnchor | undefined {
+  const cache = caches.get(page) ?? new PlaceCache()
+  caches.set(page, cache)
+  return cache.resolve(yDocOf(page), passagesOfEditor(page.editor.state.doc), [['id', anchor]]).get('id')
+}
+
+/** `words` has a line break between lines. `line` is the whole text of their first line, and `block` its id. */
+export type Commented = { words: string; line: string; block: string; changed: boolean }
+
+/** The words that a page marks for a comment, or null if its card says that they are gone. */
+export function commentedWords(page: HeadlessEditor, anchor: Anchor): Commented | null {
+  const place = placeOn(page, anchor)
+  if (place?.kind !== 'range') return null
+  const { passages } = passagesOfEditor(page.editor.state.doc)
+  const line = passages[place.from.passage]?.text ?? ''
+  return { words: wordsOfSpan(passages, place), line, block: place.block, changed: place.changed }
+}
