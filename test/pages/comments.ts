@@ -47,6 +47,8 @@ export class CommentsPanel extends Screen {
   readonly refusedNotice = new Screen(this.page.locator('.plan-notices'))
   readonly marks = this.page.locator('.comment-mark')
   readonly activeMarks = this.page.locator('.comment-active')
+  /** The words of unsent comments. */
+  readonly draftMarks = this.page.locator('.comment-new')
   readonly sectionButtons = this.page.locator('.section-button:first-child')
 
   constructor(page: Page) {

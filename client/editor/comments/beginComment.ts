@@ -5,7 +5,8 @@ import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { anchorOnMonth, monthWith } from '#shared/text/monthSections.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { withDigest } from '#shared/text/sectionText.ts'
-import { type Commenting, isBlank, NEW } from './commenting.ts'
+import type { Commenting } from './commenting.ts'
+import { isBlank, newDrafts } from './newComments.ts'
 
 /** An anchor on the section under this heading, or without one on the whole text. Null if the block is gone. */
 function anchorOnBlock(doc: Y.Doc, block?: string): Anchor | null {
@@ -30,10 +31,10 @@ export function beginOnSection(commenting: Commenting, part: Part): void {
 /** 提意见: opens the form on the selected words, or where unsent words are, or else on the month or section with the cursor. */
 export function beginComment(commenting: Commenting): void {
   const selection = commenting.selection.get()
-  const draft = commenting.journal.drafts.get().get(NEW)
+  const unsent = newDrafts(commenting.journal).filter((draft) => !isBlank(draft))
   const anchor =
     selection?.words() ??
-    (draft && !isBlank(draft) ? draft.anchor : null) ??
+    (unsent.find(({ key }) => key === commenting.chosen.get()) ?? unsent.at(-1))?.anchor ??
     anchorOnPart(commenting.doc, { kind: 'month', block: selection?.block() }) ??
     anchorOnBlock(commenting.doc, selection?.heading())
   if (anchor !== null) commenting.begin(anchor)

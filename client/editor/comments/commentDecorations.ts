@@ -6,14 +6,16 @@ import { changedMonths, movedBy } from '#shared/text/merge/applying/patchText.ts
 import { drawnEdits } from '#shared/text/suggestion.ts'
 import { messages, messagesNow } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
-import { cardId, NEW } from './commenting.ts'
+import { keysLabel } from '../../lib/shortcuts.ts'
+import { cardId } from './commenting.ts'
 import { keyedInline } from './keyedDecorations.ts'
+import { isNew } from './newComments.ts'
 import { type EditorPassages, positionOfSpot, spanOfPlace } from './passages.ts'
 
 /** What a screen reader says of commented words. */
 const markWords = messages({
-  'zh-Hans': { hint: '有意见，按 Alt+J 查看' },
-  en: { hint: 'Has a comment. Press Alt+J to read it' },
+  'zh-Hans': { hint: (keys: string) => `有意见，按 ${keys} 查看` },
+  en: { hint: (keys: string) => `Has a comment. Press ${keys} to read it` },
 })
 
 /** CSS renders the words, so they are never copied or read back as text. */
@@ -97,7 +99,7 @@ function highlightsOf(text: EditorPassages, id: string, place: ResolvedAnchor | 
   return highlights
 }
 
-/** Highlights for open threads, unless the text is locked, and for the active card, the pointed one and the form. */
+/** Highlights for open threads, unless the text is locked, and for the active card, the pointed one and new comments. */
 export function commentDecorations(
   text: EditorPassages,
   places: ReadonlyMap<string, ResolvedAnchor>,
@@ -107,16 +109,19 @@ export function commentDecorations(
   isLocked: boolean,
 ): Decoration[] {
   const decorations = isLocked ? [] : redlines(text, places, threads, active)
-  const singled = { 'comment-active': active, 'comment-pointed': pointed, 'comment-new': NEW }
+  const singled = { 'comment-active': active, 'comment-pointed': pointed }
   for (const [name, id] of Object.entries(singled))
     for (const { from, to } of id === null ? [] : highlightsOf(text, id, places.get(id)))
       decorations.push(keyedInline(from, to, { class: name }))
+  for (const id of [...places.keys()].filter(isNew))
+    for (const { from, to } of highlightsOf(text, id, places.get(id)))
+      decorations.push(keyedInline(from, to, { class: 'comment-new' }))
   const highlights = threads
     .filter(
       ({ resolved, id }) => (!(resolved || isLocked) || id === active) && places.get(id)?.kind === 'range',
     )
     .flatMap(({ id }) => highlightsOf(text, id, places.get(id)))
-  const mark = { class: 'comment-mark', role: 'mark', 'aria-description': messagesNow(markWords).hint }
+  const mark = { class: 'comment-mark', role: 'mark', 'aria-description': messagesNow(markWords).hint(keysLabel('nextCard')) }
   for (const { id, from, to, cards } of mergeOverlapping(highlights))
     decorations.push(keyedInline(from, to, { ...mark, 'data-thread': id, 'aria-details': cards.join(' ') }))
   return decorations

@@ -12,8 +12,9 @@ import { movedBy } from '#shared/text/merge/applying/patchText.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { isTitle } from '../commands/title.ts'
 import { commentDecorations } from './commentDecorations.ts'
-import { type Commenting, NEW, type TextSelection } from './commenting.ts'
+import type { Commenting, TextSelection } from './commenting.ts'
 import { mapByStep, updateDecorations } from './keyedDecorations.ts'
+import { newDrafts } from './newComments.ts'
 import { passagesOfEditor, samePassages, spanBetween } from './passages.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
 import { changeMapping } from '../yjs/changeMapping.ts'
@@ -25,13 +26,12 @@ const PAUSE_MS = 250
 
 const key = new PluginKey<DecorationSet>('comments')
 
-/** The anchors of all threads and of the comment being written. */
+/** The anchors of all threads and of the comments being written. */
 function anchorsOf({ journal }: Commenting): Anchored[] {
   const anchors = journal.threads
     .get()
     .flatMap(({ id, anchor, patch }): Anchored[] => (anchor === null ? [] : [[id, anchor, movedBy(patch)]]))
-  const draft = journal.drafts.get().get(NEW)?.anchor ?? null
-  if (draft !== null) anchors.push([NEW, draft])
+  for (const draft of newDrafts(journal)) anchors.push([draft.key, draft.anchor])
   return anchors
 }
 

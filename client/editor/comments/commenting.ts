@@ -1,6 +1,6 @@
 /**
  * What the editor and the comments' cards share about one open plan: the journal, where each thread is
- * in the text now, which thread is looked at, and the place of a comment being written.
+ * in the text now, which thread is looked at, and the places of the comments being written.
  */
 import type * as Y from 'yjs'
 import type { EventId, UserId } from '#shared/plan/ids.ts'
@@ -13,18 +13,12 @@ import type { Journal } from '../../sync/record/journal.ts'
 import { isUnread, loadReadMarks, type ReadMarks, saveReadMarks } from '../../sync/record/readMarks.ts'
 import { createObservable, type WritableObservable, type Observable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import type { Draft } from '../../sync/record/recordStore.ts'
+import { newId } from '../../lib/newId.ts'
 import type { AcceptTarget } from './acceptSuggestion.ts'
-
-/** The key of a comment that is being written, beside the ids of threads. */
-export const NEW = 'new'
+import { isBlank, isNew, isSamePassage, newDrafts, type NewKey } from './newComments.ts'
 
 /** The id of a thread's card, to which its marked words point. */
 export const cardId = (thread: string): string => `comment-${thread}`
-
-/** Whether nothing was written in a draft. */
-export const isBlank = ({ text, suggestion, anchor }: Draft): boolean =>
-  text === '' && (suggestion === undefined || suggestion === anchor?.quote)
 
 /** Where the user is in the text. */
 export type TextSelection = {
@@ -45,24 +39,26 @@ type Reveal = 'scroll' | 'focus' | 'both' | 'unanswered' | null
 export type Commenting = {
   journal: Journal
   doc: Y.Doc
-  /** By the id of a thread or conflict, and NEW for the comment being written; empty until the editor has looked. */
+  /** By the id of a thread or conflict, or the key of a new comment; empty until the editor has looked. */
   places: WritableObservable<Places>
   active: WritableObservable<EventId | null>
+  /** The active card, or else the new comment that was last asked for. */
+  chosen: Observable<EventId | NewKey | null>
   /** The card under the pointer. */
   pointed: WritableObservable<string | null>
   reveal: WritableObservable<Reveal>
   /** Whether a screen without a margin shows the active card. */
   isSheetOpen: WritableObservable<boolean>
-  /** Starts a comment, or moves the one being written to this place, words and all. */
+  /** Starts a comment, or opens the unsent one that is on this very passage. */
   begin: (anchor: Anchor) => void
-  /** Leaves the active card, and closes the form if nothing was written in it. */
+  /** Leaves the active card, and closes the forms in which nothing was written. */
   close: () => void
   /** Set by the editor. */
   selection: WritableObservable<TextSelection | null>
   /** Goes to the first comment that needs an answer. */
   answer: () => void
-  /** Makes a thread or a conflict the active card. */
-  open: (id: EventId, how?: Reveal) => void
+  /** Chooses the card of a thread, a conflict or a new comment. */
+  open: (id: EventId | NewKey, how?: Reveal) => void
   /** Counts up whenever a card or the form is asked for. */
   asked: Observable<number>
   obstacles: NonNullable<AcceptTarget['obstacles']>
@@ -82,8 +78,15 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
   const asked = createObservable(0)
   const reveal = createObservable<Reveal>(null)
   const isSheetOpen = createObservable(false)
-  const ask = (id: EventId | null, how: Reveal): void => {
-    active.set(id)
+  const lastAsked = createObservable<NewKey | null>(null)
+  const closeBlank = (kept?: string | null): void => {
+    for (const draft of newDrafts(journal))
+      if (draft.key !== kept && isBlank(draft)) journal.drafts.discard(draft.key)
+  }
+  const ask = (id: EventId | NewKey | null, how: Reveal): void => {
+    closeBlank(id)
+    if (isNew(id)) lastAsked.set(id)
+    active.set(isNew(id) ? null : id)
     reveal.set(how)
     isSheetOpen.set(true)
     asked.set(asked.get() + 1)
@@ -91,15 +94,21 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
   const readMarks = createObservable(loadReadMarks(user, session.plan))
   const activityOf = (thread: Thread): number =>
     lastActivity(thread, user, journal.state.get().consultation.answers.get(thread.id))
-  const closeBlank = (): void => {
-    const draft = journal.drafts.get().get(NEW)
-    if (draft !== undefined && isBlank(draft)) journal.keepDraft({ key: NEW, text: '', anchor: null })
-  }
   return {
     journal,
     doc: session.doc,
     places: createObservable<Places>(new Map(), samePlaces),
     active,
+    chosen: {
+      get: () => {
+        const keys = newDrafts(journal).map(({ key }) => key)
+        return active.get() ?? keys.find((key) => key === lastAsked.get()) ?? keys.at(-1) ?? null
+      },
+      subscribe: (listener) => {
+        const stops = [active, lastAsked, journal.drafts].map((source) => source.subscribe(listener))
+        return () => stops.forEach((stop) => stop())
+      },
+    },
     pointed: createObservable<string | null>(null),
     reveal,
     isSheetOpen,
@@ -112,10 +121,10 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
       readMarks.set(saveReadMarks(user, session.plan, { ...readMarks.get(), ...read }))
     },
     begin: (anchor) => {
-      const draft = journal.drafts.get().get(NEW)
-      const suggestion = draft?.suggestion === draft?.anchor?.quote ? undefined : draft?.suggestion
-      journal.keepDraft({ key: NEW, text: draft?.text ?? '', anchor, suggestion, audience: draft?.audience })
-      ask(null, 'both')
+      const begun = newDrafts(journal).find((draft) => isSamePassage(draft.anchor, anchor))
+      const key: NewKey = begun?.key ?? `new ${newId()}`
+      if (begun === undefined) journal.keepDraft({ key, text: '', anchor })
+      ask(key, 'both')
     },
     close: () => {
       closeBlank()
@@ -124,13 +133,7 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
       isSheetOpen.set(false)
     },
     selection: createObservable<TextSelection | null>(null),
-    answer: () => {
-      closeBlank()
-      ask(null, 'unanswered')
-    },
-    open: (id, how = 'both') => {
-      closeBlank()
-      ask(id, how)
-    },
+    answer: () => ask(null, 'unanswered'),
+    open: (id, how = 'both') => ask(id, how),
   }
 }

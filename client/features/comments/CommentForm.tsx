@@ -46,7 +46,8 @@ export function CommentForm(props: CommentFormProps) {
   const draft = useSyncExternalStore(journal.drafts.subscribe, () => journal.drafts.get().get(key)) ?? empty
   // Words that were typed for the committee need their author's consent to go further.
   const wasOpened = draft.audience === 'writers' && audience !== 'writers'
-  const canSend = obstacle === null && !wasOpened && (props.canSend ?? draft.text.trim() !== '')
+  const fits = draft.text.length <= MAX_COMMENT_LENGTH
+  const canSend = obstacle === null && !wasOpened && fits && (props.canSend ?? draft.text.trim() !== '')
 
   useEffect(() => {
     if (focus === null || field.current === null) return

@@ -1,11 +1,11 @@
-import { useEffect, useMemo, useState, useSyncExternalStore } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { isAdoptionEvent } from '#shared/record/adoption/events.ts'
 import { mayComment } from '#shared/record/permissions.ts'
 import { ProgressEvent } from '#shared/record/progress/events.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import { threadAt } from '../../editor/comments/commentDecorations.ts'
-import { NEW } from '../../editor/comments/commenting.ts'
+import { isNew, useNewKeys } from '../../editor/comments/newComments.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { useObservable } from '../../lib/useObservable.ts'
@@ -13,6 +13,7 @@ import { CommentsTools, type Filter } from './CommentsTools.tsx'
 import { NewComment } from './NewComment.tsx'
 import { RefusedList } from './RefusedList.tsx'
 import { RevisionBar } from './RevisionBar.tsx'
+import { comparePlaces } from './sortThreads.ts'
 import { ThreadCard } from './ThreadCard.tsx'
 import { groupAt, groupsOf } from './threadGroups.ts'
 import { type Row, ThreadList } from './ThreadList.tsx'
@@ -80,8 +81,9 @@ export function CommentsPanel({ isCompact, ...props }: Props) {
     return [...new Set([...shown, ...unsent])]
   }, [threads, filtered, filter, active, writing.unsent])
   const { anchored, gone } = useSortedThreads(listed, places, writing.current)
-  const { drafts } = journal
-  const isWriting = useSyncExternalStore(drafts.subscribe, () => Boolean(drafts.get().get(NEW)?.anchor))
+  const forms = useNewKeys(journal).split(',').filter(isNew)
+  const isWriting = forms.length > 0
+  const current = useObservable(commenting.chosen)
 
   const card = (thread: Thread) => (
     <ThreadCard
@@ -101,24 +103,25 @@ export function CommentsPanel({ isCompact, ...props }: Props) {
     content: card(thread),
   }))
   const goneRows = gone.map((thread): Row => ({ id: thread.id, group: undefined, content: card(thread) }))
-  if (isWriting) {
-    // The form heads its section's threads.
-    const group = groupAt(typed, places.get(NEW))
+  for (const key of forms.toSorted((a, b) => comparePlaces(places.get(b), places.get(a)))) {
+    // A form heads its section's threads.
+    const group = groupAt(typed, places.get(key))
     const next = group ? rows.findIndex((row) => (row.group?.order ?? Infinity) >= group.order) : 0
     const content = (
       <NewComment
+        draftKey={key}
         rights={rights}
         commenting={commenting}
         text={typed}
-        focus={active === null ? focusRequest : null}
+        focus={key === current ? focusRequest : null}
       />
     )
-    rows.splice(next < 0 ? rows.length : next, 0, { id: NEW, group, content })
+    rows.splice(next < 0 ? rows.length : next, 0, { id: key, group, content })
   }
   // A card is revealed again once the editor has found its place.
   const listProps = {
-    active: active ?? NEW,
-    focusRequest: places.has(active ?? NEW) ? focusRequest : -1,
+    active: current,
+    focusRequest: current !== null && places.has(current) ? focusRequest : -1,
     onGo: isCompact ? undefined : (block: BlockId) => onGo(block, false),
   }
   const choose = (target: EventTarget): void => {

@@ -7,8 +7,9 @@ import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { shownWording } from '#shared/text/suggestion.ts'
 import { basedOn } from '#shared/text/merge/applying/wording.ts'
-import { anchorOnPart, beginOnSection } from '../../editor/comments/beginComment.ts'
-import { type Commenting, NEW } from '../../editor/comments/commenting.ts'
+import { anchorOnPart } from '../../editor/comments/beginComment.ts'
+import type { Commenting } from '../../editor/comments/commenting.ts'
+import { changedWording, type NewKey } from '../../editor/comments/newComments.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Checkbox } from '../../ui/Field.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
@@ -61,6 +62,7 @@ function SuggestionField({ anchor, value, onChange }: SuggestionFieldProps) {
 }
 
 type NewCommentProps = {
+  draftKey: NewKey
   commenting: Commenting
   text: TypedText
   rights: Rights
@@ -68,13 +70,17 @@ type NewCommentProps = {
   focus: number | null
 }
 
-type PlaceFieldProps = Omit<NewCommentProps, 'rights' | 'focus'> & {
+type PlaceFieldProps = Pick<NewCommentProps, 'commenting' | 'text'> & {
   anchor: Anchor
   place: ResolvedAnchor | undefined
+  onMove: (anchor: Anchor) => void
 }
 
+/** The choice that leaves a comment where it is. */
+const OWN = 'own'
+
 /** Says what the comment is about, and offers the whole text, each section and each month instead. */
-function PlaceField({ commenting, text, anchor, place }: PlaceFieldProps) {
+function PlaceField({ commenting, text, anchor, place, onMove }: PlaceFieldProps) {
   const words = useMessages(commentWords)
   const lang = usePlanLang()
   const { whole, sections } = groupsOf(text)
@@ -84,18 +90,19 @@ function PlaceField({ commenting, text, anchor, place }: PlaceFieldProps) {
   ]
   const choose = (key: string): void => {
     const chosen = [whole, ...sections].find((group) => group?.key === key)
-    if (chosen !== undefined) beginOnSection(commenting, chosen)
+    const next = chosen && anchorOnPart(commenting.doc, chosen)
+    if (next) onMove(next)
   }
   const part = groupTargetedAt(text, place)
   const isOnWords = anchor.from !== null
-  const own = isOnWords ? { value: NEW, label: words.quoted } : { value: NEW, label: anchor.quote, lang }
+  const own = isOnWords ? { value: OWN, label: words.quoted } : { value: OWN, label: anchor.quote, lang }
   const isGone = isOnWords ? place?.kind === 'orphan' : place !== undefined && part === undefined
   return (
     <>
       <SelectField
         label={words.chooseSection}
         options={part ? parts : [own, ...parts]}
-        value={part?.key ?? NEW}
+        value={part?.key ?? OWN}
         onChange={choose}
       />
       {isGone && (
@@ -113,13 +120,13 @@ function PlaceField({ commenting, text, anchor, place }: PlaceFieldProps) {
 }
 
 /** The form for a new comment, while one is being written. */
-export function NewComment({ commenting, text, rights, focus }: NewCommentProps) {
+export function NewComment({ draftKey, commenting, text, rights, focus }: NewCommentProps) {
   const words = useMessages(commentWords)
   const { journal } = commenting
 
   const drafts = useSyncExternalStore(journal.drafts.subscribe, journal.drafts.get)
-  const draft = drafts.get(NEW)
-  const place = useSyncExternalStore(commenting.places.subscribe, () => commenting.places.get().get(NEW))
+  const draft = drafts.get(draftKey)
+  const place = useSyncExternalStore(commenting.places.subscribe, () => commenting.places.get().get(draftKey))
   const isProjected = useSyncExternalStore(journal.isProjected.subscribe, journal.isProjected.get)
   const audience = draft?.audience ?? defaultAudience(rights.role, rights.stage)
   // From now on a change of stage leaves it as shown.
@@ -129,15 +136,20 @@ export function NewComment({ commenting, text, rights, focus }: NewCommentProps)
   if (draft?.anchor) {
     if (isProjected) return <p className="soft">{words.projected}</p>
     const { anchor } = draft
-    const suggestion =
-      canSuggestOn(anchor) && draft.suggestion !== anchor.quote ? draft.suggestion : undefined
+    const suggestion = canSuggestOn(anchor) ? changedWording(draft) : undefined
+    const onMove = (next: Anchor): void => {
+      // A section takes no wording, so the wording joins the comment.
+      const lines = [suggestion, draft.text].filter(Boolean)
+      journal.keepDraft({ ...draft, anchor: next, text: lines.join('\n'), suggestion: undefined })
+      commenting.open(draftKey)
+    }
     const part = groupTargetedAt(text, place)
     return (
       <section className="box padded comments-new" aria-label={words.newComment}>
-        <PlaceField {...{ commenting, text, anchor, place }} />
+        <PlaceField {...{ commenting, text, anchor, place, onMove }} />
         <CommentForm
           journal={journal}
-          draftKey={NEW}
+          draftKey={draftKey}
           audience={audience}
           audienceChoice={
             <AudienceChoice
@@ -164,7 +176,7 @@ export function NewComment({ commenting, text, rights, focus }: NewCommentProps)
               'focus',
             )
           }
-          onCancel={() => commenting.active.set(null)}
+          onCancel={commenting.close}
           focus={focus}
         >
           {canSuggestOn(anchor) && (

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { NEW } from '../../editor/comments/commenting.ts'
+import { isNew } from '../../editor/comments/newComments.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
@@ -67,17 +67,18 @@ export function ThreadList({ label, rows, active, focusRequest, onGo }: ThreadLi
     // The section's threads show below the form.
     list.current
       ?.querySelector(`[data-id="${active}"]`)
-      ?.scrollIntoView({ block: active === NEW ? 'start' : 'nearest' })
+      ?.scrollIntoView({ block: isNew(active) ? 'start' : 'nearest' })
   })
-  const request =
-    index < 0 ? null : [focusRequest, active, active === NEW && rows[index]?.group?.order].join()
+  const request = index < 0 ? null : [focusRequest, active, isNew(active) && rows[index]?.group?.order].join()
   useEffect(() => {
     if (request === null) return undefined
     const frame = requestAnimationFrame(() => reveal())
     return () => cancelAnimationFrame(frame)
   }, [request])
 
-  const shown = rows.filter(({ id }, at) => (at >= from && at < to) || [focused, active, NEW].includes(id))
+  const shown = rows.filter(
+    ({ id }, at) => (at >= from && at < to) || id === focused || id === active || isNew(id),
+  )
   return (
     <>
       {from > 0 && (

@@ -27,7 +27,7 @@ export type FormState = {
 }
 
 /**
- * An unfinished comment, reply, edit, answer or form. `key` is 'new', the thread's id, an `editKey`, an `answerKey` or,
+ * An unfinished comment, reply, edit, answer or form. `key` is a `NewKey`, the thread's id, an `editKey`, an `answerKey` or,
  * for a form, random.
  */
 export type Draft = {

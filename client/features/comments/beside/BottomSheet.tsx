@@ -1,7 +1,8 @@
 import type { Editor } from '@tiptap/core'
 import { MessageSquarePlus, X } from 'lucide-react'
 import { type ReactNode, useEffect, useEffectEvent, useRef, useSyncExternalStore } from 'react'
-import { type Commenting, NEW } from '../../../editor/comments/commenting.ts'
+import type { Commenting } from '../../../editor/comments/commenting.ts'
+import { isNew } from '../../../editor/comments/newComments.ts'
 import { scrollToPlace } from '../../../editor/comments/placeOnScreen.ts'
 import { hasScreenKeyboard } from '../../../lib/screenKeyboard.ts'
 import { useKeyboardHeight } from '../../../editor/toolbar/WritingTools.tsx'
@@ -68,7 +69,7 @@ export function BottomSheet({ editor, onBegin, onList, onClose, children, ...ste
       style={{ maxHeight: height * MAX_SHARE, marginBottom: keyboard }}
     >
       <div className="row nowrap gap-1 comment-sheet-head">
-        {chosen.id === NEW ? <strong>{newComment}</strong> : <Stepper {...steps} />}
+        {isNew(chosen.id) ? <strong>{newComment}</strong> : <Stepper {...steps} />}
         <span className="grow" />
         {onBegin && (
           <Button variant="icon" aria-label={words.begin} title={words.begin} onClick={onBegin}>

@@ -4,7 +4,7 @@ import { createPortal } from 'react-dom'
 import type { EventId } from '#shared/plan/ids.ts'
 import { mayComment } from '#shared/record/permissions.ts'
 import { beginOnSection } from '../../../editor/comments/beginComment.ts'
-import { NEW } from '../../../editor/comments/commenting.ts'
+import { isNew } from '../../../editor/comments/newComments.ts'
 import { startOf } from '../../../editor/comments/placeOnScreen.ts'
 import { hasScreenKeyboard } from '../../../lib/screenKeyboard.ts'
 import { useMessages } from '../../../i18n/messages.ts'
@@ -58,7 +58,7 @@ export default function CommentsBeside({ editor, view, onList, ...props }: Props
   }
   const goOn = (from: Card): void => {
     const next = cardBeyond(cards, from, 1)
-    if (next !== undefined && next !== from && next.id !== NEW) commenting.open(next.id)
+    if (next !== undefined && next !== from) commenting.open(next.id)
     // The last thread stays to show its outcome. A decided conflict has no card.
     else if (from.conflict) close()
     else commenting.reveal.set('focus')
@@ -78,7 +78,12 @@ export default function CommentsBeside({ editor, view, onList, ...props }: Props
           />
         </article>
       )
-    if (!thread) return <NewComment rights={rights} commenting={commenting} text={typed} focus={null} />
+    if (!thread)
+      return (
+        isNew(card.id) && (
+          <NewComment draftKey={card.id} rights={rights} commenting={commenting} text={typed} focus={null} />
+        )
+      )
     const onResolved = (id: EventId, isDone: boolean): void => {
       if (!isDone) setToEdit((ids) => [...ids, id])
       goOn(card)
@@ -109,7 +114,7 @@ export default function CommentsBeside({ editor, view, onList, ...props }: Props
     if (key === 'Escape' && isInside && !defaultPrevented && !isImeKey(nativeEvent)) close()
   }
   const paper = editor.isDestroyed ? null : editor.view.dom.closest('.sheet')
-  const section = rights.comment && chosen?.id !== NEW ? groupAt(typed, chosen?.place) : undefined
+  const section = rights.comment && !isNew(chosen?.id) ? groupAt(typed, chosen?.place) : undefined
   return (
     <div
       className="comments-host"

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
-import { type Commenting, NEW } from '../../../editor/comments/commenting.ts'
+import type { Commenting } from '../../../editor/comments/commenting.ts'
 import { pointedThread } from '../../../editor/comments/pointing.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
@@ -68,9 +68,7 @@ export function Margin(props: Props) {
   useLayoutEffect(() => layout.current?.update(cards, chosen?.id ?? null))
 
   const choose = ({ id }: Card): void => {
-    if (id === chosen?.id) return
-    if (id === NEW) commenting.active.set(null)
-    else commenting.open(id, 'scroll')
+    if (id !== chosen?.id) commenting.open(id, 'scroll')
   }
   return (
     <section
@@ -105,7 +103,7 @@ export function Margin(props: Props) {
                   className="comment-margin-more"
                   onClick={() => {
                     const next = cards.find(({ id }) => id === folded[0])?.id
-                    if (next !== undefined && next !== NEW) commenting.open(next)
+                    if (next !== undefined) commenting.open(next)
                   }}
                 >
                   {words.more(folded.length)}

@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { useEffect, useEffectEvent } from 'react'
-import { type Commenting, NEW } from '../../../editor/comments/commenting.ts'
+import type { Commenting } from '../../../editor/comments/commenting.ts'
 import { passagesOfEditor, positionOfSpot, spanOfPlace } from '../../../editor/comments/passages.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
@@ -29,7 +29,7 @@ export function useStepKeys(editor: Editor, { commenting, cards, chosen }: Props
     const isInText = editor.view.hasFocus()
     const from = isInText ? cardAtCursor(editor, cards) : chosen
     const next = isInText && step === 1 && from !== undefined ? from : cardBeyond(cards, from, step)
-    if (next === undefined || next.id === NEW) return
+    if (next === undefined) return
     event.preventDefault()
     commenting.open(next.id)
   })
@@ -54,7 +54,7 @@ export function Stepper({ commenting, cards, chosen }: Props) {
         title={`${label} (${keys})`}
         onClick={() => {
           const next = cardBeyond(cards, chosen, step)?.id
-          if (next !== undefined && next !== NEW) commenting.open(next)
+          if (next !== undefined) commenting.open(next)
         }}
       >
         {step === 1 ? <ChevronDown size={18} aria-hidden /> : <ChevronUp size={18} aria-hidden />}

@@ -1,15 +1,16 @@
-import { useMemo, useState, useSyncExternalStore } from 'react'
+import { useMemo, useState } from 'react'
 import type { EventId } from '#shared/plan/ids.ts'
 import type { OpenConflict } from '#shared/record/conflicts.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
-import { type Commenting, NEW } from '../../../editor/comments/commenting.ts'
+import type { Commenting } from '../../../editor/comments/commenting.ts'
+import { isNew, type NewKey, useNewKeys } from '../../../editor/comments/newComments.ts'
 import { useObservable } from '../../../lib/useObservable.ts'
 import { comparePlaces } from '../sortThreads.ts'
 
 /** A thread, a conflict or, with neither, the form of a new comment. */
 export type Card = {
-  id: EventId | typeof NEW
+  id: EventId | NewKey
   thread?: Thread
   conflict?: OpenConflict
   /** Undefined if its words are gone. */
@@ -37,20 +38,18 @@ export function useCards(
   const threads = useObservable(journal.threads)
   const conflicts = useObservable(journal.conflicts)
   const places = useObservable(commenting.places)
-  const active = useObservable(commenting.active)
   const isProjected = useObservable(journal.isProjected)
-  const { drafts } = journal
-  const hasForm = useSyncExternalStore(drafts.subscribe, () => Boolean(drafts.get().get(NEW)?.anchor))
+  const forms = useNewKeys(journal)
   // The chosen card keeps its turn when its words are deleted.
-  const id = active ?? NEW
-  const place = places.get(id)
+  const id = useObservable(commenting.chosen)
+  const place = id === null ? undefined : places.get(id)
   const [last, setLast] = useState({ id, place })
   if (last.id !== id || (last.place !== place && place?.kind !== 'orphan')) setLast({ id, place })
 
   return useMemo(() => {
     const cardOf = (id: Card['id'], more: Partial<Card>): Card => {
       const place = places.get(id)
-      const isOpen = id === last.id || id === NEW || unsent.some((thread) => thread.id === id)
+      const isOpen = id === last.id || isNew(id) || unsent.some((thread) => thread.id === id)
       return { id, place: place?.kind === 'orphan' ? undefined : place, isUnsettled: false, isOpen, ...more }
     }
     const awaitsEdit = ({ thread, place }: Card): boolean =>
@@ -63,10 +62,10 @@ export function useCards(
       ...conflicts.map((conflict) => cardOf(conflict.id, { conflict, isUnsettled: true })),
       // 会议模式 has its own list.
       ...(isProjected ? [] : comments),
-      ...(hasForm && !isProjected ? [cardOf(NEW, {})] : []),
+      ...(isProjected ? [] : forms.split(',').filter(isNew)).map((key) => cardOf(key, {})),
     ].toSorted((a, b) => comparePlaces(turnOf(a), turnOf(b)))
     return { cards, chosen: cards.find((card) => card.id === last.id) }
-  }, [threads, conflicts, places, last, hasForm, isProjected, showsThreads, unsent, toEdit])
+  }, [threads, conflicts, places, last, forms, isProjected, showsThreads, unsent, toEdit])
 }
 
 /** The unsettled card after or before this one. It goes round, and starts at the first or last one. */

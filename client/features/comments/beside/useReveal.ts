@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect } from 'react'
 import { unanswered } from '#shared/record/consultation/progress.ts'
-import { type Commenting, NEW } from '../../../editor/comments/commenting.ts'
+import type { Commenting } from '../../../editor/comments/commenting.ts'
 import { scrollToPlace } from '../../../editor/comments/placeOnScreen.ts'
 import { settle } from '../../../editor/layout/chunks.ts'
 import { useObservable } from '../../../lib/useObservable.ts'
@@ -23,7 +23,7 @@ export function useReveal(editor: Editor, commenting: Commenting, isReady: boole
   const threads = useObservable(commenting.journal.threads)
   const conflicts = useObservable(commenting.journal.conflicts)
   const places = useObservable(commenting.places)
-  const id = useObservable(commenting.active) ?? NEW
+  const id = useObservable(commenting.chosen)
   useEffect(() => {
     if (reveal === null || !isReady || editor.isDestroyed) return
     if (threads.some((thread) => thread.anchor !== null && !places.has(thread.id))) return
@@ -35,14 +35,14 @@ export function useReveal(editor: Editor, commenting: Commenting, isReady: boole
       else commenting.open(first.id)
       return
     }
-    if (!places.has(id) && ![...threads, ...conflicts].some((one) => one.id === id)) return
+    if (id === null || (!places.has(id) && ![...threads, ...conflicts].some((one) => one.id === id))) return
     commenting.reveal.set(null)
     const card = document.querySelector<HTMLElement>('.comments-beside [data-chosen="true"]')
     const isInMargin = card?.matches('.comment-margin *') === true
     const { view } = editor
     if (reveal !== 'focus')
       settle(() => {
-        if ((commenting.active.get() ?? NEW) !== id) return
+        if (commenting.chosen.get() !== id) return
         scrollToPlace(view, places.get(id), isInMargin ? card.offsetHeight + BELOW : undefined)
       })
     if (reveal !== 'scroll' && card !== null) focusCard(card)
