@@ -1,4 +1,3 @@
-import { useEffect } from 'react'
 import type * as Y from 'yjs'
 import { anchorOnSection } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
@@ -38,20 +37,4 @@ export function beginComment(commenting: Commenting): void {
     anchorOnPart(commenting.doc, { kind: 'month', block: selection?.block() }) ??
     anchorOnBlock(commenting.doc, selection?.heading())
   if (anchor !== null) commenting.begin(anchor)
-}
-
-/** Ctrl+Alt+M does the same. It listens on the page, because a text that one cannot edit gets no keys. */
-export function useCommentShortcut(commenting: Commenting, isEnabled: boolean): void {
-  useEffect(() => {
-    if (!isEnabled) return undefined
-    const onKey = (event: KeyboardEvent): void => {
-      // Windows reports AltGr as Ctrl+Alt, and some keyboards type µ with it.
-      const isShortcut = event.metaKey ? event.code === 'KeyM' : event.ctrlKey && /^m$/iu.test(event.key)
-      if (!isShortcut || !event.altKey || document.activeElement?.closest('[role="dialog"]')) return
-      event.preventDefault()
-      beginComment(commenting)
-    }
-    document.addEventListener('keydown', onKey)
-    return () => document.removeEventListener('keydown', onKey)
-  }, [commenting, isEnabled])
 }

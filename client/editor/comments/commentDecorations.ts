@@ -121,7 +121,11 @@ export function commentDecorations(
       ({ resolved, id }) => (!(resolved || isLocked) || id === active) && places.get(id)?.kind === 'range',
     )
     .flatMap(({ id }) => highlightsOf(text, id, places.get(id)))
-  const mark = { class: 'comment-mark', role: 'mark', 'aria-description': messagesNow(markWords).hint(keysLabel('nextCard')) }
+  const mark = {
+    class: 'comment-mark',
+    role: 'mark',
+    'aria-description': messagesNow(markWords).hint(keysLabel('nextCard')),
+  }
   for (const { id, from, to, cards } of mergeOverlapping(highlights))
     decorations.push(keyedInline(from, to, { ...mark, 'data-thread': id, 'aria-details': cards.join(' ') }))
   return decorations

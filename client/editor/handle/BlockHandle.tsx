@@ -4,6 +4,7 @@ import { useCallback, useRef, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { keysLabel } from '../../lib/shortcuts.ts'
 import { indexById } from './blockRects.ts'
 import { BlockMenu } from './BlockMenu.tsx'
 import { insertBelow } from './insertBelow.ts'
@@ -62,7 +63,7 @@ export function BlockHandle({ editor, onComment }: BlockHandleProps) {
         type="button"
         className="handle-button handle-grip"
         aria-label={words.blockMenu}
-        title={words.blockMenuTitle}
+        title={words.blockMenuTitle(keysLabel('blockMenu'))}
         aria-haspopup="menu"
         aria-expanded={open}
         onPointerDown={onPointerDown}

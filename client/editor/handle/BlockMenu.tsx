@@ -4,6 +4,7 @@ import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
+import { keysLabel, type Shortcut } from '../../lib/shortcuts.ts'
 import { type ReadingWords, targetWords } from '../readings/targetWords.ts'
 import { refOf, shownReadings } from '../readings/entryRefs.ts'
 import { type EntryRef, requestFix } from '../readings/fixRequest.ts'
@@ -13,7 +14,7 @@ import { typedPlanOf } from '../readings/typedPlan.ts'
 import { elementOf } from './blockRects.ts'
 import { MenuGroup, MenuItem, MenuSeparator } from '../../ui/Menu.tsx'
 
-type Row = { name: string; keys?: string; run: (index: number) => unknown }
+type Row = { name: string; keys?: Shortcut; run: (index: number) => unknown }
 
 type BlockMenuProps = {
   editor: Editor
@@ -42,8 +43,8 @@ export function BlockMenu({ editor, index, currentIndex, onComment }: BlockMenuP
   if (node === null) return null
   const level = node.type.name === 'heading' ? Number(node.attrs['level']) : 0
   const moves: Row[] = [
-    { name: words.up, keys: 'Alt+↑', run: (at) => moveBlock(editor, at, -1) },
-    { name: words.down, keys: 'Alt+↓', run: (at) => moveBlock(editor, at, 1) },
+    { name: words.up, keys: 'moveUp', run: (at) => moveBlock(editor, at, -1) },
+    { name: words.down, keys: 'moveDown', run: (at) => moveBlock(editor, at, 1) },
   ]
   const id = node.attrs['id'] as BlockId
   const plan = typedPlanOf(editor.state)?.plan
@@ -57,15 +58,15 @@ export function BlockMenu({ editor, index, currentIndex, onComment }: BlockMenuP
     },
   }))
   const comment: Row[] =
-    level === 0 ? [] : [{ name: words.comment, keys: 'Ctrl+Alt+M', run: () => onComment(id) }]
+    level === 0 ? [] : [{ name: words.comment, keys: 'comment', run: () => onComment(id) }]
   const section: Row[] =
     level === 0
       ? []
       : [
-          { name: words.sectionUp, keys: 'Alt+Shift+↑', run: (at) => moveSection(editor, at, -1) },
-          { name: words.sectionDown, keys: 'Alt+Shift+↓', run: (at) => moveSection(editor, at, 1) },
-          { name: words.raise, keys: 'Shift+Tab', run: (at) => changeLevel(editor, at, -1) },
-          { name: words.lower, keys: 'Tab', run: (at) => changeLevel(editor, at, 1) },
+          { name: words.sectionUp, keys: 'sectionUp', run: (at) => moveSection(editor, at, -1) },
+          { name: words.sectionDown, keys: 'sectionDown', run: (at) => moveSection(editor, at, 1) },
+          { name: words.raise, keys: 'raise', run: (at) => changeLevel(editor, at, -1) },
+          { name: words.lower, keys: 'lower', run: (at) => changeLevel(editor, at, 1) },
         ]
   const kinds: Row[] = node.isTextblock
     ? conversions().map(({ label, run }) => ({
@@ -103,7 +104,7 @@ export function BlockMenu({ editor, index, currentIndex, onComment }: BlockMenuP
         }}
       >
         <span>{name}</span>
-        {keys !== undefined && <kbd>{keys}</kbd>}
+        {keys !== undefined && <kbd>{keysLabel(keys)}</kbd>}
       </MenuItem>
     ))
   return (

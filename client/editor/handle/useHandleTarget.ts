@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import type { Transaction } from '@tiptap/pm/state'
 import { type RefObject, useEffect, useState } from 'react'
-import { isImeKey } from '../../lib/ime.ts'
+import { isShortcut } from '../../lib/shortcuts.ts'
 import { blockAt, blockOfCursor, type BlockRect, idAt, indexById, rectOf } from './blockRects.ts'
 
 type HandleTarget = { block: number | null; id: string | null; top: number }
@@ -59,7 +59,7 @@ export function useHandleTarget(
       else if (selectionSet && !isPinned && editor.isFocused) showNextFrame(() => blockOfCursor(editor))
     }
     const onKey = (event: KeyboardEvent): void => {
-      if (event.key !== 'Enter' || !event.altKey || isImeKey(event)) return
+      if (!isShortcut(event, 'blockMenu')) return
       event.preventDefault()
       show(blockOfCursor(editor))
       onMenu()

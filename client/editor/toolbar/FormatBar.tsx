@@ -1,9 +1,11 @@
 import { Toolbar } from '@base-ui/react/toolbar'
 import { useMediaQuery } from '@base-ui/react/unstable-use-media-query'
-import { type Editor, isMacOS } from '@tiptap/core'
+import type { Editor } from '@tiptap/core'
 import { Baseline, Check, ChevronDown, Ellipsis, type LucideIcon, Quote } from 'lucide-react'
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { useMessages } from '../../i18n/messages.ts'
+import { ariaKeys, keysLabel } from '../../lib/shortcuts.ts'
+import { useShortcut } from '../../lib/useShortcut.ts'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
 import { convertToFullWidth } from '../format/fullWidth.ts'
@@ -51,7 +53,7 @@ function ToolMenu({ editor, label, icon: Icon, tools, children }: ToolMenuProps)
         >
           <ToolIcon size={16} aria-hidden />
           <span className="grow">{name}</span>
-          {keys !== undefined && <kbd aria-hidden>{keys}</kbd>}
+          {keys !== undefined && <kbd aria-hidden>{keysLabel(keys)}</kbd>}
           {isActive === true && <Check size={14} aria-hidden />}
         </MenuItem>
       ))}
@@ -59,9 +61,6 @@ function ToolMenu({ editor, label, icon: Icon, tools, children }: ToolMenuProps)
     </Menu>
   )
 }
-
-const isFindKey = ({ key, ctrlKey, metaKey, shiftKey, altKey }: KeyboardEvent): boolean =>
-  !shiftKey && !altKey && (isMacOS() ? metaKey && /^f$/iu.test(key) : ctrlKey && /^[fh]$/iu.test(key))
 
 function FormatTools({ editor }: { editor: Editor }) {
   const words = useMessages(toolbarWords)
@@ -101,18 +100,10 @@ export function FormatBar({ editor, editable }: { editor: Editor; editable: bool
     if (editable && !isPhone) editor.view.focus()
     else focusBar()
   }
-  const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
-    const action = isFindKey(event) ? openFind : event.altKey && event.key === 'F10' ? focusBar : null
-    // The browser's own find serves dialogs and other views.
-    if (
-      action === null ||
-      section.current?.offsetParent === null ||
-      document.activeElement?.closest('dialog, [role$="dialog"]')
-    )
-      return
-    event.preventDefault()
-    action()
-  })
+  // The browser's own find serves dialogs and other views.
+  const when = (): boolean => section.current?.offsetParent !== null
+  useShortcut('find', openFind, { when })
+  useShortcut('toolbar', focusBar, { when })
 
   const convert = (): void => {
     const count = convertToFullWidth(editor)
@@ -126,7 +117,6 @@ export function FormatBar({ editor, editable }: { editor: Editor; editable: bool
   const onConvert = useEffectEvent(convert)
   useEffect(() => {
     const stop = new AbortController()
-    addEventListener('keydown', onKeyDown, { signal: stop.signal })
     onToolRequest('find', () => onFind(), stop.signal)
     onToolRequest('fullWidth', () => onConvert(), stop.signal)
     return () => stop.abort()
@@ -134,11 +124,16 @@ export function FormatBar({ editor, editable }: { editor: Editor; editable: bool
   return (
     <section ref={section} aria-label={words.tools}>
       {!isPhone && (
-        <Toolbar.Root ref={bar} className="format-bar" aria-label={words.tools} aria-keyshortcuts="Alt+F10">
+        <Toolbar.Root
+          ref={bar}
+          className="format-bar"
+          aria-label={words.tools}
+          aria-keyshortcuts={ariaKeys('toolbar')}
+        >
           {editable && <FormatTools editor={editor} />}
           <ToolButton
             label={words.find}
-            hint="Ctrl+F"
+            hint={keysLabel('find')}
             aria-expanded={findKey > 0}
             onClick={findKey > 0 ? closeFind : openFind}
           />

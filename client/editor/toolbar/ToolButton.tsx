@@ -3,6 +3,7 @@ import type { LucideIcon } from 'lucide-react'
 import type { ComponentProps, SyntheticEvent } from 'react'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { keysLabel } from '../../lib/shortcuts.ts'
 import type { Tool } from './useFormatTools.ts'
 
 type Props = ComponentProps<'button'> & {
@@ -45,7 +46,7 @@ export const ToolButtons = ({ tools }: { tools: readonly Tool[] }) =>
       key={label}
       label={label}
       icon={icon}
-      hint={keys}
+      hint={keys && keysLabel(keys)}
       aria-pressed={isActive}
       disabled={disabled}
       onClick={run}

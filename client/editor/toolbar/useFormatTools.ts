@@ -37,6 +37,7 @@ import { alignWords } from '../messages/align.ts'
 import { editorWords } from '../messages/editor.ts'
 import { fileWords } from '../../ui/files/messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import type { Shortcut } from '../../lib/shortcuts.ts'
 import { toolbarWords } from '../messages/toolbar.ts'
 import { layoutWords } from '../messages/layout.ts'
 import { cursorElement, requestEntry } from '../format/entries.ts'
@@ -60,7 +61,7 @@ import { undoManagerOf } from '../yjs/binding.ts'
 export type Tool = {
   label: string
   icon: LucideIcon
-  keys?: string
+  keys?: Shortcut
   /** Absent for a tool that is no toggle. */
   isActive?: boolean
   disabled?: boolean
@@ -69,21 +70,21 @@ export type Tool = {
 type Tools = Record<'history' | 'marks' | 'moreMarks' | 'align' | 'lists' | 'insert', Tool[]>
 
 const HISTORY_TOOLS = [
-  { name: 'undo', icon: Undo2, keys: 'Ctrl+Z' },
-  { name: 'redo', icon: Redo2, keys: 'Ctrl+Shift+Z' },
+  { name: 'undo', icon: Undo2, keys: 'undo' },
+  { name: 'redo', icon: Redo2, keys: 'redo' },
 ] as const
 export const MARK_TOOLS = [
-  { name: 'bold', icon: Bold, keys: 'Ctrl+B' },
-  { name: 'italic', icon: Italic, keys: 'Ctrl+I' },
-  { name: 'underline', icon: Underline, keys: 'Ctrl+U' },
-  { name: 'strike', icon: Strikethrough, keys: 'Ctrl+Shift+S' },
-  { name: 'highlight', icon: Highlighter, keys: 'Ctrl+Shift+H' },
+  { name: 'bold', icon: Bold, keys: 'bold' },
+  { name: 'italic', icon: Italic, keys: 'italic' },
+  { name: 'underline', icon: Underline, keys: 'underline' },
+  { name: 'strike', icon: Strikethrough, keys: 'strike' },
+  { name: 'highlight', icon: Highlighter, keys: 'highlight' },
 ] as const
 const FORMAT_TOOLS = [
   ...MARK_TOOLS,
   { name: 'red', icon: Baseline },
-  { name: 'superscript', icon: Superscript, keys: 'Ctrl+.' },
-  { name: 'subscript', icon: Subscript, keys: 'Ctrl+,' },
+  { name: 'superscript', icon: Superscript, keys: 'superscript' },
+  { name: 'subscript', icon: Subscript, keys: 'subscript' },
 ] as const
 const COLUMN_TOOLS = [
   { name: 'widen', icon: ChevronsLeftRight, direction: 1 },
@@ -185,7 +186,7 @@ export function useFormatTools(editor: Editor): Tools {
         : {
             label: words.pageBreak,
             icon: SeparatorHorizontal,
-            keys: 'Ctrl+Enter',
+            keys: 'pageBreak',
             run: run(insertPageBreak),
           },
       { label: words.landscape, icon: RectangleHorizontal, isActive: isLandscape, run: run(turnPages) },

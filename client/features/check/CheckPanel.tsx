@@ -9,6 +9,7 @@ import { conflictWords } from '../conflicts/messages/conflicts.ts'
 import { findingWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { prefetch } from '../../lib/prefetch.ts'
+import { keysLabel } from '../../lib/shortcuts.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { ConflictList } from '../conflicts/ConflictList.tsx'
@@ -71,7 +72,7 @@ export function CheckPanel(props: CheckPanelProps) {
     summary.current?.focus()
     setStatus(message)
   }
-  const onFixed = (): void => onDone(words.fixed)
+  const onFixed = (): void => onDone(words.fixed(keysLabel('undo')))
   return (
     <div className="panel">
       <p ref={summary} tabIndex={-1} className={count === 0 ? 'panel-empty' : 'panel-summary'}>

@@ -18,6 +18,7 @@ import { removeClutter } from '../../editor/paste/removeClutter.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { keysLabel } from '../../lib/shortcuts.ts'
 import { Button } from '../../ui/Button.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { findingWords } from './messages.ts'
@@ -90,7 +91,7 @@ function ProofRow({ finding, doc, editor, onGo, onDone }: Shared & { finding: Pr
           {fixName !== null &&
             action(fixName, 'secondary', () => {
               applyFix(editor, finding)
-              onDone(words.fixed)
+              onDone(words.fixed(keysLabel('undo')))
             })}
           {action(words.ignore, 'quiet', () => {
             setIgnored(doc, [key], true)

@@ -5,6 +5,7 @@ import { submitOnCtrlEnter } from '../../ui/submitOnCtrlEnter.ts'
 import { commentWords } from './messages.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { keysLabel } from '../../lib/shortcuts.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import type { Draft } from '../../sync/record/recordStore.ts'
 import { MentionField } from './MentionField.tsx'
@@ -104,7 +105,7 @@ export function CommentForm(props: CommentFormProps) {
       <div className="row end">
         <span id={`${id}-length`} className="hint grow">
           {words.length(draft.text.length, MAX_COMMENT_LENGTH)}
-          <span className="comment-form-keys"> · {words.sendHint}</span>
+          <span className="comment-form-keys"> · {words.sendHint(keysLabel('send'))}</span>
         </span>
         {obstacle !== null && (
           <CopyButton small text={[draft.suggestion, draft.text].filter(Boolean).join('\n')} />

@@ -14,6 +14,7 @@ import { typedBlock, type TypedPlanState } from '../../editor/readings/typedPlan
 import { useKeyboardHeight } from '../../editor/toolbar/WritingTools.tsx'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
+import { ariaKeys } from '../../lib/shortcuts.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { formatField } from './fieldWords.ts'
@@ -97,7 +98,7 @@ function BlockFields({ editor, entry }: { editor: Editor; entry: EntryRef }) {
         title={label}
         aria-label={label}
         aria-haspopup="dialog"
-        aria-keyshortcuts="Alt+Enter"
+        aria-keyshortcuts={ariaKeys('blockMenu')}
         // The text keeps the focus, which a phone needs to go on showing this.
         onMouseDown={(event) => event.preventDefault()}
         onClick={({ currentTarget }) => requestFix(currentTarget, entry, null)}

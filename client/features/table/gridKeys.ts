@@ -3,6 +3,7 @@ import type { Editor } from '@tiptap/core'
 import type { KeyboardEvent } from 'react'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { isImeKey } from '../../lib/ime.ts'
+import { isShortcut } from '../../lib/shortcuts.ts'
 import { controlsIn, type Cursor, cursorAt, elementAt, focusCell, isDataCell } from './cursor.ts'
 import type { GridContext, GridHandlers } from './gridContext.ts'
 import { destination, lineAt, linesBetween, linesOf, rowsOf } from './lines.ts'
@@ -46,7 +47,7 @@ function move(
 /** False if the key is not one of the grid's. */
 function handle(grid: GridContext, activate: Activate, event: KeyboardEvent): boolean {
   const { groups, columns, selection, cells, editor } = grid
-  const { key, target, shiftKey, ctrlKey, metaKey, altKey } = event
+  const { key, target, shiftKey, altKey } = event
   const at = cursorAt(target)
   const cell = at && elementAt(selection.grid.current, at)
   if (!at || !cell || !(target instanceof HTMLElement) || altKey || isImeKey(event.nativeEvent)) return false
@@ -61,7 +62,7 @@ function handle(grid: GridContext, activate: Activate, event: KeyboardEvent): bo
   } else if (key === ' ' && shiftKey && editor && !isControl) {
     if (selection.kind === 'range') selection.tick(selection.rows, true)
     else selection.toggle(at, false)
-  } else if (key.toLowerCase() === 'a' && (ctrlKey || metaKey)) {
+  } else if (isShortcut(event.nativeEvent, 'selectAll')) {
     const places = linesOf(groups).flatMap(({ row, place }) => (row ? place : []))
     selection.selectCells(places, columns)
   } else if (key === 'Escape' && selection.kind !== 'cell') selection.clear()
@@ -77,14 +78,14 @@ export const gridKeys = (grid: GridContext, activate: Activate): GridHandlers =>
 
 /** Undo and redo, anywhere in the table. */
 export function onUndoKey(editor: Editor | null, event: KeyboardEvent): void {
-  const { ctrlKey, metaKey, shiftKey, currentTarget, target } = event
-  const key = event.key.toLowerCase()
+  const { currentTarget, target, nativeEvent } = event
+  const command = (['undo', 'redo'] as const).find((name) => isShortcut(nativeEvent, name))
   // A popover's events arrive through a portal.
   const isInside = target instanceof Node && currentTarget.contains(target)
-  if (editor === null || !isInside || !(ctrlKey || metaKey) || (key !== 'z' && key !== 'y')) return
+  if (editor === null || !isInside || command === undefined) return
   event.preventDefault()
   event.stopPropagation()
-  editor.commands[key === 'y' || shiftKey ? 'redo' : 'undo']()
+  editor.commands[command]()
   // The next key must find the rows as they are now.
   planStoreOf(editor).flush()
 }

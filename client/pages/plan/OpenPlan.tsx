@@ -36,14 +36,6 @@ const Suggesting = lazyComponent(
   () => <Loading className="soft plan-body plan-loading" />,
 )
 
-/** Ctrl+Z outside the text and any field undoes what a panel changed. */
-const isUndoOutside = ({ key, ctrlKey, metaKey, shiftKey, target }: KeyboardEvent): boolean =>
-  key.toLowerCase() === 'z' &&
-  (ctrlKey || metaKey) &&
-  !shiftKey &&
-  target instanceof Element &&
-  target.closest('input, textarea, .select, [role="listbox"], [contenteditable]') === null
-
 type TextTabProps = Partial<Loaded> & {
   text: EditedText
   title: string
@@ -125,10 +117,6 @@ function PlanShell({ plan, tab, text, files }: Place & { text: PlanText; files: 
           data-panel={screen?.panel ?? undefined}
           data-suggesting={screen?.isSuggesting}
           onKeyDown={({ nativeEvent: event, currentTarget, defaultPrevented }) => {
-            if (editor !== null && editable && !isHidden && isUndoOutside(event)) {
-              event.preventDefault()
-              editor.commands.undo()
-            }
             // A dialog or popover closes first; its events reach this element through a portal.
             const isInside = event.target instanceof Node && currentTarget.contains(event.target)
             if (event.key === 'Escape' && isInside && !defaultPrevented && !isImeKey(event) && hasDrawers())

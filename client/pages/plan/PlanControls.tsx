@@ -2,7 +2,7 @@
 import { useEffect } from 'react'
 import { mayComment } from '#shared/record/permissions.ts'
 import { stepsOf } from '#shared/record/standing.ts'
-import { beginOnSection, useCommentShortcut } from '../../editor/comments/beginComment.ts'
+import { beginComment, beginOnSection } from '../../editor/comments/beginComment.ts'
 import { CommentBubble, CommentButton } from '../../editor/comments/CommentButton.tsx'
 import { BlockHandle } from '../../editor/handle/BlockHandle.tsx'
 import { ImageNotice } from '../../editor/image/ImageNotice.tsx'
@@ -26,6 +26,7 @@ import { MonthHeadingPicker } from '../../features/months/MonthHeadingPicker.tsx
 import { DraftsNote, VolatileDraftsWarning } from '../../features/status/DraftsNote.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { useShortcut } from '../../lib/useShortcut.ts'
 import { Slot } from '../../plugins/Slot.tsx'
 import { FormDialog } from '../../ui/Dialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
@@ -155,7 +156,7 @@ export function TextTools({ screen }: Props) {
   const { session, editor, editable, isGone, isProjected, stage, commenting } = screen
   const role = usePlanRole(session)
   const isOpenToComments = !isGone && mayComment(role, stage)
-  useCommentShortcut(commenting, isOpenToComments)
+  useShortcut('comment', () => beginComment(commenting), { when: () => isOpenToComments })
   if (editor === null) return null
   // A locked text shows no comments.
   const sectionButtons = !isGone && mayComment('chair', stage) && (

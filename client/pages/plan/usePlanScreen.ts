@@ -25,6 +25,7 @@ import { type ReuseActions, useReuse } from '../../features/reuse/useReuse.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { navigate } from '../../lib/router.ts'
+import { useShortcut } from '../../lib/useShortcut.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { useMe } from '../../ui/useMe.ts'
@@ -41,22 +42,10 @@ import {
 } from './views.ts'
 import '../../editor/readings/annexNotes.css'
 
-/** Alt+Q leads to the table's next open question from anywhere on the screen. */
-function useQuestionKey(isEnabled: boolean, goToTable: (target: TableTarget) => void): void {
-  useEffect(() => {
-    if (!isEnabled) return undefined
-    const onKey = (event: KeyboardEvent): void => {
-      if (!event.altKey || event.code !== 'KeyQ') return
-      event.preventDefault()
-      goToTable({ kind: 'next' })
-    }
-    document.addEventListener('keydown', onKey)
-    return () => document.removeEventListener('keydown', onKey)
-  }, [isEnabled, goToTable])
-}
-
 /** Where the margin fits beside an open panel (plan.css). */
 export const MARGIN_BESIDE_PANEL = '(min-width: 1700px)'
+
+const OWN_UNDO = 'input, textarea, .select, [role="listbox"], [contenteditable]'
 
 /** The panels that open beside the table too. */
 const TABLE_PANELS: readonly Panel[] = ['comments', 'check']
@@ -211,7 +200,17 @@ export function usePlanScreen(
     },
     [editor, isProjected, session, tab],
   )
-  useQuestionKey(editable && dialog === null && summary === undefined, goToTable)
+  useShortcut('nextQuestion', () => goToTable({ kind: 'next' }), {
+    when: () => editable && dialog === null && summary === undefined,
+    // 会议模式 is a dialog.
+    inDialogs: isProjected,
+  })
+  // Outside the text and any field, it undoes what a panel or a dialog changed.
+  useShortcut('undo', () => editor?.commands.undo(), {
+    when: ({ target }) =>
+      editor !== null && editable && !(target instanceof Element && target.closest(OWN_UNDO)),
+    inDialogs: true,
+  })
 
   const goTo = useCallback(
     (block: BlockId, isEditing?: boolean) => {

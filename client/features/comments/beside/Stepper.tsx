@@ -1,9 +1,10 @@
 import type { Editor } from '@tiptap/core'
 import { ChevronDown, ChevronUp } from 'lucide-react'
-import { useEffect, useEffectEvent } from 'react'
 import type { Commenting } from '../../../editor/comments/commenting.ts'
 import { passagesOfEditor, positionOfSpot, spanOfPlace } from '../../../editor/comments/passages.ts'
 import { useMessages } from '../../../i18n/messages.ts'
+import { ariaKeys, keysLabel, type Shortcut } from '../../../lib/shortcuts.ts'
+import { useShortcut } from '../../../lib/useShortcut.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { besideWords } from './messages.ts'
 import { type Card, cardBeyond } from './useCards.ts'
@@ -19,25 +20,17 @@ function cardAtCursor({ state }: Editor, cards: readonly Card[]): Card | undefin
   })
 }
 
-/** Alt+J and Alt+K go to the next and the previous card. From the text, they start at the cursor. */
+/** Keys go to the next and the previous card. From the text, they start at the cursor. */
 export function useStepKeys(editor: Editor, { commenting, cards, chosen }: Props): void {
-  const onKey = useEffectEvent((event: KeyboardEvent): void => {
-    const step = event.code === 'KeyJ' ? 1 : event.code === 'KeyK' ? -1 : null
-    // Windows reports AltGr as Ctrl+Alt.
-    if (step === null || !event.altKey || event.ctrlKey || event.metaKey || event.isComposing) return
-    if (editor.isDestroyed || document.activeElement?.closest('[role$="dialog"]')) return
+  const go = (step: 1 | -1): void => {
     const isInText = editor.view.hasFocus()
     const from = isInText ? cardAtCursor(editor, cards) : chosen
     const next = isInText && step === 1 && from !== undefined ? from : cardBeyond(cards, from, step)
-    if (next === undefined) return
-    event.preventDefault()
-    commenting.open(next.id)
-  })
-  useEffect(() => {
-    const listener = (event: KeyboardEvent): void => onKey(event)
-    document.addEventListener('keydown', listener)
-    return () => document.removeEventListener('keydown', listener)
-  }, [])
+    if (next !== undefined) commenting.open(next.id)
+  }
+  const when = (): boolean => !editor.isDestroyed && cards.some(({ isUnsettled }) => isUnsettled)
+  useShortcut('nextCard', () => go(1), { when })
+  useShortcut('previousCard', () => go(-1), { when })
 }
 
 /** Previous and next, with "3 / 8" between them. */
@@ -45,13 +38,13 @@ export function Stepper({ commenting, cards, chosen }: Props) {
   const words = useMessages(besideWords)
   const unsettled = cards.filter(({ isUnsettled }) => isUnsettled)
   const turn = unsettled.findIndex((card) => card === chosen) + 1
-  const button = (step: 1 | -1, label: string, keys: string) =>
+  const button = (step: 1 | -1, label: string, keys: Shortcut) =>
     unsettled.length > 0 && (
       <Button
         variant="icon"
         aria-label={label}
-        aria-keyshortcuts={keys}
-        title={`${label} (${keys})`}
+        aria-keyshortcuts={ariaKeys(keys)}
+        title={`${label} (${keysLabel(keys)})`}
         onClick={() => {
           const next = cardBeyond(cards, chosen, step)?.id
           if (next !== undefined) commenting.open(next)
@@ -63,11 +56,11 @@ export function Stepper({ commenting, cards, chosen }: Props) {
   if (unsettled.length === 0 && chosen?.thread?.resolved !== true) return null
   return (
     <nav className="row nowrap gap-1 comment-stepper" aria-label={words.steps}>
-      {button(-1, words.previous, 'Alt+K')}
+      {button(-1, words.previous, 'previousCard')}
       <span aria-live="polite">
         {turn > 0 ? `${turn} / ${unsettled.length}` : words.unsettled(unsettled.length)}
       </span>
-      {button(1, words.next, 'Alt+J')}
+      {button(1, words.next, 'nextCard')}
     </nav>
   )
 }

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { useMessages } from '../../../i18n/messages.ts'
-import { isImeKey } from '../../../lib/ime.ts'
+import { isShortcut, type Shortcut } from '../../../lib/shortcuts.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Menu, MenuItem } from '../../../ui/Menu.tsx'
 import { cursorAt } from '../cursor.ts'
@@ -44,15 +44,14 @@ export function useCommands(grid: GridContext): Commands {
   const pastePreview = useClipboard(grid, run, remove)
 
   const onKeyDown = (event: KeyboardEvent): void => {
-    const { key, altKey, shiftKey, ctrlKey, metaKey, target } = event
-    if (editor === null || rows.length === 0 || !cursorAt(target) || shiftKey || isImeKey(event.nativeEvent))
-      return
+    if (editor === null || rows.length === 0 || !cursorAt(event.target)) return
+    const is = (name: Shortcut): boolean => isShortcut(event.nativeEvent, name)
     // In one cell, Backspace starts typing. A Mac has no other key that deletes.
-    const isDelete = key === 'Delete' || (key === 'Backspace' && kind !== 'cell')
-    if (isDelete && selection.columns.length > 0) remove()
-    else if (key.toLowerCase() === 'd' && (ctrlKey || metaKey) && !altKey) run(fillDown)
-    else if (altKey && group && (key === 'ArrowUp' || key === 'ArrowDown'))
-      shift(group, rows, key === 'ArrowUp' ? -1 : 1)
+    const isTyping = event.key === 'Backspace' && kind === 'cell'
+    if (is('clear') && !isTyping && selection.columns.length > 0) remove()
+    else if (is('fillDown')) run(fillDown)
+    else if (group && is('moveUp')) shift(group, rows, -1)
+    else if (group && is('moveDown')) shift(group, rows, 1)
     else return
     event.preventDefault()
   }

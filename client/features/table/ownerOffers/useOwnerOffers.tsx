@@ -6,7 +6,7 @@ import { runOperations } from '../../../editor/commands/write.ts'
 import { planStoreOf } from '../../../editor/readings/planStore.ts'
 import { typedPlanOf, type TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../../i18n/messages.ts'
-import { isImeKey } from '../../../lib/ime.ts'
+import { isShortcut } from '../../../lib/shortcuts.ts'
 import { cursorAt } from '../cursor.ts'
 import type { GridContext, GridHandlers } from '../gridContext.ts'
 import { lineAt } from '../lines.ts'
@@ -101,8 +101,7 @@ export function useOwnerOffers({
       if (pressedOwner(event) !== undefined) acceptAt(event)
     },
     onKeyDown: (event) => {
-      const hasModifier = event.shiftKey || event.ctrlKey || event.metaKey || event.altKey
-      if (event.key === 'Enter' && !hasModifier && !isImeKey(event.nativeEvent)) acceptAt(event)
+      if (isShortcut(event.nativeEvent, 'acceptOffer')) acceptAt(event)
     },
   }
 
