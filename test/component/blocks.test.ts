@@ -149,17 +149,15 @@ test('[soak] the plus button leaves no slash behind after Esc, a click elsewhere
   await expect.poll(() => editor.lines()).toEqual(['一段', '直接写', '二段', '三段', ''])
 })
 
-test('[soak] a click on a month heading opens the month picker for its items, and keys do not reach the text', async () => {
+test('[soak] the menu of an item moves its whole month to another month’s place', async () => {
   const plan = await mount(
     '2027年工作计划\n一、工作目标\n1.新建工会组织20家。\n二、月度安排\n三月份：\n1.举办讲座。\n2.走访困难职工。\n四月份：\n1.组织健步走。',
   )
   const { editor, monthPicker } = plan
   const before = await editor.content()
-  await editor.selectAfter('新建工会')
-  await editor.monthHeadings('三月份').click()
-  await plan.press('Backspace')
-  await monthPicker.months().first().waitFor()
-  await expect.poll(() => editor.content()).toBe(before)
+  await editor.clickEnd('走访困难职工')
+  await plan.press('Alt+Enter')
+  await plan.blockMenu.item('整月移到…').click()
   await monthPicker.pick('5月')
   await expect.poll(() => editor.content()).toContain('组织健步走。¶举办讲座。¶走访困难职工。')
   await expect.poll(() => editor.monthHeadings().allInnerTexts()).toEqual(['四月份：', '五月份：'])

@@ -52,8 +52,10 @@ test('after a month’s heading is changed, the comparison has both months for e
   const plan = await mount(PLAN)
   const { editor, history } = plan
   await asChair('POST', `/plans/${plan.id}/versions`, { kind: 'named', name: '初稿' })
-  await editor.monthHeadings('四月份').click()
-  await plan.monthPicker.pick('5月')
+  await editor.pointInHeading('四月份', 1)
+  await plan.press('Backspace')
+  await plan.type('五')
+  await plan.press('Enter')
   await history.open()
   await history.version('初稿').click()
   await history.changes.shows('组织健步走，月份：4月 → 5月')

@@ -1,5 +1,6 @@
 import type { Editor as TipTap } from '@tiptap/core'
 import type { CDPSession, Locator, Page } from 'playwright-core'
+import { expect } from 'vitest'
 import type * as Y from 'yjs'
 import { boxOf, hasFocus, imageWidths } from './controls.ts'
 import { type Name, Region } from './region.ts'
@@ -8,6 +9,11 @@ type EditorElement = HTMLElement & { editor: TipTap }
 
 export type MonthlyItem = { months: string | null; number: string | null; text: string }
 export type Clipboard = { text?: string; html?: string }
+
+function isSettled({ editor: { view } }: EditorElement): boolean {
+  const { focusNode, focusOffset = 0 } = getSelection() ?? {}
+  return !!focusNode && view.posAtDOM(focusNode, focusOffset) === view.state.selection.head
+}
 
 /** The plan's text. */
 export class Editor extends Region {
@@ -232,6 +238,36 @@ export class Editor extends Region {
   async clickStart(text: Name): Promise<void> {
     await this.block(text).click()
     await this.page.keyboard.press('Home')
+  }
+
+  /** Waits until the editor's cursor is where the browser shows it. */
+  async cursorSettled(): Promise<void> {
+    await expect.poll(() => this.root.evaluate(isSettled)).toBe(true)
+  }
+
+  /** Clicks or taps in a month's heading, after this many characters. */
+  async pointInHeading(text: Name, offset: number, how: 'click' | 'tap' = 'click'): Promise<void> {
+    const heading = this.monthHeadings(text)
+    const position = await heading.evaluate((element, at) => {
+      const range = new Range()
+      range.setStart(element.firstChild?.firstChild ?? element, at)
+      const [caret, box] = [range.getBoundingClientRect(), element.getBoundingClientRect()]
+      return { x: caret.left - box.left + 1, y: caret.top - box.top + caret.height / 2 }
+    }, offset)
+    await heading[how]({ position })
+  }
+
+  /** The line that has the cursor, a month's heading included, with | in its place. */
+  lineWithCursor(): Promise<string> {
+    return this.root.evaluate((root) => {
+      const { focusNode = null, focusOffset = 0 } = getSelection() ?? {}
+      const line = [...root.children].find((block) => block.contains(focusNode))
+      if (!line || !focusNode || !root.contains(document.activeElement)) return ''
+      const before = new Range()
+      before.setStart(line, 0)
+      before.setEnd(focusNode, focusOffset)
+      return `${before.toString()}|${line.textContent.slice(before.toString().length)}`
+    })
   }
 
   /** The text of the block that has the cursor. */

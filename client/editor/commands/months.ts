@@ -1,9 +1,10 @@
-/** Items that the author drags or pastes under another month's heading. */
+/** Items that come under another month's heading: she drags or pastes them, or retypes the heading. */
 import type { Node } from '@tiptap/pm/model'
 import { Transform } from '@tiptap/pm/transform'
 import { withoutFields } from '#shared/plan/fix.ts'
 import { fixChanges, fixIn } from '#shared/plan/fixAttributes.ts'
 import { langOf } from '#shared/plan/lang.ts'
+import type { TextEdit } from '#shared/text/punctuation.ts'
 import { editsOfMove } from '#shared/writing/setFields.ts'
 import { inlineText } from './replaceText.ts'
 
@@ -14,16 +15,32 @@ export const monthsOf = (node: Node): number[] =>
     .filter((part) => part !== '')
     .map(Number)
 
+/** The edits of an item's words, and the attributes, that make these months its time. */
+export function changeOfMonths(
+  item: Node,
+  months: readonly number[],
+): { edits: TextEdit[]; attrs: Record<string, unknown> } {
+  const text = inlineText(item)
+  const fix = Object.fromEntries(fixChanges(item.attrs, withoutFields(fixIn(item.attrs), ['months', 'part'])))
+  return {
+    edits: editsOfMove(text, monthsOf(item), months, langOf([text])),
+    attrs: { ...fix, months: months.join() },
+  }
+}
+
 /** Copies an item for another heading, with that month as its time, and without its explicit number and old heading. */
 export function withMonths(item: Node, months: readonly number[]): Node {
-  const text = inlineText(item)
+  const { edits, attrs } = changeOfMonths(item, months)
   const tr = new Transform(item)
-  for (const { from, to, text: words } of editsOfMove(text, monthsOf(item), months, langOf([text]))) {
+  for (const { from, to, text: words } of edits) {
     const marks = to > from ? tr.doc.nodeAt(from)?.marks : tr.doc.resolve(from).marks()
     tr.replaceWith(from, to, words === '' ? [] : item.type.schema.text(words, marks))
   }
-  const { attrs } = item
-  const fix = Object.fromEntries(fixChanges(attrs, withoutFields(fixIn(attrs), ['months', 'part'])))
-  const place = { number: attrs['number'] === '' ? '' : null, monthHeading: null, lead: null, tail: null }
-  return item.type.create({ ...attrs, ...fix, ...place, months: months.join() }, tr.doc.content)
+  const place = {
+    number: item.attrs['number'] === '' ? '' : null,
+    monthHeading: null,
+    lead: null,
+    tail: null,
+  }
+  return item.type.create({ ...item.attrs, ...attrs, ...place }, tr.doc.content)
 }

@@ -7,8 +7,10 @@ import { readingWords } from '../../i18n/readings.ts'
 import { keysLabel, type Shortcut } from '../../lib/shortcuts.ts'
 import { type ReadingWords, targetWords } from '../readings/targetWords.ts'
 import { refOf, shownReadings } from '../readings/entryRefs.ts'
-import { type EntryRef, requestFix } from '../readings/fixRequest.ts'
+import { requestFix } from '../readings/fixRequest.ts'
 import { changeLevel, moveBlock, moveSection, sectionAt, startOf } from '../commands/move.ts'
+import { drawnMonthWith } from '../commands/retypeMonth.ts'
+import { toolbarWords } from '../messages/toolbar.ts'
 import { conversions } from '../slash/commands.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
 import { elementOf } from './blockRects.ts'
@@ -28,9 +30,6 @@ const MAX_LABEL_LENGTH = 24
 const truncate = (words: string): string =>
   words.length > MAX_LABEL_LENGTH ? `${words.slice(0, MAX_LABEL_LENGTH)}…` : words
 
-const readingIn = (element: HTMLElement, { index }: EntryRef): HTMLElement | null =>
-  element.querySelector<HTMLElement>(`[data-fix-index="${index}"]`)
-
 const labelOf = (one: Reading, words: ReadingWords): string =>
   'metric' in one ? `${truncate(one.metric)} ${targetWords(one, words) ?? ''}`.trim() : truncate(one.task)
 
@@ -38,6 +37,7 @@ const labelOf = (one: Reading, words: ReadingWords): string =>
 export function BlockMenu({ editor, index, currentIndex, onComment }: BlockMenuProps) {
   const words = useMessages(editorWords)
   const reading = useMessages(readingWords)
+  const { moveMonth } = useMessages(toolbarWords)
   const { doc } = editor.state
   const node = doc.maybeChild(index)
   if (node === null) return null
@@ -47,14 +47,14 @@ export function BlockMenu({ editor, index, currentIndex, onComment }: BlockMenuP
     { name: words.down, keys: 'moveDown', run: (at) => moveBlock(editor, at, 1) },
   ]
   const id = node.attrs['id'] as BlockId
+  if (drawnMonthWith(editor.state, id))
+    moves.push({ name: moveMonth, run: () => editor.emit('moveMonth', id) })
   const plan = typedPlanOf(editor.state)?.plan
-  // The keyboard cannot reach readings inside the text, so the menu offers the same actions.
   const corrections = (plan ? shownReadings(plan, id) : []).map((one, _, all): Row => ({
     name: all.length === 1 ? words.correct : words.correctOf(labelOf(one, reading)),
     run: (at) => {
       const element = elementOf(editor, at)
-      const entry = refOf(one, all)
-      if (element !== null) requestFix(readingIn(element, entry) ?? element, entry, null)
+      if (element !== null) requestFix(element, refOf(one, all), null)
     },
   }))
   const comment: Row[] =

@@ -9,7 +9,7 @@ import type { Block } from '#shared/plan/block.ts'
 import type { BlockLabel } from '#shared/plan/numbering.ts'
 import { signatureLines } from '#shared/reading/render/signatures.ts'
 import { countBlocks } from './blocks.ts'
-import { monthHeadingElement } from './monthHeading.ts'
+import { monthHeadingWidget } from './monthHeading.ts'
 import { pageDecorator } from './pageDecorations.ts'
 
 /**
@@ -136,15 +136,7 @@ export function decorateBlocks(
     const heading = printed || label.monthHeading.trim()
     // Widgets come before the node's own decorations.
     around.push(...ofPage.filter(({ from, to }) => from === to))
-    if (heading !== '') {
-      const key = `month ${block.id} ${heading}`
-      around.push(
-        Decoration.widget(position, monthHeadingElement(printed ? null : block.id, heading), {
-          side: -1,
-          key,
-        }),
-      )
-    }
+    if (heading !== '') around.push(monthHeadingWidget(position, block.id, heading))
     around.push(...ofPage.filter(({ from, to }) => from < to))
     const number = label.number.trim()
     if (number !== '')

@@ -1,31 +1,29 @@
-import { Selection } from '@tiptap/pm/state'
-import type { EditorView } from '@tiptap/pm/view'
+import { PluginKey } from '@tiptap/pm/state'
+import { Decoration, type EditorView } from '@tiptap/pm/view'
 import type { BlockId } from '#shared/plan/ids.ts'
 
-/** Dispatched on a clicked month heading; `detail` is the id of its first item. */
-export const MONTH_HEADING_CLICK = 'gongni-month-heading'
+/** The plugin that lets her type in a heading (months/headingTyping.ts). It loads with the reader. */
+export const headingTypingKey = new PluginKey('headingTyping')
 
-/** The widget for the heading above a month's items. One without a `block`, such as 全年, has no month to change. */
-export const monthHeadingElement =
-  (block: BlockId | null, words: string) =>
-  (view: EditorView, getPosition: () => number | undefined): HTMLElement => {
-    const element = document.createElement('div')
-    element.className = 'month-heading'
-    element.contentEditable = 'false'
-    element.textContent = words
-    if (block === null) return element
-    element.addEventListener('mousedown', (event) => {
-      const position = getPosition()
-      if (position === undefined || !view.editable || event.shiftKey || event.button !== 0) return
-      event.preventDefault()
-      view.dispatch(view.state.tr.setSelection(Selection.near(view.state.doc.resolve(position))))
-      // Keys pressed before the picker has loaded must not reach the text.
-      view.dom.blur()
-      getSelection()?.removeAllRanges()
-    })
-    element.addEventListener('click', ({ shiftKey }) => {
-      if (view.editable && !shiftKey)
-        element.dispatchEvent(new CustomEvent(MONTH_HEADING_CLICK, { bubbles: true, detail: block }))
-    })
-    return element
-  }
+/** That plugin's `reuse`: the element that she is typing in, if it is the heading of `block`. */
+type Reuse = (block: BlockId) => HTMLElement | undefined
+
+function draw({ state }: EditorView, block: BlockId, words: string): HTMLElement {
+  const open = (headingTypingKey.get(state)?.spec['reuse'] as Reuse | undefined)?.(block)
+  if (open) return open
+  const element = document.createElement('div')
+  element.className = 'month-heading'
+  // Only inside a widget that is not editable can the words be a field of their own.
+  element.appendChild(document.createElement('div')).textContent = words
+  return element
+}
+
+const stopEvent = ({ target }: Event): boolean => target instanceof HTMLElement && target.isContentEditable
+
+/** The heading above a month's items. `block` is the first of them. */
+export const monthHeadingWidget = (position: number, block: BlockId, words: string): Decoration =>
+  Decoration.widget(position, (view) => draw(view, block, words), {
+    side: -1,
+    key: `month ${block} ${words}`,
+    stopEvent,
+  })

@@ -6,6 +6,7 @@ import { cursorElement, requestEntry } from '../../editor/format/entries.ts'
 import { isLong } from '../../editor/layout/longText.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { toolbarWords } from '../../editor/messages/toolbar.ts'
+import { HeadingNotice } from '../../editor/months/HeadingNotice.tsx'
 import { readingAt } from '../../editor/readings/entryRefs.ts'
 import { type EntryRef, requestFix } from '../../editor/readings/fixRequest.ts'
 import { usePlanSelector } from '../../editor/readings/planStore.ts'
@@ -145,6 +146,7 @@ export function FieldTools({ editor }: { editor: Editor }) {
     <>
       {entry && <BlockFields key={entry.block} editor={editor} entry={entry} />}
       {showsPrompts && <Prompts editor={editor} />}
+      <HeadingNotice editor={editor} />
     </>
   )
 }

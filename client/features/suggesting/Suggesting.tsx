@@ -4,6 +4,7 @@ import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { CopyAsShown } from '../../editor/clipboard/copy.ts'
 import { MoveBlock } from '../../editor/commands/move.ts'
 import { draftRedline } from '../../editor/draftRedline.ts'
+import { HeadingTyping } from '../../editor/months/headingTyping.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { Outline } from '../../editor/navigation/Outline.tsx'
 import { PlanPaste } from '../../editor/paste/planPaste.ts'
@@ -57,6 +58,7 @@ function CopyEditor({
   const extensions = useMemo(
     () => [
       Reader,
+      HeadingTyping,
       LineReading,
       CopyAsShown,
       MoveBlock,

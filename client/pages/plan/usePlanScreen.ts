@@ -18,6 +18,7 @@ import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { LineReading } from '../../editor/input/lineReading.ts'
 import { Reader } from '../../editor/readings/reader.ts'
+import { HeadingTyping } from '../../editor/months/headingTyping.ts'
 import { SlashMenu } from '../../editor/slash/slashMenu.ts'
 import { type TableTarget, tableTarget } from '../../features/check/tableTarget.ts'
 import { usePasteNote } from '../../features/import/usePasteNote.ts'
@@ -139,6 +140,7 @@ export function usePlanScreen(
   const extensions = useMemo(
     () => [
       Reader,
+      HeadingTyping,
       LineReading,
       CopyAsShown,
       MoveBlock,

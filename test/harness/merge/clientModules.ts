@@ -12,6 +12,8 @@ export const { MoveBlock } = await import('../../../client/editor/commands/move.
 export const { readerKey, typedPlanOf } = await import('../../../client/editor/readings/typedPlan.ts')
 export const { findCommands } = await import('../../../client/editor/slash/commands.ts')
 export const { applyToEditor, runOperations } = await import('../../../client/editor/commands/write.ts')
+export const { addFirstTask, drawnMonths, retypeMonth } =
+  await import('../../../client/editor/commands/retypeMonth.ts')
 export const { markSelection } = await import('../../../client/editor/commands/readAs.ts')
 export const { readText } = await import('../../../client/editor/paste/readText.ts')
 export const { openEntry } = await import('../../../client/features/fieldEditor/openEntry.ts')
