@@ -14,6 +14,8 @@ type PopoverProps = Omit<ComponentProps<typeof Base.Popup>, 'className'> & {
   align?: 'start' | 'end'
   /** Covers the anchor if it fits neither above nor below. */
   sticky?: boolean
+  /** Never stands to the left or right of the anchor. */
+  isVertical?: boolean
   /** On a phone, it becomes a sheet at the bottom of the screen. */
   sheet?: boolean
   onClose: (reason: Base.Root.ChangeEventReason) => void
@@ -26,6 +28,7 @@ export function Popover({
   anchor,
   align = 'end',
   sticky = false,
+  isVertical = false,
   sheet = false,
   className,
   onClose,
@@ -48,6 +51,7 @@ export function Popover({
           anchor={anchor}
           align={align}
           sticky={sticky}
+          {...(isVertical && { collisionAvoidance: { fallbackAxisSide: 'none' } })}
           sideOffset={4}
           collisionPadding={8}
           onChange={({ currentTarget }) => kept ?? keep(currentTarget)}

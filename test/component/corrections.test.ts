@@ -72,7 +72,7 @@ test('[R9][T5] online and offline values merge beside a stored correction, and u
   await expectReadings(a, '5场')
   await b.correctValue('120人次', '150')
   await expectReadings(b, '150人次')
-  await b.editor.readings('6月').first().click()
+  await b.openFields('6月')
   await b.correction.correct('deadline', '9月')
   await expectReadings(b, '9月')
   await b.tab.setOffline(false)
@@ -187,7 +187,7 @@ test.each([
   [390, 700],
   [1024, 500],
 ])('[soak] a long form keeps its buttons in view at %i × %i', async (width, height) => {
-  const { editor, correction } = await mount(
+  const { editor, blockFields, correction } = await mount(
     '2026年工作计划\n一、月程安排\n三月份：\n1、双周五下午打太极拳',
     {
       width,
@@ -196,6 +196,7 @@ test.each([
     },
   )
   await editor.readings('双周五下午').tap()
+  await blockFields.tap()
   await expect.poll(() => isReachable(correction.saveButton)).toBe(true)
   // No field shows below the buttons.
   const [actions, form] = [await boxOf(correction.actions), await boxOf(correction.root)]
@@ -208,17 +209,34 @@ test.each([
     .toBeLessThanOrEqual((await boxOf(correction.saveButton)).y)
 })
 
-test('marked words open their correction, and typing there edits the text instead', async () => {
-  const plan = await mount(withGoal('6月底前由王芳负责慰问职工不少于12人次。'))
-  const { editor, correction } = plan
-  await expect.poll(() => editor.markedWords().allInnerTexts()).toEqual(['6月底前', '王芳', '不少于12人次'])
-  await expect.poll(() => editor.chipRows().count()).toBe(0)
-  const { width } = await boxOf(editor.readings('≥12人次'))
-  await editor.readings('≥12人次').click({ position: { x: width / 2, y: 10 } })
-  await correction.root.waitFor()
-  await plan.type('3')
-  await correction.root.waitFor({ state: 'hidden' })
-  await expectReadings(plan, '≥312人次')
+test.each([
+  ['click', {}],
+  ['tap', PHONE],
+] as const)(
+  'a %s on marked words places the cursor, and the line’s button opens the form',
+  async (how, device) => {
+    const plan = await mount(withGoal('慰问职工不少于12人次，6月底前由王芳负责。'), device)
+    const { editor, correction, blockFields } = plan
+    await expect.poll(() => editor.markedWords().allInnerTexts()).toEqual(['不少于12人次', '6月底前', '王芳'])
+    await expect.poll(() => editor.chipRows().count()).toBe(0)
+    const { width } = await boxOf(editor.readings('≥12人次'))
+    await editor.readings('≥12人次')[how]({ position: { x: width / 2, y: 10 } })
+    await blockFields.waitFor()
+    expect(await correction.root.count()).toBe(0)
+    await plan.type('3')
+    await expectReadings(plan, '≥312人次')
+    await blockFields[how]()
+    await expect.poll(() => correction.input('figure').inputValue()).toBe('不少于312人次')
+  },
+)
+
+test('the form stays on the sheet, also where it fits neither above nor below its line', async () => {
+  const plan = await mount(withGoal('6月底前由王芳负责慰问职工不少于12人次。'), { width: 1600, height: 600 })
+  await plan.openFields('≥12人次')
+  await expect.poll(() => isReachable(plan.correction.saveButton)).toBe(true)
+  const [form, text] = [await boxOf(plan.correction.root), await boxOf(plan.editor.root)]
+  expect(form.x).toBeGreaterThan(text.x)
+  expect(form.x + form.width).toBeLessThanOrEqual(text.x + text.width + 1)
 })
 
 test('text typed as soon as a chip’s form gives the focus back goes to the end of its block', async () => {

@@ -59,9 +59,9 @@ test('[soak] moving an item replaces its date in the old month', async () => {
 test('a form keeps a colleague’s field, and asks before it replaces her sentence', async () => {
   const plan = await mount(PLAN)
   const colleague = await plan.openAs('member')
-  await plan.editor.readings('30人').click()
+  await plan.openFields('30人')
   await plan.correction.input('what').fill('发展青年会员')
-  await colleague.editor.readings('30人').first().click()
+  await colleague.openFields('30人')
   await colleague.correction.input('what').fill('发展女会员')
   await colleague.correction.input('owners').fill('李红')
   await colleague.correction.save()
@@ -144,10 +144,9 @@ test('[soak] the form says why a sum is in doubt, until the budget is stated', a
 })
 
 test('[soak] the author picks the day of a numeric date that the plan does not settle', async () => {
-  const { editor, correction: form } = await mount('Work plan 2027\nGoals\n1. Recruit 25 volunteers.', {
-    language: 'en',
-  })
-  await editor.readings('25').click()
+  const plan = await mount('Work plan 2027\nGoals\n1. Recruit 25 volunteers.', { language: 'en' })
+  const { editor, correction: form } = plan
+  await plan.openFields('25')
   await form.input('deadline').fill('01/07/2027')
   await form.button(/January/u).waitFor()
   await form.button(/July/u).click()
@@ -155,28 +154,23 @@ test('[soak] the author picks the day of a numeric date that the plan does not s
   await editor.block('Recruit 25 volunteers (Due: 1 July).').waitFor()
 })
 
-test('[soak] a click on a paragraph, or on another underline, saves the form of an underline', async () => {
-  const { editor, correction: form } = await mount(`${inMarch('讲座')}\n9月举办运动会，经费3000元。`, {
-    width: 1366,
-    height: 1200,
-  })
-  await editor.readings('3000元').click()
+test('[soak] a click on a paragraph, or on an underline, saves the open form', async () => {
+  const plan = await mount(`${inMarch('讲座')}\n9月举办运动会，经费3000元。`, { width: 1366, height: 1200 })
+  const { editor, correction: form } = plan
+  await plan.openFields('3000元')
   await form.input('amount').fill('4200元')
   await editor.block('月程安排').click({ position: { x: 5, y: 5 } })
-  await editor.readings('4200元').click()
+  await plan.openFields('4200元')
   await form.input('amount').fill('4300')
   await editor.readings('李红').click()
   await editor.block('9月举办运动会，经费4300元。').waitFor()
-  await expect.poll(() => form.input('owners').inputValue()).toBe('李红')
+  await form.root.waitFor({ state: 'hidden' })
 })
 
 test('[soak] a value that cannot leave its sentence is cleared by a field, and the form shows it as empty', async () => {
-  const {
-    editor,
-    blockFields,
-    correction: form,
-  } = await mount(inMarch('举办讲座，经费控制在3000元以内并张榜公布'))
-  await editor.readings('3000元').click()
+  const plan = await mount(inMarch('举办讲座，经费控制在3000元以内并张榜公布'))
+  const { editor, blockFields, correction: form } = plan
+  await plan.openFields('3000元')
   await form.input('owners').fill('王芳')
   await form.input('amount').fill('')
   await form.save()
@@ -187,8 +181,9 @@ test('[soak] a value that cannot leave its sentence is cleared by a field, and t
 })
 
 test('[soak] a bare figure is the whole sum, and 保留原句 leaves the sentence as it is', async () => {
-  const { editor, correction: form } = await mount('2027年工作计划\n一、措施\n建成母婴室2间，经费3万元。')
-  await editor.readings('2间').click()
+  const plan = await mount('2027年工作计划\n一、措施\n建成母婴室2间，经费3万元。')
+  const { editor, correction: form } = plan
+  await plan.openFields('2间')
   await form.input('amount').fill('12,500')
   await expect.poll(() => form.sentence.innerText()).toBe('建成母婴室2间，经费12,500元。')
   await form.root.getByRole('checkbox', { name: '保留原句' }).check()

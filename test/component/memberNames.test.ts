@@ -31,7 +31,7 @@ test('offline, the form offers the members that the device last knew, without on
 
   await plan.tab.setOffline(true)
   await plan.remount()
-  await plan.editor.readings('3个').click()
+  await plan.openFields('3个')
   const offer = (name: string) => plan.correction.root.getByRole('checkbox', { name })
   for (const person of [chair, member])
     await offer((await person.me()).user.name).waitFor({ state: 'attached' })

@@ -131,10 +131,9 @@ test('[T4][L7] an offline edit and field follow an item that a colleague moved t
   )
   const colleague = await plan.openAs('chair')
   await plan.tab.setOffline(true)
-  await plan.editor.readings('每周').click()
+  await plan.openFields('每周')
   await plan.correction.correct('recurrence', '每月')
   await plan.editor.readings('每月').waitFor()
-  // The middle of the line is the chip, which would open the form again.
   await plan.replace('每月检查食堂', '', '和宿舍')
   await plan.editor.block('和宿舍').waitFor()
   await colleague.table.openPanel()

@@ -24,7 +24,6 @@ export class PlanPage extends Screens {
   readonly monthPicker = new MonthPicker(this.page)
   readonly check = new CheckPanel(this.page)
   readonly correction = new CorrectionForm(this.page)
-  /** The fields beside the block under the cursor. */
   /** Opens the fields of the entry at the cursor. Its name has their values. */
   readonly blockFields = this.page.locator('.block-fields').getByRole('button')
   readonly prompts = new Region(this.page.locator('.plan-prompts'))
@@ -116,9 +115,20 @@ export class PlanPage extends Screens {
     return focusedText(this.page)
   }
 
-  /** Opens a chip's correction form and saves another figure. */
-  async correctValue(chip: Name, value: string): Promise<void> {
-    await this.editor.readings(chip).click()
+  /** Opens the form of what has this label: by its chip, or with the cursor in its words and the line's button. */
+  async openFields(label: Name): Promise<void> {
+    const reading = this.editor.readings(label).first()
+    const isChip = await reading.evaluate((element) => element.matches('.chip'))
+    await reading.click()
+    if (isChip) return
+    // The editor hears of a click one task late, and until then the button is the previous line's.
+    await this.editor.cursorSettled()
+    await this.blockFields.click()
+  }
+
+  /** Opens a reading's form and saves another figure. */
+  async correctValue(label: Name, value: string): Promise<void> {
+    await this.openFields(label)
     await this.correction.saveValue(value)
   }
 }

@@ -10,7 +10,7 @@ export function requestEntry(
   { months = [], atCursor = false }: Partial<NewEntry> = {},
 ): void {
   const adding = { kind, months, atCursor }
-  openFields({ block: newBlockId(), kind, index: 0, field: null, anchor, keepsCursor: false, adding })
+  openFields({ block: newBlockId(), kind, index: 0, field: null, anchor, adding })
 }
 
 /** The top-level block that the cursor is in. */

@@ -7,7 +7,7 @@ import { messagesNow } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { amountWords, targetWords, typedWords } from './targetWords.ts'
 
-/** One thing that was read, with the field that a click opens. An open chip needs a decision. */
+/** One thing that was read, with its field in the form. An open chip needs a decision. */
 export type Chip = {
   words: string
   field: FixField | null

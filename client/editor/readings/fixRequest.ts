@@ -36,8 +36,6 @@ export type { EntryRef }
 export type FixRequest = EntryRef & {
   field: FixField | null
   anchor: HTMLElement
-  /** The cursor stays in the text, and a key pressed there closes the form. */
-  keepsCursor: boolean
   /** The block does not exist until its form is saved. */
   adding?: NewEntry
 }
@@ -49,13 +47,8 @@ export function openFields(detail: FixRequest): void {
 }
 
 /** Opens an entry's fields next to `anchor`. */
-export function requestFix(
-  anchor: HTMLElement,
-  entry: EntryRef,
-  field: FixField | null,
-  keepsCursor = false,
-): void {
-  openFields({ ...entry, field, anchor, keepsCursor })
+export function requestFix(anchor: HTMLElement, entry: EntryRef, field: FixField | null): void {
+  openFields({ ...entry, field, anchor })
 }
 
 /** Tags the element that opens this field. */

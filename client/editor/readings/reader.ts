@@ -15,7 +15,7 @@ import { undoRepairKey } from '../yjs/safeUndo.ts'
 import { repairTails } from '../yjs/undoTails.ts'
 import { nestedNotes, type Notes, notesOf, sameItems } from './annexNotes.ts'
 import { shownReadings } from './entryRefs.ts'
-import { decorateReadings, readingEvents } from './readingMarks.ts'
+import { decorateReadings } from './readingMarks.ts'
 import { type PlanReader, readerKey, type TypedPlanState } from './typedPlan.ts'
 
 export const findingsOf = memoizeWeak(({ plan, front, blocks }: TypedPlanState): Finding[] =>
@@ -72,7 +72,6 @@ export const Reader = Extension.create({
           if (doc) lastReading.set(doc, () => last)
           return {}
         },
-        props: { handleDOMEvents: readingEvents },
       }),
       new Plugin({ key: undoRepairKey, repair: repairTails }),
     ]

@@ -2,15 +2,14 @@ import type { Node } from '@tiptap/pm/model'
 import { TextSelection } from '@tiptap/pm/state'
 import { Decoration, DecorationSet, type EditorView } from '@tiptap/pm/view'
 import { tailsIn } from '#shared/plan/fields.ts'
-import { BlockId } from '#shared/plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { type Reading, valueSpans } from '#shared/reading/reader/fields/spans.ts'
 import type { Span } from '#shared/reading/reader/text/clauses.ts'
 import { noteDecorations, type Notes } from './annexNotes.ts'
 import { type Chip, goalChips, itemChips } from './chips.ts'
 import { refOf } from './entryRefs.ts'
-import { type EntryRef, FIX_FIELDS, LABELLED_AS, markFixTrigger, requestFix } from './fixRequest.ts'
+import { type EntryRef, LABELLED_AS, markFixTrigger, requestFix } from './fixRequest.ts'
 import { isCorrected } from './targetWords.ts'
-import { hasScreenKeyboard } from '../../lib/screenKeyboard.ts'
 
 type EntryChip = Chip & { entry: EntryRef }
 
@@ -79,8 +78,8 @@ export function marksAndChips(
   text: string,
   readings: readonly Reading[],
   headingMonths?: unknown,
-): { marks: (EntryChip & Span)[]; chips: EntryChip[] } {
-  const marks: (EntryChip & Span)[] = []
+): { marks: (Chip & Span)[]; chips: EntryChip[] } {
+  const marks: (Chip & Span)[] = []
   const chips: EntryChip[] = []
   for (const reading of readings) {
     const [entry, spans] = [refOf(reading, readings), valueSpans(text, reading)]
@@ -88,7 +87,7 @@ export function marksAndChips(
     for (const chip of 'metric' in reading ? goalChips(reading) : itemChips(reading, headingMonths)) {
       const span = spanOf(text, reading, spans, chip)
       if (span && !marks.some(({ start, end }) => start < span.end && span.start < end))
-        marks.push({ ...chip, ...span, entry })
+        marks.push({ ...chip, ...span })
       // Running text gets no chips, and the goals of a block share deadlines and owners.
       else if (
         reading.source === 'block' &&
@@ -111,15 +110,8 @@ export function decorateReadings(
   const { size } = node.content
   const text = node.textBetween(0, size, '', '\n')
   const { marks, chips } = marksAndChips(text, readings, node.attrs['months'])
-  const decorations = marks.map(({ start, end, words, field, entry, isOpen }) =>
-    Decoration.inline(start, end, {
-      class: isOpen ? 'reading reading-open' : 'reading',
-      title: words,
-      'data-fix-block': id,
-      'data-fix-field': field ?? '',
-      'data-fix-kind': entry.kind,
-      'data-fix-index': `${entry.index}`,
-    }),
+  const decorations = marks.map(({ start, end, words, isOpen }) =>
+    Decoration.inline(start, end, { class: isOpen ? 'reading reading-open' : 'reading', title: words }),
   )
   if (notes) decorations.push(...noteDecorations(text, notes))
   else
@@ -131,32 +123,4 @@ export function decorateReadings(
     decorations.push(Decoration.widget(size, chipElement(chips), { side: 1, key, ignoreSelection: true }))
   }
   return DecorationSet.create(node, decorations)
-}
-
-/** Commented words open their thread instead. */
-const markOf = (view: EditorView, { target }: Event): HTMLElement | null =>
-  view.editable && target instanceof Element ? target.closest('.reading:not(.comment-mark)') : null
-
-/**
- * A click on marked words opens their correction and leaves the cursor in them, so they can still be retyped. A phone
- * has no room for both: there a tap opens the correction unless the keyboard is up.
- */
-export const readingEvents = {
-  mousedown(view: EditorView, event: MouseEvent): boolean {
-    if (markOf(view, event) === null || !hasScreenKeyboard() || view.hasFocus()) return false
-    event.preventDefault()
-    return true
-  },
-  click(view: EditorView, event: MouseEvent): boolean {
-    const mark = markOf(view, event)
-    if (mark === null || (hasScreenKeyboard() ? view.hasFocus() : getSelection()?.isCollapsed !== true))
-      return false
-    const { fixBlock, fixField, fixKind, fixIndex } = mark.dataset
-    const block = BlockId.safeParse(fixBlock).data
-    const field = FIX_FIELDS.find((name) => name === fixField) ?? null
-    const kind = fixKind === 'goal' ? 'goal' : 'monthlyItem'
-    if (block !== undefined)
-      requestFix(mark, { block, kind, index: Number(fixIndex) }, field, !hasScreenKeyboard())
-    return false
-  },
 }

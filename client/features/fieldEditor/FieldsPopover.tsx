@@ -1,5 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { type RefObject, useEffect, useRef, useState } from 'react'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { cursorElement } from '../../editor/format/entries.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { positionOf } from '../../editor/navigation/findBlock.ts'
@@ -25,17 +26,24 @@ type FieldsPopoverProps = {
   onClose: (isSaved: boolean) => void
 }
 
-/** What was clicked, or its block once an edit has redrawn that. */
-function useAnchor(editor: Editor, { anchor, block }: FixRequest): Element {
-  const [current, setCurrent] = useState<Element>(anchor)
+function lineOf(editor: Editor, block: BlockId): Element {
+  const position = positionOf(editor, block)
+  const element = position === null ? null : editor.view.nodeDOM(position)
+  return element instanceof Element ? element : cursorElement(editor)
+}
+
+/** An entry's line, if it was asked for on the sheet: from its button or a chip, the form would cover the margin. */
+const isAtLine = ({ anchor, adding }: FixRequest): boolean => !adding && anchor.closest('.sheet') !== null
+
+/** The entry's line or what was clicked, and the line once an edit has redrawn that. */
+function useAnchor(editor: Editor, request: FixRequest): Element {
+  const { anchor, block } = request
+  const [current, setCurrent] = useState<Element>(() => (isAtLine(request) ? lineOf(editor, block) : anchor))
   useEffect(() => {
     // Also reports an element that was removed.
     const observer = new ResizeObserver(() => replace())
     const replace = (): void => {
-      if (current.isConnected) return
-      const position = positionOf(editor, block)
-      const element = position === null ? null : editor.view.nodeDOM(position)
-      setCurrent(element instanceof Element ? element : cursorElement(editor))
+      if (!current.isConnected) setCurrent(lineOf(editor, block))
     }
     observer.observe(current)
     editor.on('transaction', replace)
@@ -48,7 +56,7 @@ function useAnchor(editor: Editor, { anchor, block }: FixRequest): Element {
   return current
 }
 
-/** The fields of a goal or an item, anchored to what was clicked. A bottom sheet on phones. */
+/** The fields of a goal or an item, beside their line or row. A bottom sheet on phones. */
 export function FieldsPopover({
   request,
   origin,
@@ -63,6 +71,7 @@ export function FieldsPopover({
   const popup = useRef<HTMLDivElement>(null)
   const [opened] = useState(() => openEntry(typed, request))
   const anchor = useAnchor(editor, request)
+  const [align] = useState<'start' | 'end'>(origin === 'text' && !isAtLine(request) ? 'start' : 'end')
   const field = (name: string | null) =>
     popup.current?.querySelector<HTMLElement>(`[data-fix="${name}"]:enabled`)
   return (
@@ -70,7 +79,8 @@ export function FieldsPopover({
       sheet
       sticky
       anchor={anchor}
-      align={origin === 'text' ? 'start' : 'end'}
+      align={align}
+      isVertical={origin === 'text'}
       onClose={(reason) => {
         if (leaveRef.current === null) onClose(false)
         // Only Esc and 取消 discard what was typed.
@@ -78,7 +88,7 @@ export function FieldsPopover({
       }}
       ref={popup}
       className="fix-popup"
-      initialFocus={() => !request.keepsCursor && (field(request.field) ?? field('what') ?? true)}
+      initialFocus={() => field(request.field) ?? field('what') ?? true}
       finalFocus={() => focusAfter(request, origin, editor)}
     >
       <PopoverTitle>{kinds[request.kind]}</PopoverTitle>

@@ -37,14 +37,6 @@ export function FieldsPopoverHost({ editor, journal }: Props) {
     }
     return onFixRequest((request) => void open(request))
   }, [editor])
-  useEffect(() => {
-    if (editor === null || target?.request.keepsCursor !== true) return undefined
-    const stop = new AbortController()
-    const close = (): void => (leave.current === null ? setTarget(null) : void leave.current())
-    for (const type of ['keydown', 'beforeinput'])
-      editor.view.dom.addEventListener(type, close, { signal: stop.signal })
-    return () => stop.abort()
-  }, [editor, target])
   // A correction can move its row in the panel, which removes the focused element.
   useEffect(() => {
     const last = saved.current
