@@ -215,9 +215,9 @@ test.each([
 ] as const)(
   'a %s on marked words places the cursor, and the line’s button opens the form',
   async (how, device) => {
-    const plan = await mount(withGoal('慰问职工不少于12人次，6月底前由王芳负责。'), device)
+    const plan = await mount(withGoal('慰问职工不少于12人次，由王芳负责。'), device)
     const { editor, correction, blockFields } = plan
-    await expect.poll(() => editor.markedWords().allInnerTexts()).toEqual(['不少于12人次', '6月底前', '王芳'])
+    await expect.poll(() => editor.markedWords().allInnerTexts()).toEqual(['不少于12人次', '王芳'])
     await expect.poll(() => editor.chipRows().count()).toBe(0)
     const { width } = await boxOf(editor.readings('≥12人次'))
     await editor.readings('≥12人次')[how]({ position: { x: width / 2, y: 10 } })

@@ -75,7 +75,7 @@ test('a retyped heading takes its tasks along when she leaves or ends it, and un
 })
 
 test('[T6] her composition in a heading outlasts a colleague’s edits around it', async () => {
-  const plan = await mount(PLAN)
+  const plan = await mount(PLAN, { keyboard: 'desk' })
   const colleague = await plan.openAs('member')
   const keyboard = new Keyboard(plan, 'desk')
   await plan.editor.pointInHeading('四月份', 1)
