@@ -166,6 +166,23 @@ test('[soak] without its month, a title that two rows have is asked about', asyn
   await expectLines(plan, before, { '700元': '0.2万元' })
 })
 
+test('a row that was given its namesake’s month is asked about, and goes to the row that it resembles most', async () => {
+  const plan = await mountTable(
+    '2027年工会工作计划\n一、月度安排\n三月份：\n1、走访困难职工（负责人：高敏；经费：1000元）\n2、组织春游\n七月份：\n1、走访困难职工（负责人：孙涛；经费：500元）',
+  )
+  const { table, editor } = plan
+  const preview = table.pastePreview
+  await table.row('组织春游').select('title')
+  await table.paste({ text: '内容\t时间\t负责人\t经费\n走访困难职工\t7月\t高敏\t1000' })
+  await expect.poll(() => preview.answers()).toEqual(['走访困难职工 → 就是：走访困难职工 · 3月 · 高敏'])
+  await preview.answer('走访困难职工', '7月 · 孙涛')
+  await preview.shows('孙涛 → 高敏')
+  await preview.answer('走访困难职工', '3月 · 高敏')
+  await preview.submit()
+  await expect.poll(() => table.group('7月').titles()).toEqual(['走访困难职工', '走访困难职工'])
+  expect(await editor.content()).toContain('（负责人：孙涛；经费：500元）')
+})
+
 test('[soak] a new title is not taken for a rename only because some row has its sum', async () => {
   const { table } = await mountTable(PLAN)
   await table.row('组织春游').select('title')

@@ -57,7 +57,8 @@ function Question({ paste, row, free, changes, onAnswer }: QuestionProps) {
   // A long table is listed only for the question that she turns to.
   const [isUsed, setUsed] = useState(false)
   const likely = [guess, to].filter((one) => typeof one === 'object').filter((one) => free.includes(one))
-  const offered = new Set([...likely, ...(isUsed ? free : [])])
+  const namesakes = free.filter(({ cells }) => cells.title === title)
+  const offered = new Set([...likely, ...(isUsed ? [...namesakes, ...free] : [])])
   const options = [
     { value: 'new', label: kind === 'goals' || kind === 'costs' ? words.add[kind] : words.add.row },
     { value: 'skip', label: words.skip },

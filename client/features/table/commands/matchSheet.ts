@@ -102,6 +102,10 @@ function expectedRows(
   return source ?? all.filter(({ span }) => span === undefined)
 }
 
+/** The number of filled cells that a pasted row shares with a row of the table. */
+const agreement = ({ own, cells }: Pasted, known: Known): number =>
+  own.values.filter(({ column }) => cells[column] && cells[column] === known.cells[column]).length
+
 /** A sheet's own total has no title, or one like 合计. */
 const isUnnamed = ({ own }: Pasted): boolean => own.title === '' || isTotalRow(own.title)
 
@@ -130,6 +134,7 @@ export function matchSheet(
     known.filter(({ row }) => row && free.has(row)),
     pasted.filter((one) => !named.has(one) && !isUnnamed(one)),
   )
+  const claimed = new Set(taken)
   const rows = pasted.map((one): MatchedRow => {
     const { own } = one
     const { old, by } = named.get(one) ?? guesses.get(one) ?? {}
@@ -146,11 +151,21 @@ export function matchSheet(
       const isThere = one.cells.time ? hasSameTime : group.rows.includes(row)
       return { ...own, to: isThere ? row : 'new', doubt: 'namesake', guess: row }
     }
-    const isAlone = byTitle.get(own.title)?.length === 1
+    const namesakes = byTitle.get(own.title) ?? []
     const isSame = own.values.every(({ column }) => one.cells[column] === old.cells[column])
-    const isInTime = hasSameTime && one.cells.time !== undefined
-    const isSure = (isSame && isInTime) || (by === 'title' && (isAlone || isSame || isInTime))
-    return { ...own, to: row, doubt: isSure ? null : 'namesake', guess: row }
+    // The month may be what she changed, so a namesake that no other pasted row has named may be hers.
+    const rivals = namesakes.filter(
+      (other) =>
+        other.row &&
+        !claimed.has(other.row) &&
+        (free.has(other.row) || agreement(one, other) > agreement(one, old)),
+    )
+    const isInTime = hasSameTime && one.cells.time !== undefined && (isSame || rivals.length === 0)
+    if ((isSame && isInTime) || (by === 'title' && (namesakes.length === 1 || isSame || isInTime)))
+      return { ...own, to: row, doubt: null, guess: row }
+    const to = [old, ...rivals].toSorted((a, b) => agreement(one, b) - agreement(one, a))[0]?.row ?? row
+    claimed.add(to)
+    return { ...own, to, doubt: 'namesake', guess: row }
   })
   return { rows, expected }
 }
