@@ -230,6 +230,12 @@ test.each([
   },
 )
 
+test('[soak] of two goals in one clause, the button opens the one whose figure has the cursor', async () => {
+  const plan = await mount(withGoal('举办讲座4场120人次。'))
+  await plan.openFields('120人次')
+  await expect.poll(() => plan.correction.input('figure').inputValue()).toBe('120人次')
+})
+
 test('the form stays on the sheet, also where it fits neither above nor below its line', async () => {
   const plan = await mount(withGoal('6月底前由王芳负责慰问职工不少于12人次。'), { width: 1600, height: 600 })
   await plan.openFields('≥12人次')

@@ -16,7 +16,7 @@ const expectTasks = ({ editor }: MountedPlan, tasks: string) =>
     .poll(async () => (await editor.monthlyItems()).map(({ months, text }) => months + text).join(' '))
     .toBe(tasks)
 
-test('a click and the arrow keys put the cursor in a heading, and write nothing', async () => {
+test('[T17] a click and the arrow keys put the cursor in a heading, and write nothing', async () => {
   const plan = await mount(PLAN)
   const before = await plan.editor.xml()
   await plan.editor.pointInHeading('四月份', 2)
@@ -41,7 +41,7 @@ test('a click and the arrow keys put the cursor in a heading, and write nothing'
   expect(await plan.editor.xml()).toBe(before)
 })
 
-test('a retyped heading takes its tasks along when she leaves or ends it, and undo takes it back', async () => {
+test('[T17] a retyped heading takes its tasks along when she leaves or ends it, and undo takes it back', async () => {
   const plan = await mount(PLAN)
   const { editor } = plan
   await editor.pointInHeading('四月份', 1)
