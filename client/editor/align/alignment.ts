@@ -13,7 +13,7 @@ export function currentAlign(state: EditorState): Align {
   const own = parseAlign(parent.attrs['textAlign'])
   if (own !== null) return own
   if (parent.attrs['level'] === 0) return 'center'
-  return signatureIds(shownPlanOf(state)?.blocks ?? []).has(parent.attrs['id']) ? 'right' : 'left'
+  return signatureIds(shownPlanOf(state)?.blocks ?? [])?.has(parent.attrs['id']) ? 'right' : 'left'
 }
 
 export const Alignment = TextAlign.extend({

@@ -7,7 +7,7 @@ import { Mapping, type ReplaceStep, StepMap } from '@tiptap/pm/transform'
 import { Decoration, DecorationSet, type DecorationSource } from '@tiptap/pm/view'
 import type { Block } from '#shared/plan/block.ts'
 import type { BlockLabel } from '#shared/plan/numbering.ts'
-import { signatureLines } from '#shared/reading/render/signatures.ts'
+import { issuerLines } from '#shared/reading/render/issuerLines.ts'
 import { countBlocks } from './blocks.ts'
 import { monthHeadingWidget } from './monthHeading.ts'
 import { pageDecorator } from './pageDecorations.ts'
@@ -94,12 +94,9 @@ type Copyable = Decoration & { copy: (from: number, to: number) => Decoration }
 
 const signatures = new WeakMap<readonly Block[], ReadonlySet<unknown>>()
 
-/** The ids of the signature's lines, which are aligned right unless they have an alignment. */
-export function signatureIds(blocks: readonly Block[]): ReadonlySet<unknown> {
-  const ids = signatures.get(blocks) ?? new Set([...signatureLines(blocks)].map((index) => blocks[index]?.id))
-  signatures.set(blocks, ids)
-  return ids
-}
+/** The ids of the signature's lines in decorated blocks. They are aligned right unless they have an alignment. */
+export const signatureIds = (blocks: readonly Block[]): ReadonlySet<unknown> | undefined =>
+  signatures.get(blocks)
 
 /** A list or a table gets the first of its blocks. */
 export type DecorateBlock = (node: Node, block: Block) => DecorationSource | undefined
@@ -114,8 +111,10 @@ export function decorateBlocks(
   labels: readonly BlockLabel[],
   decorateReadings: DecorateBlock | undefined,
   monthless: readonly string[] = [],
+  signatureOf = issuerLines,
 ): BlockDecorations {
-  const signature = signatureIds(blocks)
+  const signature = new Set([...signatureOf(blocks)].map((index) => blocks[index]?.id))
+  signatures.set(blocks, signature)
   const around: Decoration[] = []
   const inside = new Map<Node, DecorationSource>()
   const decoratePage = pageDecorator(blocks, labels, signature)

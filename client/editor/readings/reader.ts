@@ -8,6 +8,7 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { monthlessHeadings } from '#shared/reading/paper/monthlessHeadings.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
+import { signatureLines } from '#shared/reading/render/signatures.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'
 import { lastReading } from '../../sync/merge/lastReading.ts'
 import { bindingOf } from '../yjs/binding.ts'
@@ -61,6 +62,7 @@ export const Reader = Extension.create({
           return readingsOf(node, block.id, own, hasAnnex ? notesOf(plan, block) : null)
         }
       },
+      signatureLines,
       monthlessHeadings: (text) => monthlessHeadings(text.front, text.blocks, reader.read(text).plan),
     }
     return [

@@ -25,6 +25,7 @@ export type TypedPlanState = LabelledText & PlanReading
 
 export type PlanReader = {
   monthlessHeadings: (text: LabelledText) => readonly string[]
+  signatureLines: (blocks: readonly Block[]) => Set<number>
   /** Returns the same object for the same text. */
   read: (text: LabelledText) => TypedPlanState
   decorator: (text: LabelledText) => DecorateBlock
@@ -69,6 +70,7 @@ const show = (doc: Node, text: LabelledText, reader: PlanReader | undefined): St
     text.labels,
     reader?.decorator(text),
     reader?.monthlessHeadings(text),
+    reader?.signatureLines,
   ),
   reader,
   pending: null,

@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { contentOfNodes } from '#shared/reading/inputs/planJson.ts'
-import { endOfBody } from '#shared/reading/reader/front/endOfBody.ts'
+import { endOfBody } from '#shared/reading/render/endOfBody.ts'
 import { writeNotes } from '#shared/text/draftNotes.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
 import { isBlankPlan } from '../../editor/commands/blank.ts'

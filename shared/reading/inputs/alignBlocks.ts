@@ -2,6 +2,7 @@ import type { Block, Front } from '#shared/plan/block.ts'
 import { type Layout, layoutFields, pageField } from '#shared/plan/layout.ts'
 import { partsOf } from '#shared/plan/sourceOf.ts'
 import { signatureIndexes } from '../reader/front/signature.ts'
+import { withSigners } from '../render/signatures.ts'
 
 /** Alignment, indent and page starts by line number, from 0. */
 export type LineAligns = ReadonlyMap<number, Layout>
@@ -19,7 +20,7 @@ const countBreaks = (text: string): number => text.split('\n').length - 1
 export function alignBlocks(front: Front, blocks: readonly Block[], aligns: LineAligns): Block[] {
   if (aligns.size === 0) return [...blocks]
   const parts = partsOf(front, blocks)
-  const signature = signatureIndexes(blocks)
+  const signature = withSigners(blocks, signatureIndexes(blocks))
   let lastLine = 0
   let unseen = 0
   return blocks.map((read, index) => {

@@ -28,10 +28,15 @@ import { paragraphEdits, printedNodes } from './printedNodes.ts'
 const oneLine = (text: string): string => text.replace(/[\t\r\n]+/gu, ' ').trimStart()
 
 /** The context of each top-level text block, in order. Ids cannot be the key: a merge may duplicate one. */
-export function blockContexts(front: Front, blocks: readonly Block[], plan: Plan): BlockContext[] {
+export function blockContexts(
+  front: Front,
+  blocks: readonly Block[],
+  plan: Plan,
+  signatureOf = signatureLines,
+): BlockContext[] {
   const labels = blockLabels(front, blocks)
   const monthless = monthlessHeadings(front, blocks, plan)
-  const signature = signatureLines(blocks)
+  const signature = signatureOf(blocks)
   const corrected = new Map(
     [...plan.goals, ...plan.monthly]
       .filter(({ source, fixed }) => source === 'block' && fixed.length > 0)
@@ -78,12 +83,17 @@ function renderBody(nodes: readonly NodeJson[], contexts: readonly BlockContext[
 /** A plan's paper, with the typed plan that was read on the way. */
 export type RenderedPlan = PrintedText & { plan: Plan; annex?: AnnexIndex | undefined }
 
-/** `placement` replaces the plan's own setting, and `read` the reader. Does not change `doc`. */
-export function renderPlan(doc: Y.Doc, placement?: FieldPlacement, read = readPlan): RenderedPlan {
+/** `placement` replaces the plan's own setting, and `read` and `signatureOf` today's rules. Does not change `doc`. */
+export function renderPlan(
+  doc: Y.Doc,
+  placement?: FieldPlacement,
+  read = readPlan,
+  signatureOf = signatureLines,
+): RenderedPlan {
   const { front, blocks } = blocksOfDoc(doc)
   const plan = read(front, blocks)
   const { lang, title } = plan
-  const [nodes, contexts] = [storedNodes(doc), blockContexts(front, blocks, plan)]
+  const [nodes, contexts] = [storedNodes(doc), blockContexts(front, blocks, plan, signatureOf)]
   const top = missingTitle(title, blocks)
   const typed = [...top, ...renderBody(nodes, contexts)]
   const head = { version: RENDER_VERSION, lang, title, ...mastheadOf(front) } as const

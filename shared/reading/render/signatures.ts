@@ -1,20 +1,52 @@
+/** A signature with the people who sign it. Their names need the reader, which issuerLines.ts does without. */
 import type { Block } from '#shared/plan/block.ts'
-import { signatureIndexes } from '../reader/front/signature.ts'
+import { signedOnIn } from '../reader/front/front.ts'
+import { isIssuer, MAX_LINE } from '../reader/front/signature.ts'
+import { MAX_SIGNATURE_LINES, mayBeSigner } from '../reader/lines/closingLines.ts'
+import { toSimplified } from '../reader/text/toSimplified.ts'
+import { isPerson, isWholeName } from '../reader/values/people.ts'
+import { issuerLines } from './issuerLines.ts'
 
-/** Enough for joint issuers, their date and a few empty lines. */
-const LINES_BEFORE = 10
+/** An office and a name with nothing between them: 工会主席王芳. */
+const isTitled = (name: string): boolean =>
+  [-2, -3].some((at) => isPerson(name.slice(at)) && isWholeName(name.slice(0, at)))
 
-/** The indexes of the 落款, also where an issuer and a date precede a table that is not marked as an appendix. */
-export function signatureLines(blocks: readonly Block[]): Set<number> {
-  const found = signatureIndexes(blocks)
-  for (const [index, { cell }] of blocks.entries()) {
-    if (cell === undefined || blocks[index - 1]?.cell !== undefined) continue
-    // The table may have a caption.
-    for (const end of [index, index - 1]) {
-      const start = Math.max(0, end - LINES_BEFORE)
-      const lines = signatureIndexes(blocks.slice(start, Math.max(0, end)))
-      if (lines.size > 1) for (const line of lines) found.add(start + line)
+/** 王芳, 工会主席 王芳, 王芳（工会主席）: a person, with nothing but an office or other names. */
+function isChineseSigner(line: string): boolean {
+  const names = line.split(/[\s：:、（）()]+/u).filter(Boolean)
+  return (
+    !/[，。；！？\d]/u.test(line) &&
+    names.some((name) => isPerson(name) || isTitled(name)) &&
+    names.every((name) => isWholeName(name) || isTitled(name))
+  )
+}
+
+function isSigner({ kind, text }: Block): boolean {
+  const line = toSimplified(text.trim())
+  if (kind !== 'paragraph') return false
+  return mayBeSigner(line) || (line.length <= MAX_LINE && (isIssuer(line) || isChineseSigner(line)))
+}
+
+/** Adds the names directly above a dated signature: "Jo Whitaker, Secretary" belongs with the date below it. */
+export function withSigners(blocks: readonly Block[], lines: ReadonlySet<number>): Set<number> {
+  const found = new Set(lines)
+  const previous = (from: number): number =>
+    blocks.findLastIndex(({ text }, index) => index < from && text.trim() !== '')
+  for (const date of lines) {
+    if (signedOnIn([blocks[date]?.text ?? '']) === null) continue
+    let index = previous(date)
+    for (let count = 0; count < MAX_SIGNATURE_LINES; count++) {
+      const [block, above] = [blocks[index], previous(index)]
+      // The only line under a heading is that section's text, such as the name under "Contact".
+      if (block === undefined || (blocks[above]?.kind ?? 'heading') === 'heading') break
+      if (!lines.has(index) && !isSigner(block)) break
+      found.add(index)
+      index = above
     }
   }
   return found
 }
+
+/** The indexes of the 落款: who issues or signs the plan, and when. */
+export const signatureLines = (blocks: readonly Block[]): Set<number> =>
+  withSigners(blocks, issuerLines(blocks))

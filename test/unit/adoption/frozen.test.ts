@@ -1,17 +1,21 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { digest as browserSha256 } from '../../../node_modules/lib0/hash/sha256.js'
 import { BlockId } from '#shared/plan/ids.ts'
 import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts'
+import { issuerLines } from '#shared/reading/render/issuerLines.ts'
 import { codeOf, matchesCode } from '#shared/record/adoption/code.ts'
-import { freeze } from '#shared/record/adoption/freeze.ts'
+import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
+import { canonical as canonicalOf } from '#shared/record/journal.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { BODY, FRONT } from '#shared/text/schema.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
+import { adoptedDocx } from '../../harness/adoptedDocx.ts'
 import { importDoc } from '../../harness/exporting.ts'
 
 const fixture = (path: string): string =>
@@ -40,6 +44,21 @@ test.each<[string, (doc: Y.Doc) => unknown]>([
   const before = freeze(doc).fingerprint
   edit(doc)
   expect(freeze(doc).fingerprint).not.toBe(before)
+})
+
+test('a plan that was adopted with only its date as the signature keeps its code and its Word file', async () => {
+  const doc = importDoc('Work plan 2027\nWe meet monthly.\nJo Whitaker, Secretary\n8 January 2027')
+  const released = frozenPlanOf(doc, undefined, issuerLines)
+  const ends = [released, frozenPlanOf(doc)].map(({ document }) => document.blocks.slice(-2))
+  expect(ends.map((lines) => lines.map(({ type }) => type))).toEqual([
+    ['paragraph', 'signature'],
+    ['signature', 'signature'],
+  ])
+  const fingerprint = sha256(canonicalOf(released))
+  expect(freeze(doc, fingerprint).fingerprint).toBe(fingerprint)
+  const { bytes } = await adoptedDocx(doc, {}, { frozen: released })
+  // The part with which the file imports unchanged.
+  expect(Object.keys(unzipSync(bytes))).toContain('customXml/item1.xml')
 })
 
 test("the browser's SHA-256 agrees with Node's at every padding length", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { endOfBody } from '#shared/reading/reader/front/endOfBody.ts'
+import { endOfBody } from '#shared/reading/render/endOfBody.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'
 

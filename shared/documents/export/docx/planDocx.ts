@@ -8,6 +8,8 @@ import { sealStructure, STRUCTURE_NAMESPACE, writeStructure } from '#shared/read
 import { JSON_HEADER } from '#shared/reading/inputs/planJson.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { asTyped } from '#shared/reading/render/annex.ts'
+import { issuerLines } from '#shared/reading/render/issuerLines.ts'
+import { signatureLines } from '#shared/reading/render/signatures.ts'
 import type { RenderedBlock, RenderedDocument } from '#shared/reading/render/tree.ts'
 import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
@@ -118,8 +120,11 @@ export async function writeAdoptedDocx(
   requested: DocxOptions,
 ): Promise<Uint8Array> {
   // A device may hold edits that missed the freeze, which must not travel with the file.
-  if (canonical(asTyped(renderPlan(doc)).blocks) !== canonical(asTyped(adopted.frozen).blocks))
-    return writeFrozenDocx(adopted, document, requested)
+  const frozen = canonical(asTyped(adopted.frozen).blocks)
+  const isFrozenText = [signatureLines, issuerLines].some(
+    (signatureOf) => canonical(asTyped(renderPlan(doc, undefined, undefined, signatureOf)).blocks) === frozen,
+  )
+  if (!isFrozenText) return writeFrozenDocx(adopted, document, requested)
   // The code covers the plan's own red head and 文号, so an export can only add what is missing.
   const options = { ...requested, ...mastheadOf(document, requested) }
   const { letterhead, documentNumber } = document

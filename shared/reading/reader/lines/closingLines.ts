@@ -14,7 +14,7 @@ import { isAside } from './remarkSigns.ts'
 import { shapeOfLine } from './lineShapes.ts'
 import { endsSchedule } from './scheduleEnds.ts'
 
-const MAX_SIGNATURE_LINES = 4
+export const MAX_SIGNATURE_LINES = 4
 /** Ann Cole; A. Cole, Club Secretary; Ann (Chair). The group is the role. */
 const NAME =
   /^[A-Z][\p{L}’'.-]*(?: [A-Z][\p{L}’'.-]*){0,2}(?:(?:,| [-–—]| (?=\()) ?\(?([\p{L} -]{3,40})\)?(?:,.{4,40})?)?$/u
@@ -31,6 +31,19 @@ function isSigned(above: string, text: string, below: string): boolean {
     ? endsInRole(role)
     : (isIssuer(text) && shapeOfLine(above) !== 'label') ||
         (NAME.exec(below)?.[1] === undefined && NAME.test(below) && endsInRole(below) && / /u.test(text))
+}
+
+/** A line of an English signature, given that its date is below: a name, a role, both, or a valediction. */
+export function mayBeSigner(line: string): boolean {
+  const [, label, rest = ''] = /^([^:]+): (.+)/u.exec(line) ?? []
+  const text = label && (label.startsWith('Signed') || endsInRole(label)) ? rest : line
+  const [name, role] = NAME.exec(text) ?? []
+  if (name === undefined) return VALEDICTION.test(text)
+  return (
+    !namesWork(text) &&
+    !/\p{Ll}{3}\.$/u.test(text) &&
+    (role === undefined || endsInRole(role) || /^\p{Lu}/u.test(role))
+  )
 }
 
 /** The index of the first line of an English signature that ends the text; else the number of lines. */

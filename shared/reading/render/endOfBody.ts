@@ -1,10 +1,11 @@
 import type { Block } from '#shared/plan/block.ts'
-import { type NoticeLine, noticeParts } from './noticeParts.ts'
-import { signatureIndexes } from './signature.ts'
+import { type NoticeLine, noticeParts } from '../reader/front/noticeParts.ts'
+import { signatureIndexes } from '../reader/front/signature.ts'
+import { withSigners } from './signatures.ts'
 
 /** The block that follows the body: the signature, or the list of attachments above it. Undefined if it is unsigned. */
 export function endOfBody(blocks: readonly Block[]): Block | undefined {
-  const signature = signatureIndexes(blocks)
+  const signature = withSigners(blocks, signatureIndexes(blocks))
   // A cover letter above the title has its own signature.
   const title = blocks.findLastIndex(({ level }) => level === 0)
   let end = blocks.findIndex((_, index) => index > title && signature.has(index))
