@@ -85,6 +85,13 @@ test('the last look lists what would be adopted unseen, and its fixes reach the 
   expect(text).not.toMatch(/加入收藏|二〇二〇/u)
 })
 
+test('[soak] a signer’s name stands with the date below it', async () => {
+  const { editor } = await mount('Work plan 2027\nWe meet monthly.\nJo Whitaker, Secretary\n8 January 2027')
+  await expect
+    .poll(() => editor.find('.signature').allInnerTexts())
+    .toEqual(['Jo Whitaker, Secretary', '8 January 2027'])
+})
+
 test('[soak] lines in the 落款 style are the signature wherever they are, until they get another style', async () => {
   const plan = await mount(`${TITLE}\n一、措施\n办好食堂。\n筹备组全体同志\n2020年3月1日\n欢迎大家参加。`)
   const { editor, toolbar, adoption } = plan

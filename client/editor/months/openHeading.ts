@@ -13,6 +13,7 @@ import { positionOf } from '../navigation/findBlock.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
+import { isShortcut } from '../../lib/shortcuts.ts'
 import { caretRect, isOnLine, placeCaret, selectionIn } from './caret.ts'
 import { headingWords } from './messages.ts'
 
@@ -31,27 +32,25 @@ const KEY_OF_INPUT: Record<string, string> = {
   deleteWordBackward: 'Backspace',
   deleteContentForward: 'Delete',
   deleteWordForward: 'Delete',
-  historyUndo: 'Undo',
-  historyRedo: 'Redo',
+  historyUndo: 'undo',
+  historyRedo: 'redo',
 }
 
-/** With Ctrl or ⌘. The browser would act on the text around the field, and not tell the editor. */
-const SHORTCUTS: Record<string, string> = {
-  A: 'SelectAll',
-  Y: 'Redo',
-  Z: 'Undo',
-  Home: 'TextStart',
-  End: 'TextEnd',
+/** The browser would apply these to the text around the field, and not tell the editor. */
+const SHORTCUTS = ['undo', 'redo', 'selectAll'] as const
+const WITH_CTRL: Record<string, string> = {
+  Home: 'textStart',
+  End: 'textEnd',
   ArrowLeft: 'ArrowLeft',
   ArrowRight: 'ArrowRight',
 }
 
-function keyOf({ key, keyCode, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): string {
-  if (altKey || (shiftKey && /^(?:Arrow|Home|End)/u.test(key))) return ''
-  if (!ctrlKey && !metaKey) return key
-  // A letter's key code is that of the Latin letter in any layout.
-  const name = key.length === 1 ? String.fromCharCode(keyCode) : key
-  return name === 'Z' && shiftKey ? 'Redo' : (SHORTCUTS[name] ?? '')
+function keyOf(event: KeyboardEvent): string {
+  const { key, ctrlKey, metaKey, altKey, shiftKey } = event
+  const shortcut = SHORTCUTS.find((name) => isShortcut(event, name))
+  if (shortcut !== undefined) return shortcut
+  if (altKey || metaKey || (shiftKey && key !== 'Enter')) return ''
+  return ctrlKey ? (WITH_CTRL[key] ?? '') : key
 }
 
 /** A month's heading while the cursor is in it. Her words stay in the DOM, and `end` writes them to the plan. */
@@ -259,13 +258,13 @@ export class OpenHeading {
         return (words !== '' && removeLineAbove(this.editor, this.month.tasks[0].id)) || this.moveOut(-1)
       case 'Delete':
         return from === words.length && (words !== '' || this.moveOut(1))
-      case 'SelectAll':
+      case 'selectAll':
         this.leave()
         return this.editor.commands.selectAll()
-      case 'TextStart':
-      case 'TextEnd':
+      case 'textStart':
+      case 'textEnd':
         this.leave()
-        return this.editor.commands.focus(key === 'TextStart' ? 'start' : 'end')
+        return this.editor.commands.focus(key === 'textStart' ? 'start' : 'end')
       case 'ArrowLeft':
         return to === 0 && this.moveOut(-1)
       case 'ArrowRight':
@@ -274,10 +273,9 @@ export class OpenHeading {
         return isOnLine(field, from, 'first') && this.moveOut(-1, caretRect(field, from).left)
       case 'ArrowDown':
         return isOnLine(field, to, 'last') && this.moveOut(1, caretRect(field, to).left)
-      case 'Undo':
-        return this.takeBack('undo')
-      case 'Redo':
-        return this.takeBack('redo')
+      case 'undo':
+      case 'redo':
+        return this.takeBack(key)
       default:
         return false
     }
