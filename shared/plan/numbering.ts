@@ -102,7 +102,7 @@ export const sameRun = (a: Block | undefined, b: Block): boolean =>
  * written (RULES T2) and the automatic ones after it go on from its value. A run of two or more
  * goals, or of items of one month, is numbered; a single one is not.
  */
-export function blockLabels(front: Front, blocks: readonly Block[]): BlockLabel[] {
+export function blockLabels(front: Pick<Front, 'numbering'>, blocks: readonly Block[]): BlockLabel[] {
   const lang = langOfBlocks(blocks)
   const counters = [0, 0, 0, 0, 0]
   let place = 0

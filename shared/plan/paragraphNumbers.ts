@@ -30,7 +30,8 @@ export function nextMarker(marker: string): string {
 }
 
 /** Numbers of one list have the same key. 1、 and 1. are often mixed, while ① is a level below (1). */
-export const listKey = ({ level, text }: TypedNumber): number => (/\d/u.test(narrow(text)) ? level : 5)
+export const listKey = ({ level, text }: TypedNumber): number =>
+  level < 3 || /\d/u.test(narrow(text)) ? level : 5
 
 /** Paragraphs whose typed number repeats or skips one, with the number that is due. A 1 starts a new list. */
 export function misnumbered(

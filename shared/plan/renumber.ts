@@ -8,8 +8,8 @@
  */
 import type { Block } from './block.ts'
 import { longestIncreasingSubsequence } from './longestIncreasingSubsequence.ts'
-import { type BlockLabel, type TypedNumber } from './numbering.ts'
-import { listKey, listMarker, paragraphNumber } from './paragraphNumbers.ts'
+import { type BlockLabel, typedNumber, type TypedNumber } from './numbering.ts'
+import { listKey, listMarker } from './paragraphNumbers.ts'
 
 /** `marker` is the number or dash that the line shows. A heading or the first item of a month `opens` new lists. */
 export type ListLine = { id: unknown; marker: string; opens: boolean }
@@ -35,7 +35,7 @@ export function numberedLines(lines: readonly ListLine[]): NumberedLine[] {
   const open: NumberedLine[][] = []
   return lines.flatMap(({ id, marker, opens }, index) => {
     if (opens) open.length = 0
-    const number = paragraphNumber(marker)
+    const number = typedNumber(marker)
     if (number === null) return []
     const key = listKey(number)
     open.length = key + 1

@@ -56,6 +56,7 @@ function versionsOf(
   const wanted = applyChanges(
     changes.map((change) => ({ ...change, isContested: false })),
     base.tree.body,
+    base.tree.front,
   )
   if (!('body' in wanted)) return undefined
   const isUnmarked = !sameList(seen.tree.body, known)
@@ -161,7 +162,7 @@ export function applyToPlan(
   const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
   const today = versioner.read(current)
   const changes = stored.map((change) => inTodaysCell(change, today))
-  const words = applyChanges(changes, current.body)
+  const words = applyChanges(changes, current.body, current.front)
   const [body, refusal] = 'body' in words ? [words.body] : [words.forced, words]
   if (body === null) return { outcome: 'missing', current: '', forced: null }
   const known = versionsOf(changes, today, versioner, hasTodaysMarks)

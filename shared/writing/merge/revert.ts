@@ -110,18 +110,6 @@ export function revertedIds(target: Body, source: Body, ids: Ids): Set<string> {
   return all
 }
 
-/** Gives a month's other items their old numbers back. If item 1 returns, the item that had become 1 is 2 again. */
-function withOldNumbers(body: Body, source: Body, ids: Ids): Body {
-  const old = new Map(source.map((node) => [node.attrs['id'], node]))
-  const months = new Set(source.filter((node) => isNamed(node, ids)).map(({ attrs }) => attrs['months']))
-  return body.map((node) => {
-    const { attrs } = old.get(node.attrs['id']) ?? node
-    return 'months' in attrs && months.has(attrs['months']) && attrs['months'] === node.attrs['months']
-      ? { ...node, attrs: copyValues(node.attrs, attrs, ['number']) }
-      : node
-  })
-}
-
 export function revert(target: Body, source: Body, named: Ids): Body {
   const ids = revertedIds(target, source, named)
   const withRows = target.map((node) => {
@@ -138,7 +126,7 @@ export function revert(target: Body, source: Body, named: Ids): Body {
     replaceNamed(ours, base, isOwn),
   )
   const restored = source.filter(isOwn)
-  const headed = keepMonthHeadings(source, withOldNumbers(body, source, ids), restored)
+  const headed = keepMonthHeadings(source, body, restored)
   return withCommonHeadings(withOneHeading(headed, restored), target, source)
 }
 

@@ -1,7 +1,7 @@
 /** Applies an earlier change to the current text: by a three-way merge, or not at all. See docs/develop/merging.md. */
 import { describe } from '../merging/conflict.ts'
 import { keepListsConsecutive } from '../merging/listNumbers.ts'
-import { sameList, sameNode } from '../node.ts'
+import { type Attrs, sameList, sameNode } from '../node.ts'
 import type { Body } from '../outline.ts'
 import type { Change } from '../storedChange.ts'
 import { CLASHES } from './clashes.ts'
@@ -54,12 +54,14 @@ function applyToCell(nodes: Body, change: Change): Attempt | null {
 }
 
 /** Applies all of the changes, or says what is in the way of the first that does not apply. */
-export function applyChanges(changes: readonly Change[], current: Body): ChangeResult {
+export function applyChanges(changes: readonly Change[], current: Body, front?: Attrs): ChangeResult {
   let body = current
   let obstacle: Obstacle | null = null
   for (const change of changes) {
     const attempt =
-      change.cell === null ? keepListsConsecutive(body, change, applyToBlocks) : applyToCell(body, change)
+      change.cell === null
+        ? keepListsConsecutive(body, change, applyToBlocks, front)
+        : applyToCell(body, change)
     if (attempt === null) return { ...MISSING, forced: null }
     body = attempt.body
     obstacle ??= attempt.obstacle ?? (change.isContested ? changed(change.from) : null)

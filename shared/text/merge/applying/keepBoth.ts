@@ -10,7 +10,7 @@ export function keepingBoth(conflict: Conflict): Conflict | null {
   if (conflict.before + conflict.after !== '') return null
   if (more.length > 0 || patch.to.length > 1 || idsOf(ours).some((id) => idsOf(theirs).includes(id)))
     return null
-  // A month's heading and a typed number stay with the first.
-  const { monthHeading: _heading, number: _number, ...attrs } = ours.attrs
+  // A month's heading stays with the first.
+  const { monthHeading: _heading, ...attrs } = ours.attrs
   return { ...conflict, patch: { ...patch, to: [theirs, { ...ours, attrs }] } }
 }

@@ -1,175 +1,181 @@
-/** Paragraphs with typed numbers (1、 2、 3、) are a list: the numbers follow from the order, and are not merged as text. */
-import type { TypedNumber } from '#shared/plan/numbering.ts'
+/** A list's numbers (1、 2、 3、) follow from its order, by the rule of renumber.ts, and are not merged as text. */
+import type { Block, BlockKind } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { type BlockLine, listLines, pinnedNumbers, renumberedMarkers } from '#shared/plan/listLines.ts'
+import { memoize, memoizeWeak } from '#shared/plan/memoize.ts'
 import { listKey, paragraphNumber, renumbered } from '#shared/plan/paragraphNumbers.ts'
+import { type NumberedLine, numberedLines } from '#shared/plan/renumber.ts'
+import { frontOfValues } from '../../fromDoc.ts'
 import { NODES } from '../../schema.ts'
-import { DisjointSets } from '../matching/clusters.ts'
-import { at, mapVersions, type Node, ownText, sameList, SIDES, type Versions } from '../node.ts'
+import { at, type Attrs, mapVersions, type Node, ownText, sameList, SIDES, type Versions } from '../node.ts'
+import type { Body } from '../outline.ts'
 import { spliceText } from '../splice.ts'
 import type { Change } from '../storedChange.ts'
 
-type Body = readonly Node[]
-/** Paragraphs with consecutive numbers, by id. */
-type List = { key: number; start: number; ids: unknown[] }
-/** The number that each paragraph is to have, by id. */
+/** The number that each line is to have, by id. */
 type Numbers = ReadonlyMap<unknown, number>
 
 const idOf = (node: Node): unknown => node.attrs['id']
+const stringOf = (value: unknown): string | null => (typeof value === 'string' ? value : null)
+const monthsIn = memoize((months) => months.split(',').filter(Boolean).map(Number))
 
-/** Nodes are immutable, and each change that is applied reads all of them several times. */
-const knownNumbers = new WeakMap<Node, TypedNumber | null>()
-
-function numberOf(node: Node): TypedNumber | null {
-  if (node.type !== NODES.paragraph || idOf(node) === undefined || 'list' in node.attrs) return null
-  if (!knownNumbers.has(node)) knownNumbers.set(node, paragraphNumber(ownText(node)))
-  return knownNumbers.get(node) ?? null
+const KINDS: Readonly<Record<string, BlockKind>> = {
+  [NODES.heading]: 'heading',
+  [NODES.paragraph]: 'paragraph',
+  [NODES.goal]: 'goal',
+  [NODES.monthlyItem]: 'monthlyItem',
 }
+/** A marker is within a text's first characters. */
+const MARKER_LENGTH = 40
 
-function listsOf(body: Body): List[] {
-  const lists: List[] = []
-  const open = new Map<number, List>()
-  for (const node of body) {
-    const number = numberOf(node)
-    if (number === null) continue
-    const key = listKey(number)
-    let list = open.get(key)
-    if (list === undefined || list.start + list.ids.length !== number.value) {
-      lists.push((list = { key, start: number.value, ids: [] }))
-      open.set(key, list)
-    }
-    list.ids.push(idOf(node))
+/** As much of a block as its number depends on. Tables, images and real lists have none, like a list item. */
+const blockOf = memoizeWeak((node: Node): Block => {
+  const { id, number, months, monthHeading, list } = node.attrs
+  return {
+    id: id as BlockId,
+    kind: (id !== undefined && list === undefined && KINDS[node.type]) || 'listItem',
+    text: ownText(node).slice(0, MARKER_LENGTH),
+    number: stringOf(number),
+    months: monthsIn(stringOf(months) ?? ''),
+    monthHeading: stringOf(monthHeading),
   }
-  return lists
+})
+
+const linesOf = memoizeWeak((body: Body): BlockLine[] => listLines(body.map(blockOf)))
+
+/** The lines whose numbers are stored, by id. */
+const storedIn = memoizeWeak((body: Body): Map<unknown, NumberedLine & Pick<BlockLine, 'source'>> => {
+  const lines = linesOf(body)
+  return new Map(
+    numberedLines(lines).flatMap((line) => {
+      const { source } = at(lines, line.index)
+      return source === 'automatic' ? [] : [[line.id, { ...line, source }]]
+    }),
+  )
+})
+
+const haveSameLines = (a: Body, b: Body): boolean =>
+  sameList(linesOf(a), linesOf(b), (x, y) => x.id === y.id && x.marker === y.marker && x.opens === y.opens)
+
+const pinnedIn = (base: Body, side: Body): Numbers =>
+  haveSameLines(base, side) ? new Map() : pinnedNumbers(linesOf(base), linesOf(side))
+
+const styleOf = memoizeWeak((front: Attrs) => frontOfValues({ numbering: front['numbering'] }).numbering[2])
+
+/** `markers` are by index. */
+function withMarkers(body: Body, markers: ReadonlyMap<number, string>): Body {
+  if (markers.size === 0) return body
+  return body.map((node, index) => {
+    const text = markers.get(index)
+    if (text === undefined) return node
+    const { source, marker } = at(linesOf(body), index)
+    return source === 'text'
+      ? spliceText(node, [{ from: 0, to: marker.length, text }])
+      : { ...node, attrs: { ...node.attrs, number: text } }
+  })
 }
 
-const withNumbers = (body: Body, numbers: Numbers): Body =>
-  body.map((node) => {
-    const value = numbers.get(idOf(node))
-    const number = value === undefined ? null : numberOf(node)
-    return value === undefined || number === null || number.value === value
-      ? node
-      : spliceText(node, [{ from: 0, to: number.text.length, text: renumbered(number, value) }])
-  })
+function withNumbers(body: Body, numbers: Numbers): Body {
+  const markers = new Map<number, string>()
+  for (const line of storedIn(body).values()) {
+    const value = numbers.get(line.id) ?? line.value
+    if (value !== line.value) markers.set(line.index, renumbered(line, value))
+  }
+  return withMarkers(body, markers)
+}
 
-/** Counts up through the members of each list, in the order of `body`. */
-function count(body: Body, lists: readonly List[]): Map<unknown, number> {
-  const listOf = new Map(lists.flatMap((list) => list.ids.map((id) => [id, list])))
+/** The numbers that `model` stores for the same lines of `body`, except the `pinned` ones. */
+function numbersFrom(model: Body, body: Body, pinned?: Numbers): Map<unknown, number> {
   const numbers = new Map<unknown, number>()
-  const next = new Map<List, number>()
-  for (const node of body) {
-    const list = listOf.get(idOf(node))
-    if (list === undefined || numberOf(node) === null) continue
-    const value = next.get(list) ?? list.start
-    numbers.set(idOf(node), value)
-    next.set(list, value + 1)
+  for (const line of storedIn(body).values()) {
+    const twin = storedIn(model).get(line.id)
+    if (twin?.source === line.source && listKey(twin) === listKey(line) && !pinned?.has(line.id))
+      numbers.set(line.id, twin.value)
   }
   return numbers
 }
 
-/** The lists that are one list in every version, and whose members or order a side changed. */
-function changedLists(bodies: Versions<Body>): List[] {
-  const lists = mapVersions(bodies, listsOf)
-  const sets = new DisjointSets<unknown>()
-  for (const { ids } of Object.values(lists).flat()) for (const id of ids) sets.union(id, ids[0])
-  const groups = mapVersions(lists, (own) => Map.groupBy(own, ({ ids }) => sets.find(ids[0])))
-  return [...groups.base].flatMap(([root, bases]) => {
-    const [theirs = [], ours = []] = SIDES.map((side) => groups[side].get(root))
-    if ([bases, ours, theirs].some(({ length }) => length > 1)) return []
-    const base = at(bases, 0)
-    const sides = [...theirs, ...ours]
-    if (sides.every(({ ids }) => sameList(ids, base.ids)) || sides.some(({ start }) => start !== base.start))
-      return []
-    return { ...base, ids: [...new Set([base, ...sides].flatMap(({ ids }) => ids))] }
+/** `wanted` with the base's number for each line whose number only follows from its position in a list. */
+export const withoutRenumbering = (base: Body, wanted: Body): Body =>
+  storedIn(base).size === 0 ? wanted : withNumbers(wanted, numbersFrom(base, wanted, pinnedIn(base, wanted)))
+
+/** The numbers with which a side is merged. A new paragraph has its list's first, so that two copies of it are equal. */
+function neutralNumbers(base: Body, side: Body, pinned: Numbers): Numbers {
+  const numbers = numbersFrom(base, side, pinned)
+  const old = new Set(base.map(idOf))
+  for (const { id, source, list } of storedIn(side).values())
+    if (source === 'text' && !old.has(id) && !pinned.has(id)) numbers.set(id, at(list, 0).value)
+  return numbers
+}
+
+/** Merges with the same number for a line in all versions, and then counts the lists again. */
+export function mergeNumbered(
+  bodies: Versions<Body>,
+  merge: (bodies: Versions<Body>) => Body,
+  front?: Attrs,
+): Body {
+  const { base, ours, theirs } = bodies
+  const hasNumbers = [base, ours, theirs].some((body) => storedIn(body).size > 0)
+  if (!hasNumbers || SIDES.every((side) => haveSameLines(base, bodies[side]))) return merge(bodies)
+  const pins = mapVersions(bodies, (body) => pinnedIn(base, body))
+  const neutral = (side: 'ours' | 'theirs'): Body =>
+    withNumbers(bodies[side], neutralNumbers(base, bodies[side], pins[side]))
+  const words = merge({ base, ours: neutral('ours'), theirs: neutral('theirs') })
+
+  // The rule tells a new line's sequence by its number, so each line first gets its side's number back.
+  const pinned = new Map([...pins.ours, ...pins.theirs])
+  const shifted = SIDES.flatMap((side) =>
+    [...numbersFrom(bodies[side], words, pinned)].filter(
+      ([id, value]) => value !== storedIn(base).get(id)?.value,
+    ),
+  )
+  const merged = withNumbers(words, new Map(shifted))
+  // Counting from the side that set numbers lets them move too: 1、2、2、 corrected to 1、2、3、 is one sequence there.
+  const start = pins.ours.size > pins.theirs.size ? 'ours' : pins.theirs.size > 0 ? 'theirs' : 'base'
+  const markers = renumberedMarkers(linesOf(bodies[start]), linesOf(merged), {
+    keeps: ({ id, value }) =>
+      pins[start].has(id) ? pins[start].get(id) !== value : pinned.get(id) === value,
+    style: front && styleOf(front),
+    joining: SIDES.flatMap((side) => numberedLines(linesOf(bodies[side])).map(({ id }) => id)),
   })
-}
-
-/** Merges with the same number for a paragraph in all versions, and then counts the changed lists again. */
-export function mergeNumbered(bodies: Versions<Body>, merge: (bodies: Versions<Body>) => Body): Body {
-  const lists = changedLists(bodies)
-  if (lists.length === 0) return merge(bodies)
-  const added = lists.flatMap(({ ids, start }) => ids.map((id) => [id, start] as const))
-  const numbers = new Map([...added, ...count(bodies.base, lists)])
-  const result = merge(mapVersions(bodies, (body) => withNumbers(body, numbers)))
-  return withNumbers(result, count(result, lists))
-}
-
-/** `wanted` with the base's number for each paragraph whose number only follows from its position in a list. */
-export function withoutRenumbering(base: Body, wanted: Body): Body {
-  const lists = listsOf(base)
-  const numbers = count(base, lists)
-  const starts = new Map(listsOf(wanted).flatMap(({ ids, start }) => ids.map((id) => [id, start])))
-  for (const { ids, start } of lists) for (const id of ids) if (starts.get(id) !== start) numbers.delete(id)
-  return withNumbers(wanted, numbers)
+  return withMarkers(merged, markers)
 }
 
 /** `wanted` with each numbered paragraph still a paragraph. A suggestion carries no conversion, so it stays in its list. */
 export function withoutListConversions(base: Body, wanted: Body): Body {
-  const numbered = new Map(base.filter(numberOf).map((node) => [idOf(node), node]))
+  const isParagraph = (node: Node): boolean => blockOf(node).kind === 'paragraph'
+  const lists = new Set<NumberedLine[]>()
   const kept = wanted.map((node) => {
-    const old = numbered.get(idOf(node))
-    const isConverted = old && numberOf(node) === null && paragraphNumber(ownText(node)) !== null
-    return isConverted ? { ...node, type: old.type, attrs: old.attrs } : node
+    const line = storedIn(base).get(idOf(node))
+    const old = line && at(base, line.index)
+    if (!old || !isParagraph(old) || isParagraph(node) || paragraphNumber(ownText(node)) === null) return node
+    lists.add(line.list)
+    return { ...node, type: old.type, attrs: old.attrs }
   })
   // The editor has counted those lists without it.
-  const converted = new Set(kept.filter((node, index) => node !== wanted[index]).map(idOf))
-  const lists = listsOf(base).filter(({ ids }) => ids.some((id) => converted.has(id)))
-  return withNumbers(kept, count(base, lists))
+  return withNumbers(kept, new Map([...lists].flat().map(({ id, value }) => [id, value])))
 }
 
-/** The list that a new or moved paragraph continues or leads into, within its section. */
-function nearestList(
-  body: Body,
-  index: number,
-  number: TypedNumber,
-  lists: Map<unknown, List>,
-): List | undefined {
-  const search = (nodes: Body): List | undefined => {
-    const found = nodes.find((node) => {
-      const other = lists.has(idOf(node)) ? numberOf(node) : null
-      return node.type === NODES.heading || (other !== null && listKey(other) <= listKey(number))
-    })
-    const list = found && lists.get(idOf(found))
-    return list?.key === listKey(number) ? list : undefined
-  }
-  const [above, below] = [search(body.slice(0, index).reverse()), search(body.slice(index + 1))]
-  const adjoins = (step: number): boolean =>
-    body[index + step] !== undefined && numberOf(at(body, index + step)) !== null
-  if (above && (adjoins(-1) || (number.value > 1 && !(below && adjoins(1))))) return above
-  // A lower number above a list leads up to it, and does not take its first place.
-  return below && number.value >= below.start ? below : undefined
-}
-
-/** Applies a change whatever numbers its paragraphs have by now, and renumbers the lists that it changes. */
+/** Applies a change whatever numbers its lines have by now, and renumbers the lists that it changes. */
 export function keepListsConsecutive<Result extends { body: Body }>(
   body: Body,
   change: Change,
   apply: (body: Body, change: Change) => Result,
+  front?: Attrs,
 ): Result {
   if (change.keepsNumbers) return apply(body, change)
-  const lists = listsOf(body)
-  const [current, wanted] = [count(body, lists), count(body, lists)]
-  for (const node of change.to) {
-    const old = change.from.find((other) => idOf(other) === idOf(node))
-    const [before, after] = [old ? numberOf(old) : undefined, numberOf(node)]
-    const isSameKind = before && after && listKey(before) === listKey(after)
-    // A number that the change itself alters is what it is about, and leaves its list.
-    if (before !== undefined && !(isSameKind && before.value === after.value)) wanted.delete(idOf(node))
-    if (isSameKind && before.value !== after.value) current.delete(idOf(node))
-  }
-  const [from, to] = [[...withNumbers(change.from, current)], [...withNumbers(change.to, wanted)]]
-  const result = apply(body, { ...change, from, to })
-  const moved = new Set<unknown>(change.places?.[0]?.isSection ? [] : change.move)
-  const stays = (id: unknown): boolean => wanted.has(id) && !moved.has(id)
-  const members = new Map(lists.flatMap((list) => list.ids.filter(stays).map((id) => [id, list])))
-  const numbered = new Set(lists.flatMap(({ ids }) => ids))
-  for (const [index, node] of result.body.entries()) {
-    const [id, number] = [idOf(node), numberOf(node)]
-    if (number === null || (numbered.has(id) && !moved.has(id))) continue
-    const own = moved.has(id) ? { key: listKey(number), start: 1, ids: [] } : undefined
-    const list = nearestList(result.body, index, number, members) ?? own
-    if (list !== undefined) members.set(id, list)
-  }
-  const grown = [...Map.groupBy(members.keys(), (id) => members.get(id))].flatMap(([list, ids]) =>
-    list ? { ...list, ids } : [],
+  // A number that the change itself retypes is what it is about. An attribute's differs only because its line moved.
+  const retyped = new Map(
+    [...pinnedIn(change.from, change.to)].filter(([id]) =>
+      [change.from, change.to].every((nodes) => storedIn(nodes).get(id)?.source === 'text'),
+    ),
   )
-  return { ...result, body: withNumbers(result.body, count(result.body, grown)) }
+  const asToday = (nodes: Body): Node[] => [...withNumbers(nodes, numbersFrom(body, nodes, retyped))]
+  const result = apply(body, { ...change, from: asToday(change.from), to: asToday(change.to) })
+  if (storedIn(result.body).size === 0 || haveSameLines(body, result.body)) return result
+  const markers = renumberedMarkers(linesOf(body), linesOf(result.body), {
+    keeps: ({ id }, isNewList) => retyped.has(id) || (isNewList && !storedIn(body).has(id)),
+    style: front && styleOf(front),
+  })
+  return { ...result, body: withMarkers(result.body, markers) }
 }

@@ -1,0 +1,102 @@
+/** What the rule of renumber.ts means for blocks, whose numbers are in their text, in an attribute or automatic. */
+import { type Block, DEFAULT_NUMBERING } from './block.ts'
+import { blockLabels, sameRun, typedNumber } from './numbering.ts'
+import { nextMarker, renumbered } from './paragraphNumbers.ts'
+import { type KeepsNumber, type ListLine, listLineOf, numberedLines, renumber } from './renumber.ts'
+
+export type BlockLine = ListLine & {
+  /** Where the marker is stored. A lone automatic entry shows none. */
+  source: 'text' | 'attribute' | 'automatic'
+  /** Whether an automatic number here counts on from the block above. */
+  continuesRun: boolean
+}
+
+export function listLines(blocks: readonly Block[], numbering = DEFAULT_NUMBERING): BlockLine[] {
+  const labels = blockLabels({ numbering }, blocks)
+  return blocks.map((block, index) => {
+    const { id, marker, opens } = listLineOf(block, labels[index])
+    const isEntry = block.kind === 'goal' || block.kind === 'monthlyItem'
+    const isInText = !isEntry || (marker !== '' && !labels[index]?.number)
+    const source = isInText ? 'text' : block.number == null ? 'automatic' : 'attribute'
+    return { id, marker, opens, source, continuesRun: sameRun(blocks[index - 1], block) }
+  })
+}
+
+/** The numbers that an edit set on purpose, by id. All others follow from their places. */
+export function pinnedNumbers(before: readonly ListLine[], after: readonly ListLine[]): Map<unknown, number> {
+  const pinned = new Map<unknown, number>()
+  renumber(before, after, ({ id, value }) => {
+    pinned.set(id, value)
+    return true
+  })
+  return pinned
+}
+
+/** Gives a lone automatic entry the number that it has as a line of the list beside it, if it `belongs` there. */
+export function withLoneEntries(
+  lines: readonly BlockLine[],
+  belongs: (line: BlockLine, index: number) => boolean,
+): BlockLine[] {
+  return lines.map((line, index) => {
+    if (line.source !== 'automatic' || line.marker !== '' || !belongs(line, index)) return line
+    const [above, below] = [lines[index - 1], lines[index + 1]]
+    if (above && !line.opens && typedNumber(above.marker))
+      return { ...line, marker: nextMarker(above.marker) }
+    return below && !below.opens && typedNumber(below.marker) ? { ...line, marker: below.marker } : line
+  })
+}
+
+/**
+ * The markers to store, by index, so that the lines show these `numbers`. An automatic entry stays automatic where it
+ * is drawn right. Otherwise it takes the style of its list's stored numbers, or else `style`.
+ */
+export function markersFor(
+  lines: readonly BlockLine[],
+  numbers: ReadonlyMap<number, number>,
+  style = '',
+): Map<number, string> {
+  const numbered = new Map(numberedLines(lines).map((line) => [line.index, line]))
+  const markers = new Map<number, string>()
+  let place = 0
+  for (const [index, { source, continuesRun }] of lines.entries()) {
+    place = continuesRun ? place + 1 : 1
+    const [line, due] = [numbered.get(index), numbers.get(index)]
+    if (line === undefined || due === undefined) continue
+    const isAutomatic = source === 'automatic'
+    const drawn = continuesRun || lines[index + 1]?.continuesRun ? place : null
+    if (due !== (isAutomatic ? drawn : line.value)) {
+      const model = isAutomatic
+        ? (line.list.find((other) => lines[other.index]?.source !== 'automatic') ?? typedNumber(style))
+        : line
+      if (model === null) continue
+      markers.set(index, renumbered(model, due))
+    }
+    if (source !== 'text') place = due
+  }
+  return markers
+}
+
+type Options = {
+  keeps?: KeepsNumber
+  /** The style of automatic numbers. */
+  style?: string | undefined
+  /** Lines that belong to the list beside them, although they had no number before. */
+  joining?: readonly unknown[]
+}
+
+/** The markers to store, by index in `after`, so that its lists count on as those of `before` did. */
+export function renumberedMarkers(
+  before: readonly BlockLine[],
+  after: readonly BlockLine[],
+  { keeps, style, joining = [] }: Options = {},
+): Map<number, string> {
+  const old = new Map(numberedLines(before).map(({ id, value }) => [id, value]))
+  const lines = withLoneEntries(after, ({ id }) => old.has(id) || joining.includes(id))
+  const numbers = renumber(before, lines, (line, isNewList) => {
+    // Nobody meant an automatic 1 as a restart, so two runs that meet become one.
+    const { source, continuesRun } = lines[line.index] ?? {}
+    const hasJoinedRun = source === 'automatic' && continuesRun === true && old.get(line.id) === 1
+    return hasJoinedRun || keeps?.(line, isNewList) === true
+  })
+  return markersFor(lines, numbers, style)
+}
