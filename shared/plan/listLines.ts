@@ -1,7 +1,7 @@
 /** What the rule of renumber.ts means for blocks, whose numbers are in their text, in an attribute or automatic. */
 import { type Block, DEFAULT_NUMBERING } from './block.ts'
 import { blockLabels, sameRun, typedNumber } from './numbering.ts'
-import { nextMarker, renumbered } from './paragraphNumbers.ts'
+import { listKey, nextMarker, renumbered } from './paragraphNumbers.ts'
 import { type KeepsNumber, type ListLine, listLineOf, numberedLines, renumber } from './renumber.ts'
 
 export type BlockLine = ListLine & {
@@ -32,6 +32,17 @@ export function pinnedNumbers(before: readonly ListLine[], after: readonly ListL
   return pinned
 }
 
+/** The lines that have a number of one level in both texts, which differs only as far as their place does. */
+export function shiftedIds(before: readonly Block[], after: readonly Block[]): Set<unknown> {
+  const [old, lines] = [listLines(before), listLines(after)]
+  const keys = new Map(numberedLines(old).map((line) => [line.id, listKey(line)]))
+  const pinned = pinnedNumbers(old, lines)
+  const shifted = numberedLines(lines).filter(
+    (line) => keys.get(line.id) === listKey(line) && !pinned.has(line.id),
+  )
+  return new Set(shifted.map(({ id }) => id))
+}
+
 /** Gives a lone automatic entry the number that it has as a line of the list beside it, if it `belongs` there. */
 export function withLoneEntries(
   lines: readonly BlockLine[],
@@ -58,12 +69,21 @@ export function markersFor(
   const numbered = new Map(numberedLines(lines).map((line) => [line.index, line]))
   const markers = new Map<number, string>()
   let place = 0
-  for (const [index, { source, continuesRun }] of lines.entries()) {
+  for (const [index, { source, continuesRun, opens }] of lines.entries()) {
     place = continuesRun ? place + 1 : 1
     const [line, due] = [numbered.get(index), numbers.get(index)]
     if (line === undefined || due === undefined) continue
     const isAutomatic = source === 'automatic'
     const drawn = continuesRun || lines[index + 1]?.continuesRun ? place : null
+    // A lone entry stays without a number unless its neighbour's leads to or from it.
+    const [above, below] = [numbers.get(index - 1), numbers.get(index + 1)]
+    if (
+      isAutomatic &&
+      drawn === null &&
+      above !== due - 1 &&
+      ((above !== undefined && !opens) || below !== due + 1)
+    )
+      continue
     if (due !== (isAutomatic ? drawn : line.value)) {
       const model = isAutomatic
         ? (line.list.find((other) => lines[other.index]?.source !== 'automatic') ?? typedNumber(style))

@@ -53,11 +53,7 @@ for (const [name, source, test] of [
   ['a pasted part', SOURCES.paste, 6],
 ] as const)
   property({
-    regressions: [1045, 1152, 1636, 20073, 20166, 20277, 30016, 30274, 30468, 20261213, 20261309],
-    knownFaults:
-      source === SOURCES.paste
-        ? { 20013: 'one order of accepting a join and two new items leaves a typed number twice' }
-        : {},
+    regressions: [1045, 1152, 1636, 20013, 20073, 20166, 20277, 30016, 30274, 30468, 20261213, 20261309],
     title: `suggestions from ${name} agree in any order, and leave colleagues’ words alone or change nothing`,
     test,
     soak: 1_000,

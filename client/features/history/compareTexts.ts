@@ -1,6 +1,7 @@
 import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/block.ts'
 import { difference, type Change, ownShape } from '#shared/plan/difference.ts'
+import { shiftedIds } from '#shared/plan/listLines.ts'
 import { rebuiltBlocks } from '#shared/text/rebuiltBlocks.ts'
 
 const headingOf = ({ months, monthHeading }: Block): string => JSON.stringify([months, monthHeading])
@@ -17,6 +18,7 @@ export function compareTexts(
 ): Change[] {
   const rebuilt = rebuiltBlocks(doc, since)
   const headings = [before, after].map((blocks) => new Set(blocks.map(headingOf)))
+  const shifted = shiftedIds(before, after)
   return difference(before, after, ({ id }) => !rebuilt.has(id)).map((change) => {
     if (change.kind !== 'changed' || change.moved) return change
     const own = [change.before, change.after]
@@ -24,8 +26,12 @@ export function compareTexts(
     const isPassed = own.every(
       (block) => !block.monthHeading || headings.every((all) => all.has(headingOf(block))),
     )
-    const isSame =
-      change.before.text === change.after.text && ownShape(change.before) === ownShape(change.after)
-    return isPassed && isSame ? { kind: 'same', before: change.before, after: change.after } : change
+    const old = shifted.has(change.after.id)
+      ? { ...change.before, number: change.after.number ?? null }
+      : change.before
+    const isSame = old.text === change.after.text && ownShape(old) === ownShape(change.after)
+    return isPassed && isSame
+      ? { kind: 'same', before: change.before, after: change.after }
+      : { ...change, before: old }
   })
 }

@@ -57,18 +57,34 @@ function movesTo(list: readonly Wanted[], found: Found): Move[] {
 const isBeforeForBoth = (first: Wanted, second: Wanted): boolean =>
   SIDES.every((side) => placeOf(first[side]) < placeOf(second[side]))
 
+/** The rows of the base that a side moved within its `list`. */
+function movedIn(list: readonly Wanted[], name: string | undefined): Wanted[] {
+  const old = list.filter((one) => basePlace(one, name) < Infinity)
+  const kept = longestIncreasingSubsequence(old.map((one) => basePlace(one, name)))
+  return old.filter((_, at) => !kept.has(at))
+}
+
 /**
  * For a list that both sides reordered, a pair of rows keeps the order that this side gave it, or that both sides have.
- * If Anna moves 慰问 down and Ben moves it up, no order does that for every pair, and the merge asks.
+ * If Anna moves 慰问 down and Ben moves it up, no order does that for every pair, and the merge asks. A new row stays
+ * in its place if the `rival` side moves another past it.
  */
-const movesOfPairs = (list: readonly Wanted[], found: Found, name: string | undefined): Move[] =>
-  list.flatMap((wanted, at) =>
+function movesOfPairs(
+  list: readonly Wanted[],
+  rival: readonly Wanted[],
+  found: Found,
+  name?: string,
+): Move[] {
+  const moved = movedIn(rival, name)
+  return list.flatMap((wanted, at) =>
     list
       .slice(at + 1)
       .filter((other) => basePlace(other, name) < basePlace(wanted, name) || isBeforeForBoth(wanted, other))
       .filter((other) => placeOf(found.get(other)) < placeOf(found.get(wanted)))
-      .map((other) => ({ wanted, place: 'before', other })),
+      .filter((other) => wanted.base !== undefined || !moved.includes(other))
+      .map((other): Move => ({ wanted, place: 'before', other })),
   )
+}
 
 /** The moves that a text still needs to have the order that the sides gave its rows. */
 export function missingMoves(all: readonly Wanted[], found: Found): Move[] {
@@ -77,6 +93,9 @@ export function missingMoves(all: readonly Wanted[], found: Found): Move[] {
     const lists = [ours.get(name), theirs.get(name)].filter((list) => !!list)
     return lists
       .map((list) => list.filter((one) => listOf(found.get(one)) === name))
-      .flatMap((list) => (lists.length === 1 ? movesTo(list, found) : movesOfPairs(list, found, name)))
+      .flatMap((list, at) => {
+        const rival = lists[1 - at]
+        return rival ? movesOfPairs(list, rival, found, name) : movesTo(list, found)
+      })
   })
 }

@@ -141,9 +141,10 @@ export function mergeNumbered(
   return withMarkers(merged, markers)
 }
 
+const isParagraph = (node: Node): boolean => blockOf(node).kind === 'paragraph'
+
 /** `wanted` with each numbered paragraph still a paragraph. A suggestion carries no conversion, so it stays in its list. */
 export function withoutListConversions(base: Body, wanted: Body): Body {
-  const isParagraph = (node: Node): boolean => blockOf(node).kind === 'paragraph'
   const lists = new Set<NumberedLine[]>()
   const kept = wanted.map((node) => {
     const line = storedIn(base).get(idOf(node))

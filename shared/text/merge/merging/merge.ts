@@ -4,7 +4,7 @@ import { mergeBlocks } from './blocks.ts'
 import { type Conflict, createConflict, describeValue, type Report } from './conflict.ts'
 import { joinListConflicts } from './listConflicts.ts'
 import { mergeNumbered } from './listNumbers.ts'
-import { withMonthHeadings } from './monthHeadings.ts'
+import { mergeHeaded } from './monthHeadings.ts'
 import { mergeFields } from './fields.ts'
 import { type Attrs, createNode, mapVersions, textOf, type Versions } from '../node.ts'
 import { rebaseSubstitutions } from './rebase.ts'
@@ -26,8 +26,9 @@ export function mergeTrees(base: Tree, ours: Tree, theirs: Tree): MergedWords {
   const { values: front, contested } = mergeValues(fronts)
   const bodies = rebaseSubstitutions(mapVersions({ base, ours, theirs }, ({ body }) => body))
   const report = { conflicts: contested.map((field) => frontConflict(field, fronts)) }
+  const mergeLines = (lines: typeof bodies): Tree['body'] => mergeBlocks(lines, report)
   const body = mergeFields(bodies, report, (rebased) =>
-    mergeNumbered(rebased, (numbered) => withMonthHeadings(mergeBlocks(numbered, report), numbered), front),
+    mergeNumbered(rebased, (numbered) => mergeHeaded(numbered, mergeLines), front),
   )
   return { conflicts: joinListConflicts(report.conflicts, body), tree: { front, body }, bodies }
 }
