@@ -15,6 +15,11 @@ export const MAX_THREADS_PER_ANSWER = 500
 export const Decision = z.enum(['accepted', 'partly-accepted', 'rejected'])
 export type Decision = z.infer<typeof Decision>
 
+export const OmitsReplies = z
+  .literal(true)
+  .optional()
+  .describe('Papers print only this answer’s own reason. Without it, they add the thread’s replies.')
+
 /** The last day as it is shown, and when it ends in the chair's time zone. */
 const Deadline = z.object({ date: z.iso.date(), closesAt: z.int() })
 export type Deadline = z.infer<typeof Deadline>
@@ -34,6 +39,7 @@ const ConsultationEvent = z.discriminatedUnion('kind', [
       decision: Decision,
       /** The reason. */
       text: z.string().trim().max(MAX_COMMENT_LENGTH),
+      omitsReplies: OmitsReplies,
     })
     .refine(({ decision, text }) => decision === 'accepted' || text !== '', {
       path: ['text'],
@@ -41,7 +47,13 @@ const ConsultationEvent = z.discriminatedUnion('kind', [
     }),
 ])
 
-export type Answer = { decision: Decision; text: string; author: UserId; at: number | null }
+export type Answer = {
+  decision: Decision
+  text: string
+  author: UserId
+  at: number | null
+  omitsReplies?: true
+}
 
 export type Consultation = {
   /** Of the latest consultation; null if a plain `stage` event opened it. */
@@ -82,6 +94,8 @@ function endedEarlyOn(deadline: Deadline | null, at: number | null, heldOn?: str
   const last = heldOn !== undefined && heldOn < day ? heldOn : day
   return last < deadline.date ? last : null
 }
+
+const omitted = ({ omitsReplies }: { omitsReplies?: true | undefined }) => omitsReplies && { omitsReplies }
 
 const restarted = (announcedAt: number | null) => ({
   deadline: null,
@@ -180,12 +194,12 @@ export const consultation: Subject<Consultation, typeof ConsultationEvent> = {
           const thread = state.threads.byId.get(id)
           if (thread === undefined) continue
           thread.resolved = true
-          own.answers.set(id, { decision: body.decision, text: body.text, author, at })
+          own.answers.set(id, { decision: body.decision, text: body.text, author, at, ...omitted(body) })
         }
         break
       case 'suggestion-accepted':
         if (own.answers.get(body.thread)?.decision !== 'accepted')
-          own.answers.set(body.thread, { decision: 'accepted', text: '', author, at })
+          own.answers.set(body.thread, { decision: 'accepted', text: '', author, at, ...omitted(body) })
         break
       case 'reopen':
         own.answers.delete(body.thread)

@@ -9,7 +9,7 @@ import { changedMonths, movedBy, patchText } from '#shared/text/merge/applying/p
 import { isPlainPatch, WordingBase } from '#shared/text/merge/applying/plainPatch.ts'
 import { Change } from '#shared/text/merge/storedChange.ts'
 import { shownWording } from '#shared/text/suggestion.ts'
-import { checkDeadline } from './consultation.ts'
+import { checkDeadline, OmitsReplies } from './consultation.ts'
 import { mayComment, mayResolve, mayWrite } from './permissions.ts'
 import { type BodyOf, checkPermission, type PlanState, type Proposal, type Subject } from './subject.ts'
 import { seesThread } from './visibility.ts'
@@ -96,7 +96,7 @@ const ThreadEvent = z.discriminatedUnion('kind', [
     ),
   z.object({ kind: z.literal('reply'), thread: EventId, text: CommentText, mentions, word, internal }),
   z.object({ kind: z.literal('comment-edited'), event: EventId, text: CommentText, mentions, internal }),
-  z.object({ kind: z.literal('suggestion-accepted'), thread: EventId }),
+  z.object({ kind: z.literal('suggestion-accepted'), thread: EventId, omitsReplies: OmitsReplies }),
   z.object({ kind: z.literal('resolve'), thread: EventId }),
   z.object({ kind: z.literal('reopen'), thread: EventId }),
 ])

@@ -24,7 +24,7 @@ export async function acceptSuggestion(
   const thread = findThread(journal.state.get().threads, id)
   if (thread === null || thread.accepted !== undefined) return thread !== null
   const record = {
-    redo: () => journal.propose({ kind: 'suggestion-accepted', thread: id }),
+    redo: () => journal.propose({ kind: 'suggestion-accepted', thread: id, omitsReplies: true }),
     undo: () => journal.propose({ kind: 'reopen', thread: id }),
   }
   const result = asChoice(doc, () => applySuggestion(doc, thread, confirmed), record)

@@ -24,7 +24,7 @@ export async function sendAnswer(
   }
   for (let start = 0; start < answered.length; start += MAX_THREADS_PER_ANSWER) {
     const threads = answered.slice(start, start + MAX_THREADS_PER_ANSWER)
-    target.journal.propose({ kind: 'comments-answered', threads, decision, text })
+    target.journal.propose({ kind: 'comments-answered', threads, decision, text, omitsReplies: true })
   }
   return stale
 }

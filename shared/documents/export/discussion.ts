@@ -29,7 +29,7 @@ export type ReportEntry = {
   decision: Decision | null
   /** The decision in words, or what stands in its place. */
   outcome: string
-  /** The answer's reason and the replies, one to a line. */
+  /** The answer's reason and any replies that it does not omit, one to a line. */
   reason: string
 }
 
@@ -107,14 +107,14 @@ const peopleIn = (threads: readonly Thread[], byline: Byline): string[] => [
   ),
 ]
 
-/** A reply by the person who decided is their reason. Other people's replies carry their names. */
+/** Unless the answer omits replies, one by the person who decided is their reason, and other people's carry their names. */
 function reasonOf(
   { replies }: Thread,
   answer: Answer | undefined,
   clean: (text: string) => string,
   signed: (reply: Remark, text: string) => string,
 ): string {
-  const lines = replies.map((reply) => {
+  const lines = (answer?.omitsReplies ? [] : replies).map((reply) => {
     const text = clean(reply.text ?? '')
     return text === '' || (reply.author === answer?.author && !reply.word) ? text : signed(reply, text)
   })

@@ -150,6 +150,36 @@ test('the report lists every outcome in text order, and comments stay text', asy
   expect((await get('ics')).status).toBe(400)
 })
 
+test.each([
+  ['comments-answered', true, '下学期落实'],
+  ['comments-answered', undefined, '下学期落实\n好的，辛苦王老师\n陈静回复：谢谢'],
+  ['suggestion-accepted', true, null],
+  ['suggestion-accepted', undefined, '好的，辛苦王老师\n陈静回复：谢谢'],
+] as const)(
+  'after %s with omitsReplies: %s, the printed reason is %j',
+  async (kind, omitsReplies, reason) => {
+    const { app, chair, delegate } = await committee()
+    const plan = await chair.plan('工会工作计划\n一、主要措施\n组织春游。\n')
+    await post(chair, plan, until('2026-01-10'))
+    const anchor = { ...ANCHOR, block: BlockId.parse('b3'), from: '', to: '', quote: '春游' }
+    const { id: thread } = await post(delegate, plan, {
+      kind: 'comment',
+      anchor,
+      text: '',
+      suggestion: '秋游',
+    })
+    await post(chair, plan, { kind: 'reply', thread, text: '好的，辛苦王老师' })
+    await post(delegate, plan, { kind: 'reply', thread, text: '谢谢' })
+    const body =
+      kind === 'suggestion-accepted' ? { kind, thread } : answer([thread], 'accepted', '下学期落实')
+    await post(chair, plan, { ...body, omitsReplies })
+    const path = `/api/plans/${plan}/export/xlsx?report=consultation`
+    const response = await app.hono.request(path, { headers: { cookie: chair.cookie } }, {})
+    const [sheet] = await readExcelFile(Buffer.from(await response.bytes()))
+    expect(sheet?.data.at(-1)?.slice(-2)).toEqual(['采纳', reason])
+  },
+)
+
 test('已阅，无意见 is more than opening the plan, and a later comment withdraws it', async () => {
   const { app, chair, delegate, plan, expectRefusal } = await committee()
   const declare = () => post(delegate, plan, { kind: 'consultation-no-comment' })
