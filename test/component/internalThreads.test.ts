@@ -34,6 +34,8 @@ test('[J11] an internal thread offers only writers to mention, needs no answer, 
   await adoption.openForm()
   await adoption.form.shows('还有 1 条内部意见或建议没有处理')
   await expect.poll(() => adoption.form.root.getByRole('img', { name: '须先处理' }).count()).toBe(0)
+  await adoption.form.item('内部意见，关于“工会组织”：@李老师').click('查看')
+  await comments.activeThread.shows('李老师')
 })
 
 test('[J11] a comment and a draft in 建议模式 keep the audience shown through a change of stage and a reload', async () => {
@@ -108,6 +110,8 @@ test('[J11] correcting the text from 会议模式 shows nothing internal, and le
   await room.side.click(/看其他/u)
   await room.side.button('采纳', { exact: true }).click()
   await room.click('提交表决')
+  await room.form.button('去修改').waitFor()
+  expect(await room.form.root.innerText()).not.toContain('私房话')
   await room.form.click('去修改')
   await comments.thread('写具体些').root.waitFor()
   await expect.poll(() => plan.page.content()).not.toMatch(/私房话|核对码/u)

@@ -20,6 +20,7 @@ import { ReportFindingsContext } from '../check/reportFindingsContext.ts'
 import { reportWords } from '../check/reportMessages.ts'
 import { ContradictionRows } from './ContradictionRows.tsx'
 import { FactRows } from './FactRows.tsx'
+import { InternalRows } from './InternalRows.tsx'
 import { lastLookWords } from './messages.ts'
 import { Preview } from './Preview.tsx'
 import { excerpt, Row } from './Row.tsx'
@@ -124,11 +125,7 @@ export default function LastLookList(props: LastLookProps) {
               {words.untitled}
             </Row>
           ))}
-        {internal > 0 && (
-          <Row tone="warn" action={open(words.show, 'comments')}>
-            {words.internal(internal)}
-          </Row>
-        )}
+        <InternalRows threads={internal} onGo={onGo} onList={() => onPanel('comments')} />
         {isEnding && (
           <Row tone="warn" action={open(words.show, 'check')}>
             {endsReporting(unreported.titles.length)}

@@ -17,6 +17,8 @@ export const lastLookWords = messages({
     conflicts: (count: number) => `还有 ${count} 处“同时修改”没有确定，确定后才能定稿`,
     decide: '去确定',
     internal: (count: number) => `还有 ${count} 条内部意见或建议没有处理，不影响定稿`,
+    internalOn: (quote: string, comment: string) =>
+      `内部意见${quote && `，关于“${quote}”`}${comment && `：${comment}`}`,
     accepted: (isPartly: boolean, comment: string) =>
       `已${isPartly ? '部分' : ''}采纳${comment && `“${comment}”`}，`,
     unchanged: {
@@ -95,6 +97,7 @@ export const lastLookWords = messages({
     decide: 'Decide',
     internal: (count) =>
       `Internal comments or suggestions still open: ${count}. They do not hold up the vote`,
+    internalOn: (quote, comment) => `Internal${quote && `, on “${quote}”`}${comment && `: ${comment}`}`,
     accepted: (isPartly, comment) =>
       `${isPartly ? 'Partly accepted' : 'Accepted'}${comment && ` “${comment}”`}, but `,
     unchanged: {

@@ -23,7 +23,7 @@ import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { unanswered, withoutInternal } from '#shared/record/consultation/progress.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
-import { listThreads } from '#shared/record/threads.ts'
+import { listThreads, type Thread } from '#shared/record/threads.ts'
 import { placeOfWarning } from '#shared/text/factWarnings.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { isIgnored } from '#shared/text/ignoredFindings.ts'
@@ -156,7 +156,7 @@ export type RecordReview = {
   conflicts: number
   answered: number
   /** Open internal threads, which refuse nothing. */
-  internal: number
+  internal: readonly Thread[]
   unchanged: readonly UnchangedPassage[]
   /** The last day of a consultation that is still open: an ISO date, or null if it has none. */
   openConsultation: { until: string | null } | null
@@ -171,7 +171,7 @@ export function reviewRecord(doc: Y.Doc, state: PlanState, now: number): RecordR
     unanswered: open,
     conflicts: state.conflicts.size,
     answered: withoutInternal(threads).length - open,
-    internal: threads.filter(({ internal, resolved }) => internal && !resolved).length,
+    internal: threads.filter(({ internal, resolved }) => internal && !resolved),
     unchanged: unchangedPassages(doc, threads, answers),
     openConsultation: isOpen ? { until: deadline?.date ?? null } : null,
   }
