@@ -24,6 +24,30 @@ async function expectReading({ beside, comments, editor }: MountedPlan, quote: s
   expect(await hasFocus(editor.root)).toBe(false)
 }
 
+async function setVisualViewport(
+  { page }: MountedPlan,
+  values: { height: number; scale: number },
+): Promise<void> {
+  await page.evaluate((all) => {
+    for (const [name, value] of Object.entries(all))
+      Object.defineProperty(visualViewport, name, { value, configurable: true })
+    visualViewport?.dispatchEvent(new Event('resize'))
+  }, values)
+  onTestFinished(() =>
+    page.evaluate(() =>
+      ['height', 'scale'].forEach((name) => Reflect.deleteProperty(visualViewport ?? {}, name)),
+    ),
+  )
+}
+
+const KEYBOARDS = ['shrinks the page', 'covers the page']
+
+/** `height` is what the keyboard leaves. */
+async function openKeyboard(plan: MountedPlan, kind: string, height: number): Promise<void> {
+  if (kind === 'covers the page') await setVisualViewport(plan, { height, scale: 1 })
+  else await plan.page.setViewportSize({ width: plan.page.viewportSize()?.width ?? 0, height })
+}
+
 test('a tap on marked words or on a listed quote shows the thread below its passage, and starts no editing', async () => {
   const plan = await mountCommented()
   const { beside, comments } = plan
@@ -64,25 +88,54 @@ test('[soak] a tap on a commented figure shows its thread, and not the form that
   expect(await plan.correction.root.count()).toBe(0)
 })
 
-test.for(['shrinks the page', 'covers the page'])(
+test.for(KEYBOARDS)(
   '[variant %$] the passage and the reply stay in view above a keyboard that %s',
   async (kind) => {
     const plan = await mountCommented()
-    const { beside, comments, page } = plan
+    const { beside, comments } = plan
     const height = 460
     await comments.marks.last().tap()
     await beside.chosen.replyToggle.tap()
-    if (kind === 'shrinks the page') await page.setViewportSize({ width: PHONE.width, height })
-    else {
-      await page.evaluate((value) => {
-        Object.defineProperty(visualViewport, 'height', { value, configurable: true })
-        visualViewport?.dispatchEvent(new Event('resize'))
-      }, height)
-      onTestFinished(() => page.evaluate(() => void Reflect.deleteProperty(visualViewport ?? {}, 'height')))
-    }
+    await openKeyboard(plan, kind, height)
     for (const part of [beside.button('发表回复'), beside.chosen.replyBox, comments.activeMarks])
       await expect
         .poll(async () => (await boxOf(part)).bottom <= height && (await isReachable(part)))
         .toBe(true)
   },
 )
+
+test.for([
+  { kind: 'covers the page', width: 844 },
+  { kind: 'shrinks the page', width: 844 },
+  { kind: 'covers the page', width: 956 },
+  { kind: 'shrinks the page', width: 843, isListed: true },
+])(
+  '[variant %$] a phone on its side, $width px wide, shows the box above a keyboard that $kind',
+  async ({ kind, width, isListed }) => {
+    const plan = await mount('工会2027年工作计划\n走访第一车间。', { width, height: 390, touch: true })
+    const { comments } = plan
+    await comments.sectionButton('全文').tap()
+    if (isListed) await plan.beside.button('全部').tap()
+    await comments.draft.fill('写具体')
+    await openKeyboard(plan, kind, 170)
+    await plan.page.keyboard.type('些')
+    for (const part of isListed ? [comments.draft] : [comments.draft, comments.button('发表')])
+      await expect
+        .poll(async () => {
+          const { y, bottom } = await boxOf(part)
+          return y >= 0 && bottom <= 170 && (await isReachable(part))
+        })
+        .toBe(true)
+  },
+)
+
+test('a pinch is not taken for a keyboard', async () => {
+  const plan = await mountCommented()
+  await plan.comments.marks.first().tap()
+  await expectReading(plan, '第一车间')
+  const before = await boxOf(plan.beside.root)
+  await setVisualViewport(plan, { height: 460, scale: 1 })
+  await expect.poll(async () => (await boxOf(plan.beside.root)).bottom).toBeLessThanOrEqual(460)
+  await setVisualViewport(plan, { height: PHONE.height / 3, scale: 3 })
+  await expect.poll(() => boxOf(plan.beside.root)).toEqual(before)
+})

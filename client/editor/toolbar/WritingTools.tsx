@@ -1,6 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { useEditorState } from '@tiptap/react'
 import { useEffect, useState } from 'react'
+import { useKeyboardHeight } from '../../ui/useKeyboardHeight.ts'
 import { PhoneTools } from './PhoneTools.tsx'
 import { TableTools } from './TableTools.tsx'
 import './toolbar.css'
@@ -36,24 +37,6 @@ function useTablePosition(editor: Editor, inTable: boolean): Place | null {
     }
   }, [editor, inTable])
   return inTable ? place : null
-}
-
-/** How much of the bottom of the page the on-screen keyboard covers, in pixels. */
-export function useKeyboardHeight(): number {
-  const [height, setHeight] = useState(0)
-  useEffect(() => {
-    const viewport = window.visualViewport
-    if (viewport === null) return undefined
-    const measure = (): void => setHeight(Math.max(0, innerHeight - viewport.height - viewport.offsetTop))
-    measure()
-    viewport.addEventListener('resize', measure)
-    viewport.addEventListener('scroll', measure)
-    return () => {
-      viewport.removeEventListener('resize', measure)
-      viewport.removeEventListener('scroll', measure)
-    }
-  }, [])
-  return height
 }
 
 /** Shows table tools below the table, or all tools above the keyboard on a phone. */

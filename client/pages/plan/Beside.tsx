@@ -8,8 +8,8 @@ import { lazyComponent, loadModule } from '../../ui/lazyComponent.tsx'
 import { Loading } from '../../ui/Loading.tsx'
 import { MARGIN_BESIDE_PANEL, type PlanScreen } from './usePlanScreen.ts'
 
-/** Where the margin fits (plan.css). */
-const MARGIN = 'print, (min-width: 940px)'
+/** Where the margin fits (plan.css). A large phone on its side is wide enough, but too low. */
+const MARGIN = 'print, (min-width: 940px) and (min-height: 450px)'
 
 const load = () => import('../../features/comments/beside/CommentsBeside.tsx')
 // Once loaded, its form takes the focus within the tap, as a phone needs to open its keyboard.

@@ -1,13 +1,13 @@
 import type { Editor } from '@tiptap/core'
 import { MessageSquarePlus, X } from 'lucide-react'
-import { type ReactNode, useEffect, useEffectEvent, useRef, useSyncExternalStore } from 'react'
+import { type ReactNode, useEffect, useEffectEvent, useRef } from 'react'
 import type { Commenting } from '../../../editor/comments/commenting.ts'
 import { isNew } from '../../../editor/comments/newComments.ts'
 import { scrollToPlace } from '../../../editor/comments/placeOnScreen.ts'
 import { hasScreenKeyboard } from '../../../lib/screenKeyboard.ts'
-import { useKeyboardHeight } from '../../../editor/toolbar/WritingTools.tsx'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
+import { useKeyboardHeight, useVisibleHeight } from '../../../ui/useKeyboardHeight.ts'
 import { commentWords } from '../messages.ts'
 import { besideWords } from './messages.ts'
 import { Stepper } from './Stepper.tsx'
@@ -15,6 +15,8 @@ import type { Card } from './useCards.ts'
 
 /** The most that the sheet takes of what the keyboard leaves. */
 const MAX_SHARE = 0.55
+/** With less room than this, as on a phone on its side, the sheet takes all of it. In pixels. */
+const MIN_SHARED = 300
 
 type Props = {
   editor: Editor
@@ -28,12 +30,6 @@ type Props = {
   children: ReactNode
 }
 
-function onViewportResize(listener: () => void): () => void {
-  const viewport = visualViewport
-  viewport?.addEventListener('resize', listener)
-  return () => viewport?.removeEventListener('resize', listener)
-}
-
 /** One card below the text, where a margin does not fit. The text gets shorter, so the sheet covers none of it. */
 export function BottomSheet({ editor, onBegin, onList, onClose, children, ...steps }: Props) {
   const { commenting, chosen } = steps
@@ -41,7 +37,8 @@ export function BottomSheet({ editor, onBegin, onList, onClose, children, ...ste
   const { newComment } = useMessages(commentWords)
   const sheet = useRef<HTMLElement>(null)
   const keyboard = useKeyboardHeight()
-  const height = useSyncExternalStore(onViewportResize, () => visualViewport?.height ?? innerHeight)
+  const height = useVisibleHeight()
+  const isAlone = height < MIN_SHARED
   const keepInView = useEffectEvent((): void => {
     if (!editor.isDestroyed) scrollToPlace(editor.view, chosen.place)
     sheet.current?.querySelector('textarea:focus')?.scrollIntoView({ block: 'nearest' })
@@ -51,6 +48,7 @@ export function BottomSheet({ editor, onBegin, onList, onClose, children, ...ste
     if (scroller === null) return undefined
     const sizes = new ResizeObserver(() => keepInView())
     sizes.observe(scroller)
+    if (sheet.current !== null) sizes.observe(sheet.current)
     // The keyboard and its tools need the room.
     const onFocus = (): void => {
       if (editor.isEditable && hasScreenKeyboard()) commenting.isSheetOpen.set(false)
@@ -66,7 +64,8 @@ export function BottomSheet({ editor, onBegin, onList, onClose, children, ...ste
       ref={sheet}
       className="compact comments comments-beside comment-sheet"
       aria-label={words.sheet}
-      style={{ maxHeight: height * MAX_SHARE, marginBottom: keyboard }}
+      data-alone={isAlone}
+      style={{ ...(isAlone ? { height } : { maxHeight: height * MAX_SHARE }), marginBottom: keyboard }}
     >
       <div className="row nowrap gap-1 comment-sheet-head">
         {isNew(chosen.id) ? <strong>{newComment}</strong> : <Stepper {...steps} />}
