@@ -37,6 +37,27 @@ test('a comment has one decision: 采纳 applies a suggestion in a click, and a 
   await delegate.comments.thread('没有经费').shows('不采纳 · 王敏')
 })
 
+test('a reply is printed as the reason only if she gives it as her answer', async () => {
+  const { chair, delegate } = await consulted()
+  await delegate.comments.add('工会组织', '写具体些')
+  await delegate.comments.add('技能培训', '场次太少')
+  const [thanked, answered] = [chair.comments.thread('写具体些'), chair.comments.thread('场次太少')]
+  await thanked.reply('好的，辛苦王老师')
+  await thanked.decide('采纳')
+  await answered.replyToggle.click()
+  await answered.replyBox.fill('再加两场')
+  await answered.decide('采纳')
+  await expect.poll(() => answered.field('说明').inputValue()).toBe('再加两场')
+  await answered.button('答复', { exact: true }).click()
+  const report = () =>
+    chair.page.evaluate(
+      async (id) => (await fetch(`/api/plans/${id}/export/html?report=consultation`)).text(),
+      chair.id,
+    )
+  await expect.poll(report).toMatch(/采纳2条.*再加两场/su)
+  expect(await report()).not.toContain('辛苦')
+})
+
 test('[soak] several comments get one answer, and their author finds it on the home page until it is read', async () => {
   const { chair, delegate } = await consulted()
   const { consultation, dialog } = chair

@@ -50,6 +50,8 @@ export function CommentForm(props: CommentFormProps) {
   const fits = draft.text.length <= MAX_COMMENT_LENGTH
   const canSend = obstacle === null && !wasOpened && fits && (props.canSend ?? draft.text.trim() !== '')
 
+  // A card that is drawn anew in another layout reopens its form, even an empty one.
+  useEffect(() => journal.drafts.show(key), [journal, key])
   useEffect(() => {
     if (focus === null || field.current === null) return
     field.current.focus()

@@ -43,7 +43,7 @@ export function RemarkView(props: RemarkViewProps) {
   const name = names.get(author) ?? words.unknown
   const key = editKey(id)
   const [editing, setEditing] = useState<'restored' | 'opened' | null>(
-    journal.drafts.get().has(key) ? 'restored' : null,
+    journal.drafts.isBegun(key) ? 'restored' : null,
   )
   const edit = (): void => {
     journal.keepDraft({ key, text: text ?? '', anchor: null })

@@ -60,7 +60,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const replyButton = useRef<HTMLButtonElement>(null)
   // A restored draft is shown without taking the focus.
   const [reply, setReply] = useState<'closed' | 'restored' | 'opened'>(
-    journal.drafts.get().has(thread.id) ? 'restored' : 'closed',
+    journal.drafts.isBegun(thread.id) ? 'restored' : 'closed',
   )
   const hasDraft = useSyncExternalStore(journal.drafts.subscribe, () => journal.drafts.get().has(thread.id))
   const obstacle = thread.text === null ? 'erased' : rights.comment ? null : 'closed'

@@ -1,4 +1,4 @@
-import { type FormEvent, useRef, useState, useSyncExternalStore } from 'react'
+import { type FormEvent, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
 import { Decision } from '#shared/record/consultation.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
@@ -49,11 +49,17 @@ export function ThreadAnswer({ target, thread, role, stage, isOffered = true, on
   const key = answerKey(thread.id)
   const draft = useSyncExternalStore(journal.drafts.subscribe, () => journal.drafts.get().get(key))
   // The reason is stored on this device like a reply. An empty one is no draft, so the open form is remembered here.
-  const [chosen, setChosen] = useState<Decision | null>(null)
+  const [chosen, setChosen] = useState(
+    () => Decision.options.find((one) => journal.drafts.isBegun(`${key} ${one}`)) ?? null,
+  )
+  const [takesFocus, setTakesFocus] = useState(false)
   const picked = draft?.decision ?? chosen
+  // A card that is drawn anew in another layout reopens the form.
+  useEffect(() => (picked ? journal.drafts.show(`${key} ${picked}`) : undefined), [journal, key, picked])
   const form = picked === null ? null : { decision: picked, text: draft?.text ?? '' }
   const setForm = (next: typeof form): void => {
     setChosen(next?.decision ?? null)
+    setTakesFocus(true)
     journal.keepDraft({ key, anchor: null, text: '', ...next })
   }
   const [isStale, setStale] = useState(false)
@@ -81,7 +87,8 @@ export function ThreadAnswer({ target, thread, role, stage, isOffered = true, on
     })
   const choose = (decision: Decision): void => {
     if (form !== null) setForm({ ...form, decision })
-    else if (decision === 'accepted') send(decision, unsentReply() ?? '')
+    // An unsent reply may be meant as the answer, or only as thanks. The form lets her say which.
+    else if (decision === 'accepted' && unsentReply() === undefined) send(decision, '')
     else {
       const sent = thread.replies.findLast(({ author, word }) => author === user.id && !word)?.text
       setForm({ decision, text: unsentReply() ?? sent ?? '' })
@@ -142,7 +149,7 @@ export function ThreadAnswer({ target, thread, role, stage, isOffered = true, on
       {form !== null && (
         <form className="stack gap-2" onSubmit={submit} onKeyDown={submitOnCtrlEnter}>
           <TextArea
-            autoFocus={chosen !== null}
+            autoFocus={takesFocus}
             label={needsReason ? words.reason : words.note}
             maxLength={MAX_COMMENT_LENGTH}
             value={form.text}

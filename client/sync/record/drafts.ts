@@ -49,6 +49,11 @@ export class FormDrafts implements Observable<ByKey> {
     return () => this.shown.set(new Set([...this.shown.get()].filter((other) => other !== key)))
   }
 
+  /** Whether a form has words, or is open in this tab. */
+  isBegun(key: string): boolean {
+    return this.get().has(key) || this.shown.get().has(key)
+  }
+
   /** Takes over what the store holds, which another tab may have changed, and repeats the writes that failed. */
   restore(stored: readonly Draft[]): void {
     const isNewerHere = ({ key }: Draft): boolean => this.unstored.has(key) || this.typedHere.has(key)

@@ -19,6 +19,7 @@ import { groupAt } from '../threadGroups.ts'
 import { type CommentsProps, useThreadCards } from '../useThreadCards.tsx'
 import { useWriting } from '../useWriting.ts'
 import { BottomSheet } from './BottomSheet.tsx'
+import { KeepFocus } from './KeepFocus.tsx'
 import { Margin } from './Margin.tsx'
 import { Stepper, useStepKeys } from './Stepper.tsx'
 import { type Card, cardBeyond, useCards } from './useCards.ts'
@@ -32,8 +33,19 @@ type Props = CommentsProps & {
   onList: () => void
 }
 
+/** A card that she is writing in becomes a sheet when a narrower window gives the margin's room to a panel. */
+function useShownView(given: Props['view']): Props['view'] {
+  const [last, setLast] = useState({ given, shown: given })
+  if (last.given === given) return last.shown
+  const isWriting = document.activeElement?.matches('.comments-beside textarea') === true
+  const shown = given === 'covered' && isWriting ? 'sheet' : given
+  setLast({ given, shown })
+  return shown
+}
+
 /** Open comments, suggestions and conflicts beside their passages: in the margin, or one at a time below the text. */
-export default function CommentsBeside({ editor, view, onList, ...props }: Props) {
+export default function CommentsBeside({ editor, view: given, onList, ...props }: Props) {
+  const view = useShownView(given)
   const { commenting, session, editable, typed } = props
   const { user } = useMe()
   const { title } = useMessages(conflictWords)
@@ -106,6 +118,8 @@ export default function CommentsBeside({ editor, view, onList, ...props }: Props
   )
   const onFocus = (event: FocusEvent): void => {
     writing.onFocus(event)
+    // The sheet must show this card if the margin stops fitting.
+    if (event.target.closest('.comment-margin')) commenting.isSheetOpen.set(true)
     if (event.target.matches('textarea')) event.target.scrollIntoView({ block: 'nearest' })
   }
   const onKeyDown = ({ key, target, nativeEvent, defaultPrevented }: KeyboardEvent): void => {
@@ -124,21 +138,23 @@ export default function CommentsBeside({ editor, view, onList, ...props }: Props
       onBlur={({ relatedTarget: target }) => target && writing.onFocus({ target })}
       onKeyDown={onKeyDown}
     >
-      {view === 'margin' && paper !== null && cards.length > 0 && (
-        <>
-          <Stepper {...steps} />
-          {createPortal(<Margin {...steps} editor={editor} render={render} />, paper)}
-        </>
-      )}
-      {view === 'sheet' && isSheetOpen && chosen && (
-        <BottomSheet
-          {...{ editor, commenting, cards, chosen, onList }}
-          onBegin={section && (() => beginOnSection(commenting, section))}
-          onClose={close}
-        >
-          {render(chosen)}
-        </BottomSheet>
-      )}
+      <KeepFocus layout={view}>
+        {view === 'margin' && paper !== null && cards.length > 0 && (
+          <>
+            <Stepper {...steps} />
+            {createPortal(<Margin {...steps} editor={editor} render={render} />, paper)}
+          </>
+        )}
+        {view === 'sheet' && isSheetOpen && chosen && (
+          <BottomSheet
+            {...{ editor, commenting, cards, chosen, onList }}
+            onBegin={section && (() => beginOnSection(commenting, section))}
+            onClose={close}
+          >
+            {render(chosen)}
+          </BottomSheet>
+        )}
+      </KeepFocus>
     </div>
   )
 }
