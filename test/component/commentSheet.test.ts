@@ -105,12 +105,12 @@ test.for(KEYBOARDS)(
 )
 
 test.for([
-  { kind: 'covers the page', width: 844 },
-  { kind: 'shrinks the page', width: 844 },
-  { kind: 'covers the page', width: 956 },
-  { kind: 'shrinks the page', width: 843, isListed: true },
+  { kind: 'covers the page', width: 844, isListed: false },
+  { kind: 'shrinks the page', width: 844, isListed: false },
+  { kind: 'covers the page', width: 956, isListed: false },
+  { kind: 'shrinks the page', width: 844, isListed: true },
 ])(
-  '[variant %$] a phone on its side, $width px wide, shows the box above a keyboard that $kind',
+  '[variant %$] a phone on its side, $width px wide, shows the box above a keyboard that $kind (in the list: $isListed)',
   async ({ kind, width, isListed }) => {
     const plan = await mount('工会2027年工作计划\n走访第一车间。', { width, height: 390, touch: true })
     const { comments } = plan
