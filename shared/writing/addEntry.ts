@@ -9,6 +9,7 @@ import { signatureLines } from '#shared/reading/render/signatures.ts'
 import { entriesOf, type Entry, entryIn, newEntry } from './fields/entry.ts'
 import { rewriteEntry } from './fields/rewrite.ts'
 import { differingFields, langFor, monthsInWords } from './fields/fieldWords.ts'
+import { markLikeList, renumberLists } from './listNumbers.ts'
 import { addToMonthRow, monthCellsOf } from './monthRows.ts'
 import type { AddEntry, Refusal } from './operations.ts'
 import { endOfEntry, placeInProse, placeInSchedule } from './schedule.ts'
@@ -130,10 +131,13 @@ function addBlock(copy: WorkingCopy, entry: Addition, text: string, lang: Plan['
   const heading: Block[] = isNewSection
     ? [{ id: copy.newId(), kind: 'heading', level: 1, text: HEADINGS[lang][kind], ...drawn }]
     : []
-  const next = copy.blocks[at]
+  const { blocks } = copy
+  const next = blocks[at]
   copy.apply({ type: 'insert', blocks: [...heading, block], before: next?.id ?? null })
   if (next && isEmptyLine(next)) copy.apply({ type: 'remove', block: next.id })
   if (kind === 'monthlyItem') labelLikeNeighbours(copy, id)
+  else markLikeList(copy, id)
+  renumberLists(copy, blocks, id)
 }
 
 const tablesOfCells = memoizeWeak(

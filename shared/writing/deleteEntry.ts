@@ -1,7 +1,6 @@
 /** Takes an entry out of the plan: its words go, with its fields and field lines, or they stay and no longer count. */
 import { applyEdit, withoutLabelled } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { listKey, paragraphNumber, renumbered } from '#shared/plan/paragraphNumbers.ts'
 import {
   droppedKey,
   droppedSentenceKey,
@@ -19,41 +18,22 @@ import type { Span } from '#shared/reading/reader/text/clauses.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { editEntry, linesOf, removeBlock, writtenSpan } from './editEntry.ts'
 import { entriesOf, type Entry, placedOf } from './fields/entry.ts'
+import { renumberLists } from './listNumbers.ts'
 import { removal, wordsOfEntry } from './lists.ts'
 import { monthCellsOf, takeOut } from './monthRows.ts'
 import type { Refusal } from './operations.ts'
 import { handHeadingOn } from './schedule.ts'
-import { closeNumbers } from './scheduleLabels.ts'
 import { cellsOf, removeRow, taskCellsNow } from './tableRows.ts'
 import { foundAt, type ReadText, type WorkingCopy } from './workingCopy.ts'
 import { keepValues } from './writeFields.ts'
 
-/** Lowers the typed numbers of the paragraphs that go on with the list of the one at this index. */
-function renumberAfter(copy: WorkingCopy, at: number): void {
-  const [own, ...later] = copy.blocks.slice(at)
-  let last = own?.kind === 'paragraph' ? paragraphNumber(own.text) : null
-  for (const { id, kind, text } of last === null ? [] : later) {
-    const number = kind === 'paragraph' ? paragraphNumber(text) : null
-    if (last === null || number === null || listKey(number) !== listKey(last)) continue
-    if (number.value !== last.value + 1) return
-    copy.apply({
-      type: 'edit',
-      block: id,
-      from: 0,
-      to: number.text.length,
-      text: renumbered(number, last.value),
-    })
-    last = number
-  }
-}
-
 /** Removes a block with its field lines. Its number and its month heading go to the blocks after it. */
 export function deleteBlock(copy: WorkingCopy, id: BlockId): void {
   const [at, lines] = [copy.indexOf(id), linesOf(copy, id)]
-  if (lines[0]?.kind === 'monthlyItem') closeNumbers(copy, id)
+  const { blocks } = copy
   handHeadingOn(copy, at, lines.length)
-  renumberAfter(copy, at)
   for (const line of lines.toReversed()) removeBlock(copy, line.id)
+  renumberLists(copy, blocks, id)
 }
 
 /** A heading or a line that only names a month goes with the last item below it. */

@@ -9,6 +9,7 @@ import { fillsBlock } from './deleteEntry.ts'
 import { linesOf, rotateWords, writtenSpan } from './editEntry.ts'
 import { entriesOf, type Entry, placedOf, readingOf } from './fields/entry.ts'
 import { differingFields } from './fields/fieldWords.ts'
+import { renumberLists } from './listNumbers.ts'
 import { wordsOfEntry } from './lists.ts'
 import type { Refusal, Reorder } from './operations.ts'
 import { moveRowBeside } from './rowOrder.ts'
@@ -49,23 +50,6 @@ function keepLabels(copy: WorkingCopy, before: readonly Block[], from: number, t
 const listOf = (text: string): number | null => {
   const number = paragraphNumber(text)
   return number && listKey(number)
-}
-
-/** After a move, renumbers a hand-numbered list so that it still reads 1、2、3、. */
-function keepNumbers(
-  copy: WorkingCopy,
-  before: readonly Block[],
-  own: Block,
-  from: number,
-  to: number,
-): void {
-  const listed = (blocks: readonly Block[]): Block[] =>
-    blocks.slice(from, to).filter(({ text }) => listOf(text) !== null && listOf(text) === listOf(own.text))
-  const old = listed(before)
-  for (const [at, { id, text }] of listed(copy.blocks).entries()) {
-    const [has = '', wanted = ''] = [text, old[at]?.text ?? ''].map((one) => paragraphNumber(one)?.text)
-    if (has !== wanted) copy.apply({ type: 'edit', block: id, from: 0, to: has.length, text: wanted })
-  }
 }
 
 /** Whether the blocks are goals, or items under one month heading, with nothing but paragraphs between them. */
@@ -116,8 +100,8 @@ export function moveLine(copy: WorkingCopy, id: BlockId, place: Place, otherId: 
   const target = place === 'before' ? anchor : anchor + otherLines.length
   if (target === at || target === at + lines.length) return true
   copy.apply({ type: 'move', blocks: lines.map((line) => line.id), before: blocks[target]?.id ?? null })
-  if (isParagraph) keepNumbers(copy, blocks, own, from, to)
-  else keepLabels(copy, blocks, from, to)
+  if (!isParagraph) keepLabels(copy, blocks, from, to)
+  renumberLists(copy, blocks, id)
   return true
 }
 

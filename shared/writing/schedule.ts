@@ -9,7 +9,8 @@ import { monthOrder } from '#shared/plan/term.ts'
 import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
 import { isAllYear } from '#shared/reading/reader/values/time.ts'
 import { linesOf, removeBlock } from './editEntry.ts'
-import { closeNumbers, labelLikeNeighbours } from './scheduleLabels.ts'
+import { renumberLists } from './listNumbers.ts'
+import { labelLikeNeighbours } from './scheduleLabels.ts'
 import type { ReadText, WorkingCopy } from './workingCopy.ts'
 
 const orderOf = memoizeWeak(monthOrder)
@@ -142,12 +143,12 @@ export function moveBlock(
 ): void {
   const [item, ...below] = linesOf(copy, id)
   if (item === undefined || item.months?.join() === months.join()) return
+  const old = copy.blocks
   // A line of a list cannot move alone, so it follows as a paragraph.
   const listed = below.filter(({ list }) => list !== undefined)
   for (const line of listed) removeBlock(copy, line.id)
   const lines = [item, ...below.filter((line) => !listed.includes(line))]
   const at = copy.indexOf(id)
-  closeNumbers(copy, id)
   handHeadingOn(copy, at, lines.length)
   const others = copy.blocks.toSpliced(at, lines.length)
   const usual = placeInSchedule(copy.first.plan, others, { month: months[0], part }) ?? at
@@ -162,4 +163,5 @@ export function moveBlock(
   const blocks = listed.map(({ text }): Block => ({ id: copy.newId(), kind: 'paragraph', text }))
   if (blocks.length > 0) copy.apply({ type: 'insert', blocks, before })
   labelLikeNeighbours(copy, id)
+  renumberLists(copy, old, id)
 }

@@ -77,14 +77,3 @@ export function labelLikeNeighbours(copy: WorkingCopy, id: BlockId): void {
   if (months.length > 0 && (isAboveMonth || (monthHeading ?? automatic) !== automatic))
     copy.apply({ type: 'set', block: id, attributes: { monthHeading: monthHeading ?? automatic } })
 }
-
-/** Before an item leaves its run, the items that counted on from it move up. */
-export function closeNumbers(copy: WorkingCopy, id: BlockId): void {
-  const { run } = runsAround(copy, id)
-  const at = run.findIndex((block) => block.id === id)
-  let place = typedNumber(run[at]?.number ?? '')?.value
-  for (const { id: next, number } of run.slice(at + 1)) {
-    if (place === undefined || number == null || typedNumber(number)?.value !== place + 1) break
-    setNumber(copy, next, printNumber(number, place++))
-  }
-}

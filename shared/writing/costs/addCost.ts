@@ -1,10 +1,11 @@
 /** Adds a cost after the last one of the budget section, and written like it. */
 import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { listKey, paragraphNumber, renumbered } from '#shared/plan/paragraphNumbers.ts'
+import { paragraphNumber, renumbered } from '#shared/plan/paragraphNumbers.ts'
 import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
 import { cellsOf } from '#shared/reading/reader/sums/tableSums.ts'
 import { endOfItem } from '../blockLists.ts'
+import { renumberLists } from '../listNumbers.ts'
 import type { AddEntry, Passage, Refusal } from '../operations.ts'
 import { insertRow } from '../tableRows.ts'
 import type { WorkingCopy } from '../workingCopy.ts'
@@ -60,19 +61,6 @@ function lineLike(model: PlacedSum, { title, amount }: Cost): string {
   return title + (isPlain ? between : colonFor(title)) + amount + end
 }
 
-/** Raises the typed numbers of the paragraphs that go on with the list of the one at this index. */
-function countOn(copy: WorkingCopy, at: number): void {
-  let last = paragraphNumber(copy.blocks[at]?.text ?? '')
-  for (const { id, kind, text } of copy.blocks.slice(at + 1)) {
-    const number = kind === 'paragraph' ? paragraphNumber(text) : null
-    if (!last || !number || listKey(number) !== listKey(last) || number.value !== last.value) return
-    copy.apply(
-      replacing({ block: id, start: 0, end: number.text.length }, renumbered(number, number.value + 1)),
-    )
-    last = { ...number, value: number.value + 1 }
-  }
-}
-
 function addLine(copy: WorkingCopy, model: PlacedSum, above: Block, cost: Cost): Passage {
   const { id } = cost
   const number = paragraphNumber(above.text)
@@ -82,8 +70,9 @@ function addLine(copy: WorkingCopy, model: PlacedSum, above: Block, cost: Cost):
   if (above.list) copy.apply({ type: 'insertItem', block: above.id, item: { id, text } })
   else {
     const line: Block = { id, kind: 'paragraph', text, lead: null, tail: null }
-    copy.apply({ type: 'insert', blocks: [line], before: copy.blocks[at]?.id ?? null })
-    countOn(copy, at)
+    const { blocks } = copy
+    copy.apply({ type: 'insert', blocks: [line], before: blocks[at]?.id ?? null })
+    renumberLists(copy, blocks, id)
   }
   return amountIn({ id, text }, cost.amount)
 }
