@@ -8,7 +8,7 @@ import { lunarMonths } from './lunar.ts'
 import { maskedYearIn } from './maskedYear.ts'
 import { type BlockLabel, blockLabels, standardNumber, typedNumber } from './numbering.ts'
 import { monthsOfPeriod } from './occurrences.ts'
-import { misnumbered, misnumberedEntries } from './paragraphNumbers.ts'
+import { misnumbered } from './misnumbered.ts'
 import type { Goal, Plan } from './plan.ts'
 import { itemWithYear, staleYearIn } from './staleYears.ts'
 import type { Judged } from './verdicts.ts'
@@ -198,15 +198,13 @@ const staleYears = ({ period }: Plan, blocks: readonly Block[]): Finding[] =>
     return quote === null ? [] : [{ kind: 'stale-year', block: id, quote }]
   })
 
-function paragraphFindings(front: Front, blocks: readonly Block[]): Finding[] {
-  const labels = blockLabels(front, blocks)
-  return [...misnumbered(blocks, labels), ...misnumberedEntries(blocks, labels)].map(({ block, due }) => ({
+const listFindings = (front: Front, blocks: readonly Block[]): Finding[] =>
+  misnumbered(front, blocks).map(({ block, due }) => ({
     kind: 'number-differs',
     block: block.id,
     quote: (block.number ?? '') + block.text,
     drawn: due,
   }))
-}
 
 /** 第二篇 numbers the plans of a collection, and the sections start again below it. */
 const isPartHeading = ({ kind, number }: Block): boolean => kind === 'heading' && /篇/u.test(number ?? '')
@@ -264,7 +262,7 @@ export const check = (plan: Plan, front: Front, blocks: readonly Block[]): Findi
   ...(front.summary ? [] : staleYears(plan, blocks)),
   ...lapsedFixes(plan, blocks).map((lapsed) => ({ kind: 'fix-lapsed' as const, ...lapsed })),
   ...blockFindings(front, blocks),
-  ...paragraphFindings(front, blocks),
+  ...listFindings(front, blocks),
   ...itemFindings(plan),
   ...placedElsewhere(plan, blocks),
   ...goalFindings(plan),

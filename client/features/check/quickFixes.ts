@@ -1,7 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import type { Finding } from '#shared/plan/check.ts'
-import { numberOf } from '../../editor/input/numberedParagraphs.ts'
 import { type FigureField, lapsedFigures } from '#shared/plan/figureFix.ts'
 import {
   correct,
@@ -12,6 +11,8 @@ import {
   withoutLapsed,
 } from '#shared/plan/fix.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
+import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import { inlineText, KEEPS_IDS } from '../../editor/commands/replaceText.ts'
 import { runOperations } from '../../editor/commands/write.ts'
 import { currentFix, writeFix } from '../fieldEditor/writeFix.ts'
 
@@ -26,25 +27,19 @@ const findBlocks = (editor: Editor, ids: ReadonlySet<BlockId>): PositionedNode[]
   return found
 }
 
-/** 统一编号: renumbers the findings' blocks by position, in one transaction. */
+/** 统一编号: gives the findings' blocks their due numbers, in one transaction that the editor does not renumber again. */
 export function renumber(editor: Editor, findings: readonly Finding[]): void {
-  const transaction = editor.state.tr
+  const transaction = editor.state.tr.setMeta(KEEPS_IDS, true)
   const expected = new Map(
     findings.flatMap((one) => (one.kind === 'number-differs' ? [[one.block, one.drawn] as const] : [])),
   )
   for (const { node, position } of findBlocks(editor, new Set(expected.keys())).toReversed()) {
-    const typed = numberOf(node)?.text
-    if (typed !== undefined)
-      transaction.insertText(
-        expected.get(node.attrs['id'] as BlockId) ?? typed,
-        position + 1,
-        position + 1 + typed.length,
-      )
-    else if (typeof node.attrs['number'] === 'string') {
-      // An entry keeps its own style of number, which the automatic one may not have.
-      const number = 'level' in node.attrs ? null : expected.get(node.attrs['id'] as BlockId)
-      transaction.setNodeAttribute(position, 'number', number)
-    }
+    const due = expected.get(node.attrs['id'] as BlockId) ?? ''
+    const typed = node.attrs['number'] ? undefined : paragraphNumber(inlineText(node))?.text
+    // A heading becomes automatic. An entry keeps its own style of number, which the automatic one may not have.
+    if ('level' in node.attrs) transaction.setNodeAttribute(position, 'number', null)
+    else if (typed !== undefined) transaction.insertText(due, position + 1, position + 1 + typed.length)
+    else if ('number' in node.attrs) transaction.setNodeAttribute(position, 'number', due)
   }
   if (transaction.docChanged) editor.view.dispatch(transaction)
 }

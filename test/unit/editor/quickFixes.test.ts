@@ -1,14 +1,23 @@
 import { describe, expect, it, vi } from 'vitest'
+import type { Block } from '#shared/plan/block.ts'
+import { check } from '#shared/plan/check.ts'
 import { wholeFigure } from '#shared/plan/figureFix.ts'
 import { correct, type Fix, printFix } from '#shared/plan/fix.ts'
 import { fixIn } from '#shared/plan/fixAttributes.ts'
 import { BlockId } from '#shared/plan/ids.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { frontOfValues } from '#shared/text/fromDoc.ts'
 import { makeFirstLineTitle } from '../../../client/editor/commands/title.ts'
 import { fieldFormWords } from '../../../client/features/fieldEditor/messages.ts'
 import { readingWords } from '../../../client/i18n/readings.ts'
 import { formatCorrection } from '../../../client/features/fieldEditor/formatCorrection.ts'
-import { reapplyFix, dropFixes, bestMatchingGoal } from '../../../client/features/check/quickFixes.ts'
-import { attributesOf, editorOf } from './editorOf.ts'
+import {
+  reapplyFix,
+  dropFixes,
+  bestMatchingGoal,
+  renumber,
+} from '../../../client/features/check/quickFixes.ts'
+import { attributesOf, editorOf, type Line } from './editorOf.ts'
 
 // The UI language is read from localStorage.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
@@ -105,5 +114,41 @@ describe('a plan without a title', () => {
     const titled = editorOf(['paragraph', '文'], ['heading', '题', { level: 0 }])
     makeFirstLineTitle(titled)
     expect(titled.state.doc.firstChild?.type.name).toBe('paragraph')
+  })
+})
+
+describe('统一编号', () => {
+  const front = frontOfValues({})
+  const blocksIn = (editor: ReturnType<typeof editorOf>): Block[] =>
+    editor.state.doc.children.map(
+      ({ type, attrs, textContent: text }) => ({ ...attrs, kind: type.name, text }) as Block,
+    )
+  const findingsIn = (editor: ReturnType<typeof editorOf>) =>
+    check(readPlan(front, blocksIn(editor)), front, blocksIn(editor)).filter(
+      ({ kind }) => kind === 'number-differs',
+    )
+  /** A number alone is a paragraph's. After a g it is a goal's, and a g alone is an automatic goal. */
+  const lineOf = (marker: string, index: number): Line =>
+    marker.startsWith('g')
+      ? ['goal', '慰问18人次', { id: `line${index}`, number: marker.slice(1) || null }]
+      : ['paragraph', `${marker}争创先进`, { id: `line${index}` }]
+
+  it.each([
+    ['g1、 g2、 g3、 4、 g 4、 g5、', '1、 2、 3、 4、 5、 6、 7、'],
+    ['（1） g（3） （3） g（3）', '（1） （2） （3） （4）'],
+    ['g（一） g（三）', '（一） （二）'],
+  ])('numbers the list %s with one press', (list, numbers) => {
+    const editor = editorOf(...list.split(' ').map(lineOf))
+    renumber(editor, findingsIn(editor))
+    expect(
+      blocksIn(editor)
+        .map(({ number, text }) => number ?? text.replace('争创先进', ''))
+        .join(' '),
+    ).toBe(numbers)
+    expect(findingsIn(editor)).toEqual([])
+  })
+
+  it.each(['1、 g 2、 g', '1、 2、 g 1、', '1、 g（1） g（2） 2、 g（1）'])('finds nothing in %s', (list) => {
+    expect(findingsIn(editorOf(...list.split(' ').map(lineOf)))).toEqual([])
   })
 })

@@ -2,8 +2,7 @@ import { strToU8, unzipSync, zipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { blocksToHtml } from '#shared/documents/export/html.ts'
-import { blockLabels } from '#shared/plan/numbering.ts'
-import { misnumbered } from '#shared/plan/paragraphNumbers.ts'
+import { misnumbered } from '#shared/plan/misnumbered.ts'
 import { staleYearIn } from '#shared/plan/staleYears.ts'
 import { readIndent } from '#shared/reading/inputs/docx/indent.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
@@ -78,7 +77,7 @@ test.each([
   ['1、甲 (1)乙 ①丙 ②丁 (2)戊 2、己 1、庚 3、4月春游', []],
 ])('suggests the right numbers for %s', (text, due) => {
   const { front, blocks } = blocksOfDoc(docOfNodes(text.split(' ').map((line) => paragraph(line))))
-  expect(misnumbered(blocks, blockLabels(front, blocks)).map((found) => found.due)).toEqual(due)
+  expect(misnumbered(front, blocks).map((found) => found.due)).toEqual(due)
 })
 
 const marked = (indent: number) =>
