@@ -20,11 +20,12 @@ import { runsText, sliceRuns } from '#shared/reading/render/walk.ts'
 import { LINK } from '#shared/text/schema.ts'
 import { breakTitle } from '../papers/title.ts'
 import { closingRows, TABLE_POINTS } from './annexLayout.ts'
-import { markerWidth, printable } from './characters.ts'
+import { printable } from './characters.ts'
 import { hasCompactHead } from './compactHead.ts'
 import type { WrittenText } from './formatLoss.ts'
 import { HTML_TYPOGRAPHY } from './htmlStyles.ts'
 import { columnShares, type PageSection, sectionsOf } from './pages.ts'
+import { type Hanging, typedLines } from './typedLists.ts'
 
 const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
 
@@ -89,21 +90,21 @@ function writePart(block: TextBlock, part: NoticePart): string {
   return element('p', { class: `part-${part}`, style }, inlineHtml(block))
 }
 
-function writeTextBlock(block: LaidOut<TextBlock>, hangs: boolean): string {
+function writeTextBlock(block: LaidOut<TextBlock>, hangs: boolean, typed?: Hanging): string {
   if (block.layout?.part) return writePart(block, block.layout.part)
   const { type, align, indent } = block
   const mayHang = hangs && align !== 'center' && align !== 'right'
-  const marker = mayHang && block.number === '' ? markerWidth(runsText(block.runs)) : 0
+  const { words = 0, marker = 0 } = (mayHang && typed) || {}
   // Inline styles survive pasting into other programs.
   const rules = [
     align && `text-align:${align}`,
     align === 'center' && 'text-indent:0',
     indent && `margin-left:${indent * INDENT_EM}em`,
-    marker && `padding-left:${marker.toFixed(2)}em;text-indent:-${marker.toFixed(2)}em`,
+    words && `padding-left:${words.toFixed(2)}em;text-indent:-${marker.toFixed(2)}em`,
   ]
   const style = rules.filter(Boolean).join(';') || false
   const tag = type === 'heading' ? `h${block.level + 1}` : 'p'
-  if (mayHang && block.number !== '' && tag !== 'h1') {
+  if (mayHang && !typed && block.number !== '' && tag !== 'h1') {
     const number = element('span', { class: 'number' }, escapeHtml(block.number))
     return element(tag, { class: 'hanging', style }, number + inlineHtml({ ...block, number: '' }))
   }
@@ -163,7 +164,7 @@ export const withImageSources = (html: string, urlOf: (file: FileHash) => string
     return url === undefined ? tag : `${tag} src="${escapeHtml(url)}"`
   })
 
-function writeBlock(block: RenderedBlock, hangs: boolean): string {
+function writeBlock(block: RenderedBlock, hangs: boolean, typed?: Hanging): string {
   switch (block.type) {
     case 'monthHeading':
       return `<p class="month"><strong>${escapeHtml(block.text)}</strong></p>`
@@ -180,13 +181,15 @@ function writeBlock(block: RenderedBlock, hangs: boolean): string {
     case 'table':
       return writeTable(block)
     default:
-      return writeTextBlock(block, hangs)
+      return writeTextBlock(block, hangs, typed)
   }
 }
 
 /** `hangs` sets numbers apart from their text, for a style sheet to indent. */
-export const blocksToHtml = (blocks: readonly RenderedBlock[], hangs = false): string =>
-  blocks.map((block) => writeBlock(block, hangs)).join('\n')
+export function blocksToHtml(blocks: readonly RenderedBlock[], hangs = false): string {
+  const typed = hangs ? typedLines(blocks) : undefined
+  return blocks.map((block) => writeBlock(block, hangs, typed?.get(block))).join('\n')
+}
 
 export function mastheadHtml(
   { letterhead = '', documentNumber = '', lang }: RenderedDocument,

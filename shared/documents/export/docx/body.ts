@@ -6,8 +6,9 @@ import type { List, RenderedBlock, TextBlock } from '#shared/reading/render/tree
 import { blockText } from '#shared/reading/render/walk.ts'
 import { wrappingWidth } from '../../papers/title.ts'
 import { closingRows } from '../annexLayout.ts'
-import { markerWidth, textWidth } from '../characters.ts'
+import { textWidth } from '../characters.ts'
 import { splitWideTable } from '../tableGrid.ts'
+import { type Hanging, typedLines } from '../typedLists.ts'
 import { type ImageFiles, imageParagraph } from './image.ts'
 import { withLayout } from './layout.ts'
 import type { ListReference, WordNumbering } from './numbering.ts'
@@ -29,13 +30,16 @@ export type BodyContext = {
   keepNext?: boolean
   /** Whether nothing follows these blocks in the file. */
   endsFile?: boolean
+  /** The lines whose markers are text. */
+  typed?: ReadonlyMap<RenderedBlock, Hanging>
 }
 
 const TABLE_GAP = 160
 const SLIM = { spacing: { before: 0, after: 0, line: 20, lineRule: 'exact' }, run: { size: 2 } } as const
 const MAX_INDENT_LEVELS = 8
 
-function listOf(block: TextBlock, { numbering, typography }: BodyContext): ListReference | null {
+function listOf(block: TextBlock, { numbering, typography, typed }: BodyContext): ListReference | null {
+  if (typed?.has(block)) return null
   if (block.type === 'heading')
     return block.level === 0 ? null : numbering.heading(block.number, block.level - 1)
   const isBullet = typography.hanging > 0 && /^[•·●○*–—-]\s+$/u.test(block.number)
@@ -44,7 +48,7 @@ function listOf(block: TextBlock, { numbering, typography }: BodyContext): ListR
 
 function indentOf(
   block: TextBlock,
-  { style, listDepth, typography: { hanging, bodySize } }: BodyContext,
+  { style, listDepth, typed, typography: { hanging, bodySize } }: BodyContext,
   isNumbered: boolean,
 ): IParagraphOptions['indent'] {
   const { align, indent = 0 } = block
@@ -54,9 +58,9 @@ function indentOf(
   if (hanging > 0) {
     const left = own + (levels + Number(isNumbered || listDepth > 0)) * hanging
     if (isNumbered) return { left, hanging }
-    // A typed marker stays text, so that a review or an import finds the paragraph unchanged.
-    const marker = Math.round(markerWidth(blockText(block)) * bodySize * 10)
-    return left + marker > 0 ? { left: left + marker, hanging: marker } : undefined
+    const { words = 0, marker = 0 } = typed?.get(block) ?? {}
+    const twips = (ems: number): number => Math.round(ems * bodySize * 10)
+    return left + words > 0 ? { left: left + twips(words), hanging: twips(marker) } : undefined
   }
   const nesting = levels * CHARACTER
   if (style !== 'BodyText') return { ...NO_INDENT, left: own + nesting }
@@ -146,7 +150,8 @@ function writeList({ ordered, start, items }: List, parent: BodyContext): (Parag
   })
 }
 
-export function writeBody(blocks: readonly LaidOut[], context: BodyContext): (Paragraph | Table)[] {
+export function writeBody(blocks: readonly LaidOut[], parent: BodyContext): (Paragraph | Table)[] {
+  const context = { ...parent, typed: typedLines(blocks) }
   return blocks.flatMap((block, index) => {
     const below = blocks[index + 1]
     const next = below?.type
