@@ -117,22 +117,22 @@ describe('a plan without a title', () => {
   })
 })
 
-describe('统一编号', () => {
-  const front = frontOfValues({})
-  const blocksIn = (editor: ReturnType<typeof editorOf>): Block[] =>
-    editor.state.doc.children.map(
-      ({ type, attrs, textContent: text }) => ({ ...attrs, kind: type.name, text }) as Block,
-    )
-  const findingsIn = (editor: ReturnType<typeof editorOf>) =>
-    check(readPlan(front, blocksIn(editor)), front, blocksIn(editor)).filter(
-      ({ kind }) => kind === 'number-differs',
-    )
-  /** A number alone is a paragraph's. After a g it is a goal's, and a g alone is an automatic goal. */
-  const lineOf = (marker: string, index: number): Line =>
-    marker.startsWith('g')
-      ? ['goal', '慰问18人次', { id: `line${index}`, number: marker.slice(1) || null }]
-      : ['paragraph', `${marker}争创先进`, { id: `line${index}` }]
+const front = frontOfValues({})
+const blocksIn = (editor: ReturnType<typeof editorOf>): Block[] =>
+  editor.state.doc.children.map(
+    ({ type, attrs, textContent: text }) => ({ ...attrs, kind: type.name, text }) as Block,
+  )
+const findingsIn = (editor: ReturnType<typeof editorOf>) =>
+  check(readPlan(front, blocksIn(editor)), front, blocksIn(editor)).filter(
+    ({ kind }) => kind === 'number-differs',
+  )
+/** A number alone is a paragraph's. After a g it is a goal's, and a g alone is an automatic goal. */
+const lineOf = (marker: string, index: number): Line =>
+  marker.startsWith('g')
+    ? ['goal', '慰问18人次', { id: `line${index}`, number: marker.slice(1) || null }]
+    : ['paragraph', `${marker}争创先进`, { id: `line${index}` }]
 
+describe('统一编号', () => {
   it.each([
     ['g1、 g2、 g3、 4、 g 4、 g5、', '1、 2、 3、 4、 5、 6、 7、'],
     ['（1） g（3） （3） g（3）', '（1） （2） （3） （4）'],
