@@ -14,11 +14,11 @@ import type { EditedText } from '../sync/planSession.ts'
 import { Alignment } from './align/alignment.ts'
 import { KEEPS_IDS } from './commands/replaceText.ts'
 import { Search } from './find/search.ts'
-import { NumberedParagraphs } from './input/numberedParagraphs.ts'
+import { TidyLists } from './input/tidyLists.ts'
 import { Indent } from './format/indent.ts'
 import { imageNode } from './image/imageNode.ts'
 import { newBlockId } from './schema/ids.ts'
-import { ItemTyping } from './input/itemTyping.ts'
+import { ListKeys } from './input/listKeys.ts'
 import { ChunkedLayout } from './layout/chunks.ts'
 import { TabOut } from './input/tabOut.ts'
 import { LineStart } from './input/lineStart.ts'
@@ -117,8 +117,8 @@ export const extensionsOf = (
     user: { name, color: '#55524c' },
   }),
   TypedPlan.configure({ front: () => frontOf(session.doc), isWordsOnly }),
-  NumberedParagraphs,
-  ItemTyping,
+  TidyLists,
+  ListKeys,
   Search,
   PlanTitle,
   TabOut,

@@ -25,7 +25,7 @@ export const listMarker = (text: string): string => paragraphNumber(text)?.text 
 /** The marker of a list's next entry: 2、 after 1、, and a dash after a dash. */
 export function nextMarker(marker: string): string {
   const number = typedNumber(marker)
-  return number === null ? listMarker(marker) : renumbered(number, number.value + 1)
+  return number === null ? listMarker(`${marker}x`) : renumbered(number, number.value + 1)
 }
 
 /** Numbers of one list have the same key. 1、 and 1. are often mixed, while ① is a level below (1). */

@@ -33,6 +33,10 @@ export const droppedKey = ({ block, quote, metric = '-' }: Judged): string =>
 export const asReadKey = ({ block, quote, metric = '-' }: Judged): string =>
   verdictKey({ block, quote, metric: `${metric} asRead` })
 
+/** A verdict that a line with these words stays what it is, although they could open a month or a section. */
+export const opensNothingKey = ({ block, quote }: Judged): string =>
+  verdictKey({ block, quote, metric: 'opensNothing' })
+
 const RENAMED = 'renamed '
 
 const titleHash = (title: string): string => hashOf(title.replace(/\P{L}/gu, '').toLowerCase()).toString(36)

@@ -1,7 +1,16 @@
 import { type Editor, Extension } from '@tiptap/core'
-import type { Node } from '@tiptap/pm/model'
+import { Fragment, type Node } from '@tiptap/pm/model'
 import { TextSelection } from '@tiptap/pm/state'
 import { NODES } from '#shared/text/schema.ts'
+import {
+  insertAbove,
+  isItem,
+  isListLine,
+  isParagraph,
+  markerOf,
+  SUPPLIES_NUMBERS,
+  withMarker,
+} from '../input/listLines.ts'
 import { monthsOf, withMonths } from './months.ts'
 
 /** A range of top-level blocks. */
@@ -31,61 +40,60 @@ export function startOf(doc: Node, index: number): number {
 /** The index of the top-level block with the cursor. */
 export const indexOfCursor = (editor: Editor): number => editor.state.selection.$from.index(0)
 
-const isItem = (node: Node | null | undefined): node is Node => node?.type.name === NODES.monthlyItem
+const isSameMonth = (a: Node, b: Node): boolean => a.attrs['months'] === b.attrs['months']
 
-const isSameMonth = (a: Node | null | undefined, b: Node | null | undefined): boolean =>
-  isItem(a) && isItem(b) && monthsOf(a).join() === monthsOf(b).join()
-
-/** Gives a moved item the month of its new position. */
-function itemBetween(item: Node, above: Node | null, below: Node | null): Node {
-  const keepsMonth = !isItem(above) || isSameMonth(above, item) || isSameMonth(below, item)
-  return keepsMonth ? item : withMonths(item, monthsOf(above))
+/** A line as it joins the list of `host`. It takes that month, and in another list also its kind of marker. */
+function lineBeside(line: Node, host: Node, isOtherSection: boolean): Node {
+  const areItems = isItem(line) && isItem(host)
+  const isOtherMonth = areItems && !isSameMonth(line, host)
+  const moved = isOtherMonth ? withMonths(line, monthsOf(host)) : line
+  const attrs = areItems ? { ...moved.attrs, monthHeading: null } : moved.attrs
+  const hostMarker = markerOf(host) ?? (isParagraph(line) ? markerOf(line) : null)
+  return withMarker(moved, isOtherMonth || isOtherSection ? hostMarker : markerOf(line), undefined, attrs)
 }
 
 /**
- * Moves blocks before index `to`, keeping their ids and the cursor (RULES T4). A month heading stays on the first item
- * of its month. Returns false if nothing moves.
+ * Moves blocks before index `to`, keeping their ids and the cursor (RULES T4). A single line joins the list on the side
+ * that `joins` names, so an item can change its month without changing its index. Returns false if nothing moves.
  */
-export function moveSpan(editor: Editor, { first, count }: BlockRange, to: number): boolean {
+export function moveSpan(
+  editor: Editor,
+  { first, count }: BlockRange,
+  to: number,
+  joins: 'above' | 'below' = 'above',
+): boolean {
   const { doc, selection, tr } = editor.state
-  if (first < 0 || to < 0 || to > doc.childCount || (to >= first && to <= first + count)) return false
-  const nodes = Array.from({ length: count }, (_, index) => doc.child(first + index))
+  const only = count === 1 ? doc.maybeChild(first) : null
+  const neighbours = [to - 1, to].flatMap((at) => (at === first ? [] : (doc.maybeChild(at) ?? [])))
+  const hosts = isListLine(only)
+    ? neighbours.filter((node) => isListLine(node) && isItem(node) === isItem(only))
+    : []
+  const host = hosts.at(joins === 'above' ? 0 : -1)
+  const isBelow = host === doc.maybeChild(to)
+  const changesMonth = only && host && isBelow === (joins === 'below') && !isSameMonth(only, host)
+  if (first < 0 || to < 0 || to > doc.childCount || (to >= first && to <= first + count && !changesMonth))
+    return false
   const start = startOf(doc, first)
-  const size = nodes.reduce((sum, node) => sum + node.nodeSize, 0)
-  const target = startOf(doc, to)
-  const cursorOffset = selection.from > start && selection.from < start + size ? selection.from - start : 1
-  const after = doc.maybeChild(first + count)
-  const above = to === 0 ? null : doc.child(to - 1)
-  const below = doc.maybeChild(to)
-  const [only] = nodes
-  if (count === 1 && isItem(only)) {
-    const item = itemBetween(only, above, below)
-    const heading: unknown = only.attrs['monthHeading']
-    if (heading !== null && isSameMonth(only, after) && after?.attrs['monthHeading'] === null)
-      tr.setNodeAttribute(start + size, 'monthHeading', heading)
-    const startsRun = isSameMonth(item, below) && !isSameMonth(item, above)
-    if (startsRun && below !== null) {
-      nodes[0] = withHeading(item, below.attrs['monthHeading'])
-      tr.setNodeAttribute(target, 'monthHeading', null)
-    } else {
-      nodes[0] = isSameMonth(item, above) ? withHeading(item, null) : item
-    }
-  }
-  tr.delete(start, start + size)
-  const insertAt = tr.mapping.map(target)
-  tr.insert(insertAt, nodes)
-  editor.view.dispatch(
-    tr.setSelection(TextSelection.near(tr.doc.resolve(insertAt + cursorOffset))).scrollIntoView(),
-  )
+  const { content } = doc.slice(start, startOf(doc, first + count))
+  const isInside = selection.from > start && selection.from < start + content.size
+  const isOtherSection = headingAbove(doc, first) !== headingAbove(doc, to - 1)
+  const nodes = only && host ? Fragment.from(lineBeside(only, host, isOtherSection)) : content
+  const at = tr.delete(start, start + content.size).mapping.map(startOf(doc, to))
+  if (isBelow && isItem(host)) insertAbove(tr, at, nodes.content)
+  else tr.insert(at, nodes)
+  // Markers and months change at the start of a line, so the cursor keeps its distance from the end.
+  const offset = isInside ? Math.max(1, selection.from - start + nodes.size - content.size) : 1
+  tr.setSelection(TextSelection.near(tr.doc.resolve(at + offset)))
+  editor.view.dispatch(tr.setMeta(SUPPLIES_NUMBERS, true).scrollIntoView())
   return true
 }
 
-const withHeading = (item: Node, monthHeading: unknown): Node =>
-  item.type.create({ ...item.attrs, monthHeading }, item.content)
-
-/** Moves a block up (-1) or down (1) by one block. */
+/** Moves a block up (-1) or down (1) by one line. A month's heading counts as a line. */
 export function moveBlock(editor: Editor, index: number, direction: -1 | 1): boolean {
-  return moveSpan(editor, { first: index, count: 1 }, direction === -1 ? index - 1 : index + 2)
+  const span = { first: index, count: 1 }
+  return direction === -1
+    ? moveSpan(editor, span, index, 'above') || moveSpan(editor, span, index - 1, 'below')
+    : moveSpan(editor, span, index + 1, 'below') || moveSpan(editor, span, index + 2, 'above')
 }
 
 /** Swaps a section with its previous (-1) or next (1) sibling. */

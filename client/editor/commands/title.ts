@@ -1,6 +1,6 @@
 import { type Editor, Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
-import { Plugin, TextSelection, type Transaction } from '@tiptap/pm/state'
+import { Plugin, type Transaction } from '@tiptap/pm/state'
 import { NODES } from '#shared/text/schema.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
 import { newBlockId } from '../schema/ids.ts'
@@ -72,15 +72,6 @@ export function setPlanTitle(editor: Editor, name: string): void {
   view.dispatch(tr)
 }
 
-/** Splits the title. The second half becomes a paragraph. */
-function splitTitle(tr: Transaction, paragraph: Node['type'] | undefined): Transaction | null {
-  tr.deleteSelection()
-  const { $from } = tr.selection
-  const isInside = $from.parentOffset > 0 && $from.parentOffset < $from.parent.content.size
-  if (!isTitle($from.parent) || !isInside || paragraph === undefined) return null
-  return tr.split($from.pos, 1, [{ type: paragraph }]).scrollIntoView()
-}
-
 /** The positions of all titles but the first. */
 function extraTitles(doc: Node): number[] {
   const positions: number[] = []
@@ -112,20 +103,13 @@ const normaliseTitle = new Plugin({
   },
 })
 
-/** Handles keys that would remove or duplicate the title. */
+/** Keeps the title from being removed or duplicated. */
 export const PlanTitle = Extension.create({
   name: 'planTitle',
   addProseMirrorPlugins: () => [normaliseTitle],
   addKeyboardShortcuts() {
     const { editor } = this
     return {
-      Enter: () => {
-        const { state, view, schema } = editor
-        if (!(state.selection instanceof TextSelection)) return false
-        const split = splitTitle(state.tr, schema.nodes[NODES.paragraph])
-        if (split !== null) view.dispatch(split)
-        return split !== null
-      },
       Backspace: () => {
         const { $from, empty } = editor.state.selection
         const isFirst = $from.depth === 1 && $from.index(0) === 0

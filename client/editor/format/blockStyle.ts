@@ -5,7 +5,7 @@ import { MARKS, NODES } from '#shared/text/schema.ts'
 import { editorWords } from '../messages/editor.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { makeTitle } from '../commands/title.ts'
-import { numberOf } from '../input/numberedParagraphs.ts'
+import { textMarker } from '../input/listLines.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 import { selectedBlocks } from './selectedBlocks.ts'
 
@@ -45,7 +45,7 @@ export const convertBlocks =
       const isSame = node.type.name === type && node.attrs['level'] === attrs['level']
       // Headings, goals and monthly items are read only at the top level.
       if (isSame || tr.doc.resolve(pos).depth > 0) continue
-      tr.delete(pos + 1, pos + 1 + (numberOf(node)?.text.length ?? 0))
+      tr.delete(pos + 1, pos + 1 + textMarker(node).length)
       tr.setNodeMarkup(pos, editor.schema.nodes[type], { ...node.attrs, ...attrs, number: null })
     }
     return true

@@ -64,7 +64,9 @@ export function useBlockDrag(
       const first = id === null ? block : indexById(editor, id)
       const targetIndex = target.id === null ? target.index : indexById(editor, target.id)
       if (first === null || targetIndex === null) return
-      moveSpan(editor, sectionAt(editor.state.doc, first), targetIndex + (target.isBelow ? 1 : 0))
+      const span = sectionAt(editor.state.doc, first)
+      if (target.isBelow) moveSpan(editor, span, targetIndex + 1, 'above')
+      else moveSpan(editor, span, targetIndex, 'below')
       editor.commands.focus(undefined, { scrollIntoView: false })
     }
     const cancelOnEscape = (event: KeyboardEvent): void => {

@@ -1,64 +1,92 @@
-/** When new lines are read, and how Backspace takes a reading back. It loads with the reader. */
+/** When lines are read, and how Backspace and undo take a reading back. It loads with the reader. */
 import { type Editor, Extension } from '@tiptap/core'
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { keydownHandler } from '@tiptap/pm/keymap'
+import type { Node } from '@tiptap/pm/model'
 import { Plugin, type Transaction } from '@tiptap/pm/state'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { undoManagerOf } from '../yjs/binding.ts'
 import { asOneUndo } from '../yjs/undo.ts'
-import { endLine, lineEndingAtCursor } from './itemTyping.ts'
-import { hasNoWords, newLinesOf, type TrackedLine } from './newLines.ts'
-import { readLines } from './readLines.ts'
+import { endLine } from './listKeys.ts'
+import { newLinesOf } from './newLines.ts'
+import { refuseOpening } from './openers.ts'
+import { type Conversion, readLines } from './readLines.ts'
 
 const cursorLine = ({ state }: Editor): unknown => state.selection.$head.parent.attrs['id']
 
-/** The last Enter that changed a line's kind or month: its undo step, the plain line, and the line that it started. */
-type Conversion = { step: unknown; plain: TrackedLine; next: unknown }
+const lastStep = ({ state }: Editor): object | undefined => undoManagerOf(state)?.undoStack.at(-1)
 
-const lastStep = ({ state }: Editor): unknown => undoManagerOf(state)?.undoStack.at(-1)
+/** The lines that each undo step converted, and the text that it left. Undoing the step refuses their reading. */
+const conversionsOf = memoizeWeak((editor: Editor) => {
+  const steps = new WeakMap<object, { lines: Conversion[]; doc: Node; next: unknown }>()
+  undoManagerOf(editor.state)?.on('stack-item-popped', ({ stackItem }) => {
+    for (const line of steps.get(stackItem)?.lines ?? []) {
+      newLinesOf(editor).set(line.node.attrs['id'], { ...line, state: 'returned' })
+      if (line.opened) refuseOpening(editor, line.node)
+    }
+  })
+  return steps
+})
+
+function remember(editor: Editor, lines: Conversion[], next?: unknown): void {
+  const step = lastStep(editor)
+  if (step && lines.length > 0) conversionsOf(editor).set(step, { lines, doc: editor.state.doc, next })
+}
+
+/** Reads the lines that she has left. With the focus elsewhere, that includes the cursor's. */
+export const readLeftLines = (editor: Editor, hasFocus = true): void =>
+  remember(editor, readLines(editor, hasFocus ? cursorLine(editor) : null))
+
+function hasColleagueIn({ view, state }: Editor): boolean {
+  const element = view.nodeDOM(state.selection.$from.before(1)) as Element | null
+  return Boolean(element?.querySelector('.collaboration-carets__caret'))
+}
+
+function enter(editor: Editor): boolean {
+  const [lines, { parent, parentOffset, depth }] = [newLinesOf(editor), editor.state.selection.$from]
+  if (depth !== 1) return false
+  const id = cursorLine(editor)
+  // After a reload, this page does not know that the line is hers.
+  if (
+    !lines.has(id) &&
+    parentOffset === parent.content.size &&
+    parent.type.name !== NODES.heading &&
+    !hasColleagueIn(editor)
+  )
+    lines.set(id, { node: parent, state: 'edited', supplied: '' })
+  let [isEnded, converted] = [false, [] as Conversion[]]
+  const end = (): void => {
+    isEnded = endLine(editor)
+    if (isEnded) converted = readLines(editor, cursorLine(editor))
+  }
+  asOneUndo(editor, end)
+  if (!isEnded) return false
+  remember(editor, converted, cursorLine(editor))
+  return editor.commands.scrollIntoView()
+}
+
+/** Backspace right after an Enter that converted a line takes both back, unless a colleague has edited that line. */
+function backspace(editor: Editor): boolean {
+  const last = conversionsOf(editor).get(lastStep(editor) ?? editor)
+  const { doc, selection } = editor.state
+  if (!last || last.next !== cursorLine(editor) || !selection.empty) return false
+  const ids = new Set([last.next, ...last.lines.map(({ node }) => node.attrs['id'] as unknown)])
+  const linesIn = ({ children }: Node): string =>
+    JSON.stringify(children.filter(({ attrs }) => ids.has(attrs['id'])))
+  return linesIn(doc) === linesIn(last.doc) && editor.commands.undo()
+}
 
 function lineReading(editor: Editor): Plugin {
-  const lines = newLinesOf(editor)
-  let conversion: Conversion | null = null
-
-  const enter = (): boolean => {
-    const plain = lineEndingAtCursor(editor)?.node
-    const id = cursorLine(editor)
-    const line = lines.get(id)
-    if (!plain || !line || hasNoWords(plain, line)) return false
-    if (plain.type.name === NODES.heading) return false
-    if (line.state === (plain.eq(line.node) ? 'read' : 'returned')) line.state = 'typed'
-    if (line.state !== 'typed') return false
-    asOneUndo(editor, () => {
-      endLine(editor)
-      readLines(editor, cursorLine(editor))
-    })
-    editor.commands.scrollIntoView()
-    const read = editor.state.doc.children.find(({ attrs }) => attrs['id'] === id)
-    const isSame = read?.type === plain.type && read.attrs['months'] === plain.attrs['months']
-    conversion = isSame
-      ? null
-      : { step: lastStep(editor), plain: { ...line, node: plain }, next: cursorLine(editor) }
-    return true
-  }
-
-  const backspace = (): boolean => {
-    if (!conversion || conversion.step !== lastStep(editor) || conversion.next !== cursorLine(editor))
-      return false
-    lines.set(conversion.plain.node.attrs['id'], { ...conversion.plain, state: 'returned' })
-    conversion = null
-    return editor.commands.undo()
-  }
-
   // A line also ends when she leaves it. And Enter may come before the reader, or during a composition.
   let timer: ReturnType<typeof setTimeout> | undefined
   const readSoon = (): void => {
-    if (lines.size === 0) return
+    if (newLinesOf(editor).size === 0) return
     clearTimeout(timer)
     timer = setTimeout(() => {
       if (editor.isDestroyed || !editor.state.selection.empty) return
       const { dom } = editor.view
-      readLines(editor, dom.ownerDocument.activeElement === dom ? cursorLine(editor) : null)
+      readLeftLines(editor, dom.ownerDocument.activeElement === dom)
     })
   }
   const onSelection = ({ transaction }: { transaction: Transaction }): void => {
@@ -67,7 +95,7 @@ function lineReading(editor: Editor): Plugin {
 
   return new Plugin({
     props: {
-      handleKeyDown: keydownHandler({ Enter: enter, Backspace: backspace }),
+      handleKeyDown: keydownHandler({ Enter: () => enter(editor), Backspace: () => backspace(editor) }),
       handleDOMEvents: { blur: readSoon, compositionend: readSoon },
     },
     view: () => {

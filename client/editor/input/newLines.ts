@@ -1,28 +1,27 @@
-/** Remembers which lines the author has typed in this editor. The reader changes no others. */
+/** Remembers which lines the author has typed or edited in this editor. The reader changes no others. */
 import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import type { Transaction } from '@tiptap/pm/state'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { NewLine } from '#shared/reading/typing/parts.ts'
-import { NODES } from '#shared/text/schema.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
+import { isParagraph } from './listLines.ts'
 
 /**
  * `node` is the line as it was when it got its state:
  * - `empty`: she has typed nothing in it yet.
  * - `typed`: it waits for the reader. If its kind has changed since, she chose that kind.
  * - `read`: it may be revised when more lines come, for as long as nobody changes it.
- * - `returned`: Backspace gave back the plain line. It is read again only if she rewords it and presses Enter.
+ * - `returned`: she took its reading back. It is read again once she rewords it.
+ * - `edited`: an older line. It is read only if its words open a month or a section.
  */
-export type TrackedLine = NewLine & { node: Node; state: 'empty' | 'typed' | 'read' | 'returned' }
+export type TrackedLine = NewLine & { node: Node; state: 'empty' | 'typed' | 'read' | 'returned' | 'edited' }
 
 /** By block id. */
 export const newLinesOf = memoizeWeak((_editor: Editor) => new Map<unknown, TrackedLine>())
 
 /** Marks the transactions that turn lines into blocks. */
 export const READS_LINES = 'readsLines'
-
-export const isParagraph = (node: Node): boolean => node.type.name === NODES.paragraph
 
 /** Whether a line has nothing but what Enter supplied. */
 export const hasNoWords = (node: Node, line?: NewLine): boolean =>
@@ -42,8 +41,12 @@ export function trackLine(editor: Editor, transaction: Transaction): void {
   let line = lines.get(id)
   if (node.content.size === 0 && line?.state !== 'empty' && line?.state !== 'typed')
     lines.set(id, (line = { node, state: 'empty', supplied: '', keepsKind: !isParagraph(node) }))
-  if (line === undefined) return
-  const isStarted = line.state === 'empty' && hasNoWords(node, line)
-  if (isStarted || (line.state === 'read' && isParagraph(node) && node.eq(line.node))) line.state = 'typed'
+  const isRevisable = line?.state === 'read' && isParagraph(node) && node.eq(line.node)
+  if (line === undefined || (line.state === 'read' && !isRevisable)) {
+    lines.set(id, { node, state: 'edited', supplied: '' })
+    return
+  }
+  if (isRevisable || line.state === 'returned' || (line.state === 'empty' && hasNoWords(node, line)))
+    line.state = 'typed'
   if (isParagraph(parent) && !parent.textContent.startsWith(line.supplied)) line.supplied = ''
 }

@@ -14,7 +14,11 @@ import { isTitle } from '../commands/title.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { asOneUndo } from '../yjs/undo.ts'
-import { hasNoWords, isParagraph, newLinesOf, READS_LINES, type TrackedLine } from './newLines.ts'
+import { labelOf } from './listKeys.ts'
+import { isParagraph } from './listLines.ts'
+import { hasNoWords, newLinesOf, READS_LINES, type TrackedLine } from './newLines.ts'
+import { findOpeners, takeFollowers } from './openers.ts'
+import { tidyLists } from './tidyLists.ts'
 
 /** A line that was read is revised only by lines within this many blocks. */
 const MAX_DISTANCE = 100
@@ -24,8 +28,8 @@ const idOf = (node: Node): BlockId => node.attrs['id'] as BlockId
 /** False once somebody else has written in the line, or she has chosen its kind or its line breaks. */
 function isStillNew(node: Node, line: TrackedLine): boolean {
   if (line.state === 'read') return node.eq(line.node)
-  if (line.state === 'returned' || node.type !== line.node.type || node.type.name === NODES.heading)
-    return false
+  if (line.state === 'returned' || line.state === 'edited') return false
+  if (node.type !== line.node.type || node.type.name === NODES.heading) return false
   if (hasSignatureLayout({ align: node.attrs['textAlign'], indent: node.attrs['indent'] })) return false
   if (isParagraph(node) && !node.textContent.startsWith(line.supplied)) return false
   return line.state === 'empty' ? hasNoWords(node, line) : !inlineText(node).includes('\n')
@@ -114,20 +118,45 @@ function takeTitle(editor: Editor, lines: ReadonlyMap<BlockId, NewLine>): boolea
   return true
 }
 
+/** A line as it was before the reader gave it another kind or month. It `opened` a month or a section, or became an entry. */
+export type Conversion = TrackedLine & { opened?: boolean }
+
+type Replacement = { old: Node[]; nodes: Node[]; isLater: boolean }
+
+function replaceAll(editor: Editor, replacements: readonly Replacement[]): void {
+  // A later revision gives lines the numbers that she typed, so their lists are not counted again.
+  for (const { old, nodes, isLater } of replacements) if (isLater) replaceNodes(editor, old, nodes)
+  const before = editor.state
+  for (const { old, nodes, isLater } of replacements) if (!isLater) replaceNodes(editor, old, nodes)
+  const tr = begin(editor)
+  const tookFollowers = replacements.some(
+    ({ old, nodes, isLater }) => !isLater && takeFollowers(tr, old.at(-1), nodes.at(-1)),
+  )
+  if (tookFollowers) editor.view.dispatch(tr)
+  const tidying = tidyLists(before, editor.state, tookFollowers ? 'command' : 'reading')
+  if (tidying) editor.view.dispatch(tidying.setMeta(READS_LINES, true))
+  const { parent } = editor.state.selection.$from
+  const line = newLinesOf(editor).get(idOf(parent))
+  if (line?.state === 'empty' && hasNoWords(parent, line))
+    line.supplied = labelOf(editor.state, parent).number
+}
+
 /** Reads all new lines but the one with the id `unfinished`, as one undo step. */
-export function readLines(editor: Editor, unfinished: unknown): void {
-  if (editor.view.composing || !editor.isEditable) return
+export function readLines(editor: Editor, unfinished: unknown): Conversion[] {
+  if (editor.view.composing || !editor.isEditable) return []
+  findOpeners(editor, unfinished)
   const [lines, tracked] = [linesToRead(editor, unfinished), newLinesOf(editor)]
   const text = lines.size > 0 ? labelledTextOf(editor.state) : undefined
-  if (text === undefined) return
+  if (text === undefined) return []
   if (takeTitle(editor, lines)) return readLines(editor, unfinished)
   const byId = new Map(editor.state.doc.children.map((node) => [idOf(node), node]))
   const states = new Map([...lines.keys()].map((id) => [id, tracked.get(id)?.state]))
-  for (const [id, line] of lines) {
+  const finished = [...lines].flatMap(([id, line]): Conversion[] => {
     const node = byId.get(id)
-    if (node && !line.isUnfinished) tracked.set(id, { ...line, node, state: 'read' })
-  }
-  const changes = reviseLines(text, lines, newBlockId).flatMap((revision) => {
+    return node && !line.isUnfinished ? [{ ...line, node, state: 'read' }] : []
+  })
+  for (const line of finished) tracked.set(idOf(line.node), line)
+  const replacements = reviseLines(text, lines, newBlockId).flatMap((revision): Replacement[] => {
     const old = revision.parts.flatMap(({ block }) => byId.get(block.id) ?? [])
     const nodes = nodesOf(editor.schema, revision, old)
     for (const node of old) tracked.delete(idOf(node))
@@ -135,10 +164,22 @@ export function readLines(editor: Editor, unfinished: unknown): void {
       const [node, state] = [nodes[index], line.isUnfinished ? states.get(block.id) : ('read' as const)]
       if (node && state) tracked.set(block.id, { ...line, node, state })
     }
-    return Fragment.from(old).eq(Fragment.from(nodes)) ? [] : { old, nodes }
+    const isLater = old.every((node) => states.get(idOf(node)) === 'read')
+    return Fragment.from(old).eq(Fragment.from(nodes)) ? [] : [{ old, nodes, isLater }]
   })
-  if (changes.length > 0)
-    asOneUndo(editor, () => {
-      for (const { old, nodes } of changes) replaceNodes(editor, old, nodes)
-    })
+  asOneUndo(editor, () => replaceAll(editor, replacements))
+  const now = new Map(editor.state.doc.children.map((node) => [idOf(node), node]))
+  return finished.flatMap((line) => {
+    const { type, attrs } = line.node
+    const read = now.get(idOf(line.node))
+    if (
+      states.get(idOf(line.node)) !== 'typed' ||
+      (read?.type === type && read.attrs['months'] === attrs['months'])
+    )
+      return []
+    return {
+      ...line,
+      opened: !read || read.type.name === NODES.heading || Boolean(read.attrs['monthHeading']),
+    }
+  })
 }

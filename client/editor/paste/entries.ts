@@ -1,15 +1,24 @@
-/** Pastes lines into a list of goals or items. It needs no reader, so it loads with the editor. */
+/** Pastes lines into a list. It needs no reader, so it loads with the editor. */
 import type { Editor } from '@tiptap/core'
-import { type Attrs, Fragment, type Node } from '@tiptap/pm/model'
+import { Fragment, type Node, type ResolvedPos } from '@tiptap/pm/model'
 import { TextSelection, type Transaction } from '@tiptap/pm/state'
+import { printNumber, typedNumber } from '#shared/plan/numbering.ts'
 import { listMarker } from '#shared/plan/paragraphNumbers.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { inlineText } from '../commands/replaceText.ts'
-import { newBlockId } from '../schema/ids.ts'
+import {
+  insertAbove,
+  isListLine,
+  lineLike,
+  markerOf,
+  SUPPLIES_NUMBERS,
+  textMarker,
+  withMarker,
+} from '../input/listLines.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 
-/** `isListed` if it had a number or bullet, which `content` no longer has. `attrs` are those of a copied entry. */
-type Line = { content: Fragment; isListed: boolean; attrs?: Attrs }
+/** `marker` is the number or bullet that `content` had, if it was in a list. `entry` is a copied goal or item. */
+export type Line = { content: Fragment; marker?: string | undefined; entry?: Node | undefined }
 
 export function linesOf(nodes: readonly Node[], isInList = false): Line[] {
   return nodes.flatMap((node) => {
@@ -17,13 +26,10 @@ export function linesOf(nodes: readonly Node[], isInList = false): Line[] {
     const text = inlineText(node)
     const marker = listMarker(text)
     const start = text.length - text.slice(marker.length).trimStart().length
-    const isListed = isInList || marker !== '' || Boolean(node.attrs['number'])
-    return start === text.length ? [] : { content: node.content.cut(start), isListed }
+    const listed = marker || (node.attrs['number'] as string | null) || (isInList ? '' : undefined)
+    return start === text.length ? [] : { content: node.content.cut(start), marker: listed }
   })
 }
-
-export const isListEntry = ({ type }: Node): boolean =>
-  type.name === NODES.goal || type.name === NODES.monthlyItem
 
 /** Sections, months, tables and pictures bring their own structure. Levels 3 and 4 are numbered like a list. */
 const isStructure = ({ type, attrs }: Node): boolean =>
@@ -31,29 +37,52 @@ const isStructure = ({ type, attrs }: Node): boolean =>
     ? Number(attrs['level']) < 3
     : [NODES.table, NODES.monthlyItem, NODES.image].some((name) => name === type.name)
 
-/** Whether these nodes would continue the list of goals or items at the cursor. */
+/** Whether these nodes would continue the list at the cursor. */
 export const continuesList = ({ state: { selection } }: Editor, nodes: readonly Node[]): boolean =>
-  selection.$from.depth === 1 && isListEntry(selection.$from.parent) && !nodes.some(isStructure)
+  selection.$from.depth === 1 && isListLine(selection.$from.parent) && !nodes.some(isStructure)
 
-/** Makes each line a goal or item like the one at the cursor. Numbered lines never split its text. */
-export function insertEntries(tr: Transaction, lines: readonly Line[]): void {
-  const { $from } = tr.deleteSelection().selection
+/** The first line of a list that has no marker yet takes the pasted one, or that of the nearest list of its kind. */
+function markerFor($from: ResolvedPos, { marker }: Line): string | null {
+  const { parent, doc } = $from
+  const [own, index] = [markerOf(parent), $from.index(0)]
+  const isAlone = doc.maybeChild(index + 1)?.attrs['months'] !== parent.attrs['months']
+  if (own || parent.childCount > 0 || !parent.attrs['monthHeading'] || !isAlone) return own
+  const model = doc.children.findLast((node, at) => at < index && node.type === parent.type)
+  const style = marker || (model ? markerOf(model) : null)
+  return style && typedNumber(style) ? printNumber(style, 1) : style
+}
+
+/** Makes each line one of the list at the cursor. Whole lines never split the text there. */
+export function insertLines(
+  tr: Transaction,
+  lines: readonly Line[],
+  isWhole = lines[0]?.marker !== undefined,
+): void {
+  const { $from } = tr.deleteSelection().setMeta(SUPPLIES_NUMBERS, true).selection
   const { parent, parentOffset } = $from
-  const contents = lines.map(({ content }) => content)
-  const entry = (content: Fragment, attrs: Attrs = {}): Node =>
-    parent.type.create({ ...attrs, id: newBlockId(), months: parent.attrs['months'] }, content)
-  const isWhole = parent.childCount > 0 && lines[0]?.isListed === true
-  const rest = isWhole ? Fragment.empty : parent.content.cut(parentOffset)
-  const [first = Fragment.empty, ...others] = isWhole ? [Fragment.empty, ...contents] : contents
-  const entries = others.map((content, index) =>
-    entry(
-      index === others.length - 1 ? content.append(rest) : content,
-      lines.at(index - others.length)?.attrs,
-    ),
+  const [first, skip, start] = [lines[0], textMarker(parent).length, $from.before()]
+  if (first === undefined) return
+  const marker = markerFor($from, first)
+  const nodes = lines.map(({ content, entry }) =>
+    entry ? withMarker(entry, marker, content) : lineLike(parent, marker, content),
   )
-  const end = $from.after() + Fragment.from(entries).size - 1
-  tr.insert($from.after(), entries).replaceWith($from.end() - rest.size, $from.end(), first)
-  tr.setSelection(TextSelection.create(tr.doc, end + first.size - 2 * rest.size))
+  const words = parent.content.cut(skip)
+  const at = Math.max(0, parentOffset - skip)
+  let end = start + Fragment.from(nodes).size - 1
+  if (!isWhole && words.size > 0) {
+    const last = nodes.pop()
+    const own = withMarker(parent, marker, words.cut(0, at).append(first.content))
+    const all = [own, ...nodes.slice(1), ...(last ? [last.copy(last.content.append(words.cut(at)))] : [])]
+    tr.replaceWith(start, $from.after(), all)
+    end = start + Fragment.from(all).size - 1 - words.cut(at).size
+  } else if (at > 0) {
+    tr.insert($from.after(), nodes)
+    end += parent.nodeSize
+  } else {
+    insertAbove(tr, start, nodes)
+    if (words.size === 0) tr.delete(end + 1, end + 1 + parent.nodeSize)
+  }
+  tr.setSelection(TextSelection.create(tr.doc, end))
 }
 
 export function dispatch(editor: Editor, change: (tr: Transaction) => void): true {
@@ -68,5 +97,5 @@ export function pasteEntries(editor: Editor, nodes: readonly Node[]): boolean {
   const { $from, $to } = editor.state.selection
   if (!$from.sameParent($to) || !continuesList(editor, nodes)) return false
   const lines = linesOf(nodes)
-  return lines.length > 1 && dispatch(editor, (tr) => insertEntries(tr, lines))
+  return lines.length > 1 && dispatch(editor, (tr) => insertLines(tr, lines))
 }

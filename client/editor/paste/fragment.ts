@@ -1,11 +1,12 @@
 /** Pastes a few words, lines or cells so that they fit the block at the cursor, and leave its text whole. */
 import type { Editor } from '@tiptap/core'
 import { type Attrs, Fragment, type Node, Slice } from '@tiptap/pm/model'
-import { TextSelection, type Transaction } from '@tiptap/pm/state'
+import { TextSelection } from '@tiptap/pm/state'
 import { NODES } from '#shared/text/schema.ts'
 import { monthsOf, withMonths } from '../commands/months.ts'
+import { isItem, isListEntry, isListLine, isParagraph, PLACE, textMarker } from '../input/listLines.ts'
 import { newBlockId } from '../schema/ids.ts'
-import { dispatch, insertEntries, isListEntry, linesOf, pasteEntries } from './entries.ts'
+import { dispatch, insertLines, type Line, linesOf, pasteEntries } from './entries.ts'
 import { insertNodes } from './insertBlocks.ts'
 
 type Origin = {
@@ -20,57 +21,50 @@ const textBlocksOf = (nodes: readonly Node[]): Node[] =>
     node.isTextblock ? (node.childCount > 0 ? node : []) : textBlocksOf(node.children),
   )
 
-/** The attributes that belong to an entry's place in its list, and not to its words. */
-const PLACE = ['monthHeading', 'number', 'page', 'lead'] as const
-const NO_PLACE: Attrs = Object.fromEntries(PLACE.map((name) => [name, null]))
-
-/** Whether copied nodes are goals, or items of one month. Several months bring their own structure. */
-const isOneList = (nodes: readonly Node[]): boolean =>
-  nodes.length > 0 &&
-  nodes.every((node) => isListEntry(node) && node.attrs['months'] === nodes[0]?.attrs['months'])
-
-/** A copied goal or item as an entry of the list that `host` is in. One of the same kind keeps its corrections. */
-function entryLike(host: Node, node: Node): Node {
-  const { months } = host.attrs
-  if (node.type !== host.type) return host.type.create({ id: newBlockId(), months }, node.content)
-  const { attrs, content } = node.attrs['months'] === months ? node : withMonths(node, monthsOf(host))
-  return host.type.create({ ...attrs, ...NO_PLACE, tail: null, id: newBlockId() }, content)
-}
-
-/** Pastes copied goals or items into the list at the cursor. `isWhole` if the copy includes a line end beside them. */
-function insertCopiedEntries(tr: Transaction, nodes: readonly Node[], isWhole: boolean): void {
-  const { $from } = tr.deleteSelection().selection
-  const { parent } = $from
-  const entries = nodes.map((node) => entryLike(parent, node))
-  const isEmpty = parent.childCount === 0
-  if (isEmpty || (isWhole && $from.parentOffset === 0)) {
-    // The first pasted entry takes over the number and month heading of the entry that it replaces or pushes down.
-    const start = $from.before()
-    if (!isEmpty) for (const name of PLACE) if (name in parent.attrs) tr.setNodeAttribute(start, name, null)
-    tr.replaceWith(start, isEmpty ? $from.after() : start, entries)
-    for (const name of isEmpty ? [...PLACE, 'id', 'tail'] : PLACE)
-      if (name in parent.attrs) tr.setNodeAttribute(start, name, parent.attrs[name])
-    tr.setSelection(TextSelection.create(tr.doc, start + Fragment.from(entries).size - 1))
-  } else if (isWhole || entries.length > 1)
-    insertEntries(
-      tr,
-      entries.map(({ content, attrs }) => ({ content, attrs, isListed: isWhole })),
-    )
-  else tr.replaceSelection(new Slice(entries[0]?.content ?? Fragment.empty, 0, 0))
-}
-
 const isTable = (node: Node | undefined): boolean => node?.type.name === NODES.table
 
-/** Goals or items that were copied in this editor join the list at the cursor. */
-function pasteOwnEntries(editor: Editor, nodes: readonly Node[]): boolean {
-  const { parent, depth } = editor.state.selection.$from
+const NO_PLACE: Attrs = Object.fromEntries([...PLACE, 'tail'].map((name) => [name, null]))
+
+/** A copied goal or item keeps its kind and its corrections, unless it joins entries of the other kind. */
+function entryBeside(host: Node, node: Node): Node | undefined {
+  if (!isListEntry(node) || (isListEntry(host) && node.type !== host.type)) return undefined
+  const isSameMonth = node.attrs['months'] === host.attrs['months']
+  const { type, attrs, content } = isSameMonth ? node : withMonths(node, monthsOf(host))
+  return type.create({ ...attrs, ...NO_PLACE, id: newBlockId() }, content)
+}
+
+/** Lines of one list that were copied in this editor join the list at the cursor. */
+function pasteOwnLines(editor: Editor, nodes: readonly Node[]): boolean {
+  const { doc, selection } = editor.state
+  const { parent, depth } = selection.$from
   // A selection of whole lines ends at the start of the next one, or begins at the end of the one before.
   const isLineEnd = (node: Node, index: number): boolean =>
     node.isTextblock && node.childCount === 0 && (index === 0 || index === nodes.length - 1)
   const copied = nodes.filter((node, index) => !isLineEnd(node, index))
+  const [first] = copied
+  if (depth !== 1 || first === undefined || !isListLine(parent)) return false
+  const { months } = first.attrs
   const isWhole = copied.length < nodes.length
-  if (depth !== 1 || !isListEntry(parent) || !isOneList(copied)) return false
-  return dispatch(editor, (tr) => insertCopiedEntries(tr, copied, isWhole))
+  // A month that was cut with its heading is pasted as that month, and so are several.
+  const isCutMonth =
+    first !== nodes[0] &&
+    first.attrs['monthHeading'] !== undefined &&
+    nodes[0]?.attrs['months'] !== months &&
+    doc.children.every(({ attrs }) => attrs['months'] !== months)
+  const hasMonths = new Set(copied.filter(isItem).map(({ attrs }) => attrs['months'] as unknown)).size > 1
+  if (isItem(parent) && isWhole && (isCutMonth || hasMonths))
+    return dispatch(editor, (tr) => insertNodes(tr, copied))
+  const isLine = (node: Node): boolean =>
+    isParagraph(node) || (isListEntry(node) && (!isItem(node) || isListEntry(parent)))
+  if (hasMonths || !copied.every(isLine)) return false
+  const lines = copied.flatMap((node): Line[] => {
+    const entry = entryBeside(parent, node)
+    return entry ? [{ content: entry.content, entry }] : linesOf([node])
+  })
+  if (isWhole || lines.length > 1)
+    return dispatch(editor, (tr) => insertLines(tr, lines, isWhole || undefined))
+  if (parent.childCount === 0 && lines[0]?.entry) return dispatch(editor, (tr) => insertLines(tr, lines))
+  return pasteLine(editor, lines[0]?.entry ?? first, isListEntry(first))
 }
 
 /** The only line of the pasted nodes, if they have one line and are no table of several cells. */
@@ -85,7 +79,8 @@ function pasteLine(editor: Editor, line: Node, isStructured: boolean): boolean {
   const { $from } = editor.state.selection
   // At the start of an entry or list item, the pasted number would be printed beside its own.
   const isLabelled =
-    $from.parentOffset === 0 && (isListEntry($from.parent) || $from.node(-1).type.name === NODES.listItem)
+    $from.parentOffset === textMarker($from.parent).length &&
+    (isListLine($from.parent) || $from.node(-1).type.name === NODES.listItem)
   if (!isStructured && !isLabelled) return false
   const content = isLabelled ? (linesOf([line])[0]?.content ?? line.content) : line.content
   return dispatch(editor, (tr) => tr.replaceSelection(new Slice(content, 0, 0)))
@@ -111,7 +106,7 @@ export function pasteFragment(editor: Editor, nodes: readonly Node[], origin: Or
   const { selection } = editor.state
   const isInOneBlock = selection instanceof TextSelection && selection.$from.sameParent(selection.$to)
   if (!isInOneBlock || nodes.length === 0) return false
-  if (origin.isOwn && !nodes.some(isTable)) return pasteOwnEntries(editor, nodes)
+  if (origin.isOwn && !nodes.some(isTable)) return pasteOwnLines(editor, nodes)
   const line = onlyLineOf(nodes)
   return line ? pasteLine(editor, line, origin.isStructured) : pasteLines(editor, nodes, origin)
 }

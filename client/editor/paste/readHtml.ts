@@ -1,5 +1,5 @@
-import { alignField } from '#shared/plan/align.ts'
 import type { Block } from '#shared/plan/block.ts'
+import { MAX_INDENT } from '#shared/plan/layout.ts'
 import { shifted } from '#shared/plan/marks.ts'
 import type { DocumentText } from '#shared/reading/inputs/docx/document.ts'
 import { BULLET } from '#shared/reading/inputs/html/lineWriter.ts'
@@ -9,26 +9,15 @@ import { documentOfHtml } from './htmlDocument.ts'
 import { withPlainNumbers } from './plainNumbers.ts'
 import { pastedBlocks, type ReadText, withPastedTables } from './readText.ts'
 
-const MAX_LIST_DEPTH = 8
-
-/** Turns bulleted paragraphs back into list items. A goal keeps the bullet as its number. */
+/** A bulleted paragraph is indented as deep as its list was nested. A goal keeps the bullet as its number. */
 function restoreLists(blocks: readonly Block[]): Block[] {
-  return blocks.map((block, index): Block => {
+  return blocks.map((block): Block => {
     if (!block.text.startsWith(BULLET)) return block
-    const text = block.text.slice(BULLET.length)
     const marks = shifted(block.marks ?? [], -BULLET.length)
-    if (block.kind === 'goal') return { ...block, text, marks, number: BULLET }
-    if (block.kind !== 'paragraph') return block
-    const indent = /[^\n]*$/u.exec(block.lead ?? '')?.[0].length ?? 0
-    const depth = Math.min(MAX_LIST_DEPTH, Math.floor(indent / 2))
-    return {
-      id: block.id,
-      kind: 'listItem',
-      text,
-      marks,
-      list: { ordered: false, depth, index },
-      ...alignField(block.align),
-    }
+    if (block.kind === 'goal')
+      return { ...block, text: block.text.slice(BULLET.length), marks, number: BULLET }
+    const depth = Math.floor((/[^\n]*$/u.exec(block.lead ?? '')?.[0].length ?? 0) / 2)
+    return block.kind === 'paragraph' && depth > 0 ? { ...block, indent: Math.min(MAX_INDENT, depth) } : block
   })
 }
 

@@ -43,6 +43,5 @@ export function readPasted(editor: Editor, { text, html }: Pasted, slice: Slice)
     })
   const nodes = nodesOfBlocks(read.blocks).map((json) => editor.schema.nodeFromJSON(json))
   if (hasPlanContent(read) && canInsertBlocks(editor.state) && !continuesList(editor, nodes)) return read
-  const hasList = read.blocks.some(({ list }) => list !== undefined)
-  return pasteFragment(editor, nodes, { isOwn: false, isStructured: isStructured || hasList })
+  return pasteFragment(editor, nodes, { isOwn: false, isStructured })
 }

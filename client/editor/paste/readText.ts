@@ -76,28 +76,10 @@ export function pastedBlocks(document: DocumentText): { front: Front; blocks: Bl
   return { front, blocks: [...blocks, ...rest] }
 }
 
-const DASH = /^[-*]\s+(?=\S)/u
-
-/** Paragraphs that begin with a dash become a list. */
-function withBulletLists(blocks: readonly Block[]): Block[] {
-  let index = -1
-  return blocks.map((block): Block => {
-    const length = block.kind === 'paragraph' ? DASH.exec(block.text)?.[0].length : undefined
-    index = length === undefined ? -1 : index + 1
-    if (length === undefined) return block
-    const marks = (block.marks ?? [])
-      .map((mark) => ({ ...mark, from: Math.max(0, mark.from - length), to: mark.to - length }))
-      .filter(({ to }) => to > 0)
-    const list = { ordered: false, depth: 0, index }
-    return { ...block, kind: 'listItem', text: block.text.slice(length), marks, list }
-  })
-}
-
 /** Reads plain text or Markdown synchronously. `html`, if given, supplies the formatting. */
 export function readText(source: string, html = ''): ReadText {
   const document = pastedDocument(source, html)
   const { text } = document
-  const { front, blocks: read } = pastedBlocks(document)
-  const blocks = withBulletLists(read)
+  const { front, blocks } = pastedBlocks(document)
   return { front, blocks, plan: readPlan(front, blocks), clutter: clutterOf(text, blocks) }
 }

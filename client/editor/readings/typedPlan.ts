@@ -14,7 +14,7 @@ import { blocksOfEditor } from './blocks.ts'
 import { Pacer } from './pacer.ts'
 
 /** The text's blocks with their numbers and month headings, which need no reader. */
-type LabelledText = {
+export type LabelledText = {
   blocks: readonly Block[]
   front: Front
   labels: readonly BlockLabel[]

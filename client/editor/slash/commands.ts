@@ -4,6 +4,7 @@ import { editorWords } from '../messages/editor.ts'
 import { fileWords } from '../../ui/files/messages.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { makeTitle } from '../commands/title.ts'
+import { toggleList } from '../format/lists.ts'
 import { pickImage } from '../image/insertImages.ts'
 
 /** A menu entry. `label` is in the interface language, and `names` are search aliases. */
@@ -64,13 +65,13 @@ export function commands(): Command[] {
       id: 'bulletList',
       label: words.bulletList,
       names: 'xiangmuliebiao xmlb bullet list 项目列表'.split(' '),
-      run: (editor) => editor.chain().focus().toggleBulletList().run(),
+      run: (editor) => editor.chain().focus().command(toggleList(NODES.bulletList)).run(),
     },
     {
       id: 'orderedList',
       label: words.orderedList,
       names: 'bianhaoliebiao bhlb numbered list 编号列表'.split(' '),
-      run: (editor) => editor.chain().focus().toggleOrderedList().run(),
+      run: (editor) => editor.chain().focus().command(toggleList(NODES.orderedList)).run(),
     },
     {
       id: 'table',

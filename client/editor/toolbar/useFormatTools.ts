@@ -51,7 +51,8 @@ import {
   turnPages,
 } from '../schema/pages.ts'
 import { currentAlign } from '../align/alignment.ts'
-import { clearFormatting, convertBlocks } from '../format/blockStyle.ts'
+import { clearFormatting } from '../format/blockStyle.ts'
+import { listAt, toggleList } from '../format/lists.ts'
 import { changeIndent } from '../format/indent.ts'
 import { insertTableBelow } from '../format/tables.ts'
 import { pickImage } from '../image/insertImages.ts'
@@ -118,7 +119,9 @@ export function useFormatTools(editor: Editor): Tools {
   const { active, align, inTable, possible, isLandscape, hasBreak } = useEditorState({
     editor,
     selector: ({ editor: now }) => ({
-      active: [...FORMAT_TOOLS, ...LIST_TOOLS].map(({ name }) => name).filter((name) => now.isActive(name)),
+      active: [...FORMAT_TOOLS, ...LIST_TOOLS]
+        .map(({ name }) => name)
+        .filter((name) => now.isActive(name) || name === listAt(now.state)),
       align: currentAlign(now.state),
       isLandscape: currentPages(now.state).orientation === 'landscape',
       hasBreak: followsPageBreak(now.state),
@@ -166,7 +169,7 @@ export function useFormatTools(editor: Editor): Tools {
       label: words[name],
       icon,
       isActive: active.includes(name),
-      run: run(convertBlocks(NODES.paragraph), ({ commands }) => commands.toggleList(name, NODES.listItem)),
+      run: run(toggleList(name)),
     })),
     insert: [
       ...ENTRY_TOOLS.map(({ name, icon }) => ({

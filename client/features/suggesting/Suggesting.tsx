@@ -8,6 +8,7 @@ import { HeadingTyping } from '../../editor/months/headingTyping.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { Outline } from '../../editor/navigation/Outline.tsx'
 import { PlanPaste } from '../../editor/paste/planPaste.ts'
+import { ListShortcuts } from '../../editor/format/lists.ts'
 import { LineReading } from '../../editor/input/lineReading.ts'
 import { Reader } from '../../editor/readings/reader.ts'
 import { PlanEditor } from '../../editor/PlanEditor.tsx'
@@ -62,6 +63,7 @@ function CopyEditor({
       LineReading,
       CopyAsShown,
       MoveBlock,
+      ListShortcuts,
       draftRedline(leavesOf(copy.base).map(({ text }) => text)),
       PlanPaste,
     ],

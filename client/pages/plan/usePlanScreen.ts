@@ -16,6 +16,7 @@ import { ConflictMarkers } from '../../editor/conflictMarkers.ts'
 import { DraftNotes, useDraftNotes } from '../../editor/draftNotes.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
+import { ListShortcuts } from '../../editor/format/lists.ts'
 import { LineReading } from '../../editor/input/lineReading.ts'
 import { Reader } from '../../editor/readings/reader.ts'
 import { HeadingTyping } from '../../editor/months/headingTyping.ts'
@@ -144,6 +145,7 @@ export function usePlanScreen(
       LineReading,
       CopyAsShown,
       MoveBlock,
+      ListShortcuts,
       SlashMenu,
       commentExtension(commenting),
       ConflictMarkers,

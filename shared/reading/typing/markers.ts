@@ -65,19 +65,29 @@ export function readWithMarkers(parts: readonly Part[]): ReadPart[] {
   const bodyText = amongBodyText(typed)
   let last = ''
   const listed = typed.map((part, index): ReadPart => {
-    const { block, line, words, read } = part
+    const { block, words, read } = part
+    const previous = typed[index - 1]
+    const isListCut =
+      previous?.line !== undefined && !previous.line.isUnfinished && endsList(previous, typed[index - 2])
+    const line = part.line && isListCut ? { ...part.line, keepsKind: false } : part.line
     const isFresh = line?.isUnfinished === true && block.text === '' && !line.endsList
     const above = last
     last = markerOf((line && read.at(-1)) ?? { ...block, number: part.marker })
-    if (!line || !(line.supplied || isFresh)) return part
+    if (!line || !(line.supplied || isFresh)) return { ...part, line }
+    // The editor numbers a line that she put into a list.
+    const isInserted = line.keepsKind === true && line.supplied !== ''
     const continues =
-      above !== '' &&
+      (above !== '' || isInserted) &&
       !(typedNumber(words) ?? listMarker(words)) &&
       !isDetailLine(words) &&
       !isFieldLine(words) &&
       !bodyText.has(part) &&
-      !endsList(part, typed[index - 1])
-    const due = !continues ? '' : line.isUnfinished ? nextMarker(above) : (parts[index]?.marker ?? '')
+      !endsList(part, previous)
+    const due = !continues
+      ? ''
+      : line.isUnfinished && !isInserted
+        ? nextMarker(above)
+        : (parts[index]?.marker ?? '')
     if (continues) last = due
     // 2. and 5公里 must not be read as 2.5公里.
     const marker = due.endsWith('.') && /^\d/u.test(words) ? `${due} ` : due

@@ -6,6 +6,7 @@ import { type BlockLabel, printNumber, sameRun, typedNumber } from '#shared/plan
 import { listMarker } from '#shared/plan/paragraphNumbers.ts'
 import { UNFINISHED } from '../reader/text/lines.ts'
 import { endsList, readWithMarkers } from './markers.ts'
+import { monthsAlone } from './opening.ts'
 import { isEntry, type NewLine, partsOf, type Range, type ReadBlock, type ReadPart } from './parts.ts'
 
 /** The range is that of the block's text in the joined text of its revision's parts. */
@@ -34,6 +35,18 @@ function keepKinds(parts: readonly ReadPart[]): void {
     const number = marker || listMarker(words)
     const text = (marker + words).slice(number.length)
     part.read = [{ ...block, ...(block.months && { monthHeading: heading }), number, text, start, end }]
+  }
+}
+
+/** A month above older tasks is a line of its own, since only new lines change here. */
+function separateMonths(parts: readonly ReadPart[]): void {
+  for (const [index, part] of parts.entries()) {
+    const { line, words, end, read } = part
+    if (line && !parts[index + 1]?.line && monthsAlone(words) && read.some((one) => one.end > end))
+      part.read = [
+        ...read.filter((one) => one.end <= end),
+        { kind: 'paragraph', text: words, lead: '\n', start: end - words.length, end },
+      ]
   }
 }
 
@@ -112,6 +125,7 @@ export function reviseLines(
 ): Revision[] {
   const parts = readWithMarkers(partsOf(text.blocks, text.labels, lines))
   keepKinds(parts)
+  separateMonths(parts)
   const groups = groupsOf(parts).filter((group) => group.every(mayChange))
   return withAutomaticLabels(
     text,

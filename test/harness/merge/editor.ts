@@ -19,10 +19,12 @@ const BEHAVIOURS = [
   'columnWidths',
   'writableCells',
   'uniqueID',
-  'itemTyping',
-  'numberedParagraphs',
+  'typedPlan',
+  'tidyLists',
+  'listKeys',
 ]
-const extensions = extensionsOf({ doc: new Y.Doc() } as PlanSession, '')
+const session = { doc: new Y.Doc() }
+const extensions = extensionsOf(session as PlanSession, '')
 const create = (names: readonly string[]): Editor =>
   new Editor({
     element: null,
@@ -57,6 +59,7 @@ export const shown = (doc: Y.Doc): Node => initProseMirrorDoc(doc.getXmlFragment
 
 /** Opens the document in the editor and makes the edits. */
 export function edit(doc: Y.Doc, ...edits: Edit[]): void {
+  session.doc = doc
   const body = doc.getXmlFragment(BODY)
   const { doc: content, mapping } = initProseMirrorDoc(body, editor.schema)
   const binding = [ySyncPlugin(body, { mapping }) as Plugin, ...bindingPatches]

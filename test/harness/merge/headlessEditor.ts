@@ -1,5 +1,6 @@
 /** One editor on a Yjs document, without a browser or the app around it: for commands, keys and undo. */
 import { Editor } from '@tiptap/core'
+import { Fragment, Slice } from '@tiptap/pm/model'
 import { EditorState, type Plugin } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
 import { initProseMirrorDoc, ySyncPluginKey, yUndoPluginKey } from '@tiptap/y-tiptap'
@@ -11,7 +12,17 @@ import { readSource } from '#shared/reading/reader/source.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { testId } from '../ids.ts'
-import { LineReading, MoveBlock, Reader, extensionsOf, typedPlanOf } from './clientModules.ts'
+import {
+  LineReading,
+  MoveBlock,
+  Reader,
+  extensionsOf,
+  insertBlocks,
+  pasteFragment,
+  readLeftLines,
+  readPasted,
+  typedPlanOf,
+} from './clientModules.ts'
 
 const NEED_DOM = ['collaborationCaret', 'layOutInChunks', 'leaveByTab', 'lineStart', 'virtualKeyboard']
 /** Their plugins start work when the view opens, as those of Yjs do. */
@@ -32,7 +43,7 @@ function forward(source: Y.Doc, target: Y.Doc): void {
 
 export class HeadlessEditor {
   readonly editor: Editor
-  private readonly doc: Y.Doc
+  readonly doc: Y.Doc
   private readonly view: EditorView
 
   /** The cursor starts at the beginning. No pause ends an undo step, so a busy machine changes nothing. */
@@ -64,6 +75,7 @@ export class HeadlessEditor {
         unmounted.updateState(state)
         for (const one of views) one?.update?.(view, before)
       },
+      nodeDOM: () => null,
       hasFocus: () => true,
       focus: () => undefined,
       endOfTextblock: (direction: string) => {
@@ -101,6 +113,42 @@ export class HeadlessEditor {
     return new HeadlessEditor(doc)
   }
 
+  /** A page that has only the stored text, as after a reload, or as a colleague who goes offline. */
+  reopened(): HeadlessEditor {
+    const doc = new Y.Doc()
+    Y.applyUpdate(doc, Y.encodeStateAsUpdate(this.doc))
+    return new HeadlessEditor(doc)
+  }
+
+  /** Clicks outside the text, which ends the line that she was typing, and her undo step. */
+  leave(): void {
+    readLeftLines(this.editor, false)
+    undoManagerOf(this.view.state)?.stopCapturing()
+  }
+
+  /** Deletes the selection, and returns it without its ids, as the clipboard does. */
+  cut(): Slice {
+    const { content, openStart, openEnd } = this.view.state.selection.content()
+    this.view.dispatch(this.view.state.tr.deleteSelection())
+    const nodes = content.content.map((node) => node.type.create({ ...node.attrs, id: null }, node.content))
+    return new Slice(Fragment.from(nodes), openStart, openEnd)
+  }
+
+  /** Pastes what `cut` gave, or plain text from another program. */
+  paste(pasted: Slice | string): void {
+    const { editor, view } = this
+    const line = (text: string) => editor.schema.node('paragraph', null, editor.schema.text(text))
+    const slice =
+      typeof pasted === 'string' ? new Slice(Fragment.from(pasted.split('\n').map(line)), 1, 1) : pasted
+    undoManagerOf(view.state)?.stopCapturing()
+    const read =
+      typeof pasted === 'string'
+        ? readPasted(editor, { text: pasted, html: '' }, slice)
+        : pasteFragment(editor, slice.content.content, { isOwn: true, isStructured: false })
+    if (read === false) view.dispatch(view.state.tr.replaceSelection(slice))
+    else if (read !== true) insertBlocks(editor, read)
+  }
+
   /** Selects `text` where it follows `prefix`. Without `text`, puts the cursor after `prefix`. */
   selectAfter(prefix: string, text = ''): void {
     let from = -1
@@ -136,7 +184,8 @@ export class HeadlessEditor {
       const event = { key, altKey: name.includes('Alt+'), shiftKey: name.includes('Shift+') } as KeyboardEvent
       if (view.state.plugins.some((one) => one.props.handleKeyDown?.call(one, view, event))) continue
       const { from } = view.state.selection
-      if (key === 'Backspace') view.dispatch(view.state.tr.delete(from - 1, from))
+      if (key === 'ArrowUp') this.editor.commands.setTextSelection(view.state.selection.$from.before() - 1)
+      else if (key === 'Backspace') view.dispatch(view.state.tr.delete(from - 1, from))
       else if (key === 'Delete') view.dispatch(view.state.tr.delete(from, from + 1))
       else if (key === 'Home') this.editor.commands.selectTextblockStart()
       else throw new Error(`nothing handles ${name}`)

@@ -311,6 +311,6 @@ test('[R13] selected words on a cell’s second line become a goal in place of t
 test('[R4] an item that is dragged under another month takes it as its time, with no correction', () => {
   const author = new HeadlessEditor(docOf(BLOCKS.replace('职工体检', '3月职工体检')))
   author.selectAfter('职工体检')
-  author.press('Alt+ArrowDown')
+  author.press('Alt+ArrowDown', 'Alt+ArrowDown')
   expect(typedOf(author).plan.monthly.at(-1)).toMatchObject({ quote: '5月职工体检', months: [5], fixed: [] })
 })

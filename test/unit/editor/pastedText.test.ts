@@ -44,10 +44,12 @@ test('[T12] an edited title is kept, and the pasted title becomes a heading', ()
   ])
 })
 
-test('pasted lines that begin with a dash become a list', () => {
+test('pasted lines that begin with a dash are the list that typing gives', () => {
   const text = new HeadlessEditor()
   insertBlocks(text.editor, readText('Please bring:\n- a folding chair\n- warm socks\n-5 degrees is likely.'))
-  expect(text.editor.state.doc.toString()).toContain(
-    'bulletList(listItem(paragraph("a folding chair")), listItem(paragraph("warm socks"))), paragraph("-5 degrees',
+  text.selectAfter('chair')
+  text.type('', 'a flask')
+  expect(text.lines().join('¶')).toBe(
+    'Please bring:¶- a folding chair¶- a flask¶- warm socks¶-5 degrees is likely.',
   )
 })
