@@ -29,7 +29,7 @@ const RELAY_SYNC = filesWith([RELAY], USES_SYNC)
 /** These need both Vite and a process each. */
 const ISOLATED = [...filesWith([UNIT], /\bvi\.mock\(/), ...filesWith(SYNC, /\bvi\.hoisted\(/)]
 /** These need Vite to load the client's JSX and CSS. */
-const CLIENT = filesWith([UNIT], /\/client\/|\/harness\/merge\/|\bvi\.hoisted\(/)
+const CLIENT = filesWith([UNIT], /\/client\/|\/harness\/(?:merge|revisions)\/|\bvi\.hoisted\(/)
 
 /** Generous on purpose: a timeout ends a hung test and measures nothing. */
 const timeouts = (seconds: number): { testTimeout: number; hookTimeout: number } => ({

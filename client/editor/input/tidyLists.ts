@@ -1,10 +1,11 @@
 /** After each of her edits, lists count on and each month has its heading once (RULES T2). */
 import { Extension } from '@tiptap/core'
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
-import type { Node } from '@tiptap/pm/model'
+import type { Node, Schema } from '@tiptap/pm/model'
 import { type EditorState, Plugin, type Transaction } from '@tiptap/pm/state'
 import type { Block } from '#shared/plan/block.ts'
 import { keepNumbers } from '#shared/plan/keepNumbers.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { blockLabels, sameRun } from '#shared/plan/numbering.ts'
 import { listMarker, paragraphNumber, renumbered } from '#shared/plan/paragraphNumbers.ts'
 import { listLineOf, renumber } from '#shared/plan/renumber.ts'
@@ -12,9 +13,10 @@ import { inlineText, KEEPS_IDS } from '../commands/replaceText.ts'
 import { type LabelledText, labelledTextOf } from '../readings/typedPlan.ts'
 import { SUPPLIES_NUMBERS } from './listLines.ts'
 
-/** What changed the text. The numbers that a command writes are never hers. */
-type Cause = 'keys' | 'command' | 'reading'
+/** The entries that this page has shown alone, without an automatic number. Alone again, they lose the 1 that Enter gave them. */
+const singlesOf = memoizeWeak((_schema: Schema) => new Set<unknown>())
 
+const isAutomatic = (block?: Block): boolean => block?.number === null && block.kind !== 'heading'
 const monthsOf = (block?: Block): string | undefined => block?.months?.join()
 
 /** Calls `visit` for each item, with the item above it if that is of the same month and section. */
@@ -53,33 +55,29 @@ function withMonthHeadings(before: LabelledText, blocks: readonly Block[]): Bloc
 }
 
 /** The edit's text with its lists renumbered. A paragraph's new marker is given as its `number`. */
-function withNumbers(before: LabelledText, blocks: readonly Block[], cause: Cause): Block[] {
+function withNumbers(
+  before: LabelledText,
+  blocks: readonly Block[],
+  isSupplied: boolean,
+  singles: Set<unknown>,
+): Block[] {
   const labels = blockLabels(before.front, blocks)
   const old = new Map(
     before.blocks.map((block, at) => [block.id as unknown, listLineOf(block, before.labels[at])]),
   )
-  const automatic = new Set(before.blocks.map(({ id, number, level }) => number === null && !level && id))
-  // A single entry has no automatic number. It keeps its 1 only if its list lost a line that was finished.
-  const isFinished = (id: unknown): boolean => {
-    const [next, third] = before.blocks.slice(before.blocks.findIndex((block) => block.id === id) + 1)
-    if (!next?.text || (third?.text && sameRun(next, third))) return Boolean(next?.text)
-    return cause !== 'reading' && !blocks.some((one) => one.id === next.id && one.level)
-  }
+  const automatic = new Set(before.blocks.map((block) => isAutomatic(block) && block.id))
   const lines = blocks.map((block, at) => {
     const [line, was] = [listLineOf(block, labels[at]), old.get(block.id)]
-    if (!was?.marker) return line
     // A numbered line that became a heading with that number was never part of a list.
-    if (block.level && was.marker === labels[at]?.number) old.set(block.id, line)
+    if (block.level && was?.marker && was.marker === labels[at]?.number) old.set(block.id, line)
+    if (!was || !automatic.has(block.id) || !isAutomatic(block)) return line
+    if (!was.marker) singles.add(block.id)
     // An automatic number is counted like any other, from what it showed.
-    const isCounted =
-      automatic.has(block.id) &&
-      block.number === null &&
-      (line.marker || paragraphNumber(was.marker)?.value !== 1 || isFinished(block.id))
-    return isCounted ? { ...line, marker: was.marker } : line
+    return was.marker && (line.marker || !singles.has(block.id)) ? { ...line, marker: was.marker } : line
   })
   const numbers = renumber([...old.values()], lines, ({ id, text }, isNewList) => {
     const was = old.get(id)
-    return cause !== 'command' && (was ? was.marker !== text : isNewList)
+    return !isSupplied && (was ? was.marker !== text : isNewList)
   })
   const wanted = lines.map(({ marker }, at) => {
     const [number, value] = [paragraphNumber(marker), numbers.get(at)]
@@ -87,24 +85,23 @@ function withNumbers(before: LabelledText, blocks: readonly Block[], cause: Caus
       ? { number: value === number.value ? marker : renumbered(number, value) }
       : undefined
   })
-  const isAutomatic = (at: number): boolean => blocks[at]?.number === null
   const stored = blocks.map((block, at) =>
-    isAutomatic(at) || !wanted[at] || wanted[at].number === lines[at]?.marker
+    isAutomatic(block) || !wanted[at] || wanted[at].number === lines[at]?.marker
       ? block
       : { ...block, ...wanted[at] },
   )
   return keepNumbers(
     before.front,
     stored,
-    wanted.map((one, at) => (isAutomatic(at) ? one : undefined)),
+    wanted.map((one, at) => (isAutomatic(blocks[at]) ? one : undefined)),
   )
 }
 
 /** The transaction that tidies the lists of `after`, or null if they are tidy. */
-export function tidyLists(before: EditorState, after: EditorState, cause: Cause): Transaction | null {
+export function tidyLists(before: EditorState, after: EditorState, isSupplied: boolean): Transaction | null {
   const [old, now] = [labelledTextOf(before), labelledTextOf(after)]
   if (!old || !now) return null
-  const tidy = withNumbers(old, withMonthHeadings(old, now.blocks), cause)
+  const tidy = withNumbers(old, withMonthHeadings(old, now.blocks), isSupplied, singlesOf(after.schema))
   const changed = new Map(
     tidy.flatMap((block, at) => (block === now.blocks[at] ? [] : [[block.id as unknown, block]])),
   )
@@ -146,7 +143,7 @@ export const TidyLists = Extension.create({
           : tidyLists(
               before,
               after,
-              transactions.some((tr) => tr.getMeta(SUPPLIES_NUMBERS)) ? 'command' : 'keys',
+              transactions.some((tr) => tr.getMeta(SUPPLIES_NUMBERS)),
             ),
     }),
   ],

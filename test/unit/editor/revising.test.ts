@@ -1,4 +1,4 @@
-/** Revising a plan's lists. test/property/revisions.test.ts has random scripts against a model of the outline. */
+/** Revising a plan's lists. revisionScripts.test.ts has random scripts against a model of the outline. */
 import { describe, expect, test } from 'vitest'
 import { blockLabels } from '#shared/plan/numbering.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
