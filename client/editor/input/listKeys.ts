@@ -92,13 +92,12 @@ export function endLine(editor: Editor): boolean {
   const id: unknown = (line ?? tr.selection.$from.parent).attrs['id']
   const node = editor.state.doc.children.find(({ attrs }) => attrs['id'] === id) ?? parent
   const isEmpty = node.content.size === textMarker(node).length
-  newLinesOf(editor).set(id, {
-    node,
-    state: isEmpty ? 'empty' : 'typed',
-    supplied: labelOf(editor.state, node).number,
-    endsList: !line && isEmpty,
-    keepsKind: line !== null && !(isLast && isEmpty && node === editor.state.selection.$from.parent),
-  })
+  const keepsKind = line !== null && !(isLast && isEmpty && node === editor.state.selection.$from.parent)
+  const lines = newLinesOf(editor)
+  // She no longer types from top to bottom, so what comes next says nothing about the lines that were read.
+  if (keepsKind) for (const [key, { state }] of lines) if (state === 'read') lines.delete(key)
+  const supplied = labelOf(editor.state, node).number
+  lines.set(id, { node, state: isEmpty ? 'empty' : 'typed', supplied, endsList: !line && isEmpty, keepsKind })
   return true
 }
 

@@ -15,7 +15,7 @@ import { labelledTextOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 import { labelOf } from './listKeys.ts'
-import { isListEntry, isParagraph } from './listLines.ts'
+import { isParagraph } from './listLines.ts'
 import { hasNoWords, newLinesOf, READS_LINES, type TrackedLine } from './newLines.ts'
 import { findOpeners, takeFollowers } from './openers.ts'
 import { tidyLists } from './tidyLists.ts'
@@ -47,14 +47,7 @@ function linesToRead(editor: Editor, unfinished: unknown): Map<BlockId, NewLine>
     return { id: idOf(node), index, isWaiting, line: { ...line, isUnfinished } }
   })
   const waiting = found.filter(({ isWaiting }) => isWaiting)
-  // A line that she inserted into a list says nothing new about the others.
-  const near = found.filter(
-    ({ index, isWaiting, line }) =>
-      isWaiting ||
-      waiting.some(
-        (one) => (line.isUnfinished || !one.line.keepsKind) && Math.abs(one.index - index) <= MAX_DISTANCE,
-      ),
-  )
+  const near = found.filter(({ index }) => waiting.some((one) => Math.abs(one.index - index) <= MAX_DISTANCE))
   return new Map(near.map(({ id, line }) => [id, line]))
 }
 
@@ -169,8 +162,7 @@ export function readLines(editor: Editor, unfinished: unknown): Conversion[] {
     for (const node of old) tracked.delete(idOf(node))
     for (const [index, { block, line }] of revision.blocks.entries()) {
       const [node, state] = [nodes[index], line.isUnfinished ? states.get(block.id) : ('read' as const)]
-      if (node && state && (line.isUnfinished || !line.keepsKind || !isListEntry(node)))
-        tracked.set(block.id, { ...line, node, state })
+      if (node && state) tracked.set(block.id, { ...line, node, state })
     }
     const isLater = old.every((node) => states.get(idOf(node)) === 'read')
     return Fragment.from(old).eq(Fragment.from(nodes)) ? [] : [{ old, nodes, isLater }]

@@ -35,6 +35,7 @@ const CHINESE = {
     '举办书法展。',
     '组织健康体检。',
   ],
+  colleague: { goals: '建好母婴室。', month: '放映电影。', rules: '做好宣传报道。' },
   rules: ['加强组织领导。', '落实工作责任。', '听取职工意见。', '严格财务纪律。'],
 }
 const ENGLISH = {
@@ -49,6 +50,7 @@ const ENGLISH = {
     'Visit retired staff.',
     'Plant the orchard.',
   ],
+  colleague: { goals: 'Reopen our library.', month: 'Screen a film.', rules: 'Minutes are public.' },
   rules: ['We listen to members.', 'We keep open books.', 'We decide together.'],
 }
 
@@ -154,8 +156,7 @@ export class Script {
     else this.select(start(at), start(at + count))
   }
 
-  private insertAfter(place: Place, page = this.page): Line {
-    const line = this.line(place.list.kind)
+  private insertAfter(place: Place, page = this.page, line = this.line(place.list.kind)): Line {
     this.click(place, undefined, page)
     page.type('', wordsOf(line))
     page.leave()
@@ -278,7 +279,8 @@ export class Script {
     },
     colleagueInsertsOffline: (place, anchor) => {
       const [base, colleague] = [readTree(this.page.doc), this.page.reopened()]
-      const added = this.insertAfter(place, colleague)
+      // Two members who add the same words are asked whether they mean one line.
+      const added = this.insertAfter(place, colleague, [{ text: this.words.colleague[place.list.kind] }])
       // Of two lines at one place, either may come first.
       const own = this.pick(this.places(place.list.kind).filter(({ list, at }) => list.lines[at] !== anchor))
       if (own)
