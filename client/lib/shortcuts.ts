@@ -32,6 +32,8 @@ const KEYS = {
   highlight: ['Mod+Shift+H'],
   superscript: ['Mod+.'],
   subscript: ['Mod+,'],
+  orderedList: ['Mod+Shift+7'],
+  bulletList: ['Mod+Shift+8'],
   pageBreak: ['Mod+Enter'],
   sectionUp: ['Alt+Shift+ArrowUp'],
   sectionDown: ['Alt+Shift+ArrowDown'],

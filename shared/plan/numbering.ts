@@ -86,6 +86,12 @@ export const printMonths = (months: readonly number[], lang: Plan['lang']): stri
 /** What is drawn before a block's words: its number, and for the first item of a month the heading. */
 export type BlockLabel = { number: string; monthHeading: string }
 
+/** How a page's element carries a number, for its style sheet to draw. */
+export const numberAttributes = (number: string): Record<string, string> => ({
+  'data-number': number.trim(),
+  ...(/\s$/u.test(number) && { 'data-gap': ' ' }),
+})
+
 /** The value of a typed number; a plan has few distinct ones. */
 const standingValue = memoize((number) => typedNumber(number)?.value ?? null)
 

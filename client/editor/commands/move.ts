@@ -10,7 +10,7 @@ import {
   markerOf,
   SUPPLIES_NUMBERS,
   withMarker,
-} from '../input/listLines.ts'
+} from './listLines.ts'
 import { monthsOf, withMonths } from './months.ts'
 
 /** A range of top-level blocks. */

@@ -5,9 +5,9 @@ import { MARKS, NODES } from '#shared/text/schema.ts'
 import { editorWords } from '../messages/editor.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { makeTitle } from '../commands/title.ts'
-import { textMarker } from '../input/listLines.ts'
+import { textMarker } from '../commands/listLines.ts'
 import { asOneUndo } from '../yjs/undo.ts'
-import { selectedBlocks } from './selectedBlocks.ts'
+import { selectedBlocks } from '../commands/selectedBlocks.ts'
 
 export type BlockStyle = { label: string; type: string; level?: number; isSignature?: true }
 

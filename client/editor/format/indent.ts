@@ -1,7 +1,7 @@
 import { type Command, Extension } from '@tiptap/core'
 import { INDENT_EM, MAX_INDENT, parseIndent } from '#shared/plan/layout.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
-import { selectedBlocks } from './selectedBlocks.ts'
+import { selectedBlocks } from '../commands/selectedBlocks.ts'
 
 /** Indents or outdents the selected blocks. List items change their nesting instead. */
 export const changeIndent =

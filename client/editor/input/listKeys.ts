@@ -1,11 +1,11 @@
 /** Enter, Backspace and Delete in lists and headings. What a typed line is, the reader decides (lineReading.ts). */
 import { type Editor, Extension, InputRule } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
-import { type EditorState, TextSelection, type Transaction } from '@tiptap/pm/state'
+import { TextSelection, type Transaction } from '@tiptap/pm/state'
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { listMarker, nextMarker, paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { labelledTextOf } from '../readings/typedPlan.ts'
+import { labelOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { markdownHeading, NUMBER_SIGNS } from '../schema/nodes.ts'
 import {
@@ -16,15 +16,8 @@ import {
   lineLike,
   markerOf,
   textMarker,
-} from './listLines.ts'
+} from '../commands/listLines.ts'
 import { newLinesOf, trackLine } from './newLines.ts'
-
-/** What the page shows before a line's words. */
-export function labelOf(state: EditorState, node: Node): { number: string; monthHeading: string } {
-  const { blocks = [], labels = [] } = labelledTextOf(state) ?? {}
-  const label = labels[blocks.findIndex(({ id }) => id === node.attrs['id'])]
-  return { number: label?.number || textMarker(node), monthHeading: label?.monthHeading ?? '' }
-}
 
 /** Whether the next block is another line of the same list, under the same month heading. */
 const continuesList = (node: Node, next: Node | null): boolean =>
@@ -96,7 +89,7 @@ export function endLine(editor: Editor): boolean {
   const lines = newLinesOf(editor)
   // She no longer types from top to bottom, so what comes next says nothing about the lines that were read.
   if (keepsKind) for (const [key, { state }] of lines) if (state === 'read') lines.delete(key)
-  const supplied = labelOf(editor.state, node).number
+  const supplied = labelOf(editor.state, node).marker
   lines.set(id, { node, state: isEmpty ? 'empty' : 'typed', supplied, endsList: !line && isEmpty, keepsKind })
   return true
 }
@@ -124,7 +117,7 @@ function joinLines(editor: Editor, isBackspace: boolean): boolean {
   // An empty line above goes, as anywhere.
   if (above?.isTextblock && above.content.size === 0 && !isListEntry(above) && $from.parentOffset === 0)
     return false
-  const { number, monthHeading } = labelOf(state, node)
+  const { marker, monthHeading } = labelOf(state, node)
   const isAboveEmpty = above !== null && isListLine(above) && above.content.size === textMarker(above).length
   if (monthHeading && isBackspace && node.content.size === 0) {
     if (continuesList(node, doc.maybeChild($from.index(0) + 1))) tr.delete(start, $from.after())
@@ -135,7 +128,7 @@ function joinLines(editor: Editor, isBackspace: boolean): boolean {
   else if (monthHeading) return true
   else if (isListLine(above) || (!isBackspace && above?.isTextblock)) tr.delete(start - 1, start + 1 + skip)
   else if (skip > 0) tr.delete(start + 1, start + 1 + skip)
-  else if (number && node.content.size > 0) tr.setNodeAttribute(start, 'number', '')
+  else if (marker && node.content.size > 0) tr.setNodeAttribute(start, 'number', '')
   else return false
   view.dispatch(tr.scrollIntoView())
   return true

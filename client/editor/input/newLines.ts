@@ -5,7 +5,7 @@ import type { Transaction } from '@tiptap/pm/state'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { NewLine } from '#shared/reading/typing/parts.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
-import { isParagraph } from './listLines.ts'
+import { isParagraph } from '../commands/listLines.ts'
 
 /**
  * `node` is the line as it was when it got its state:

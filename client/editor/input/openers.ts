@@ -9,7 +9,7 @@ import { NODES } from '#shared/text/schema.ts'
 import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'
 import { bindingOf } from '../yjs/binding.ts'
-import { isItem, isParagraph, textMarker } from './listLines.ts'
+import { isItem, isParagraph, textMarker } from '../commands/listLines.ts'
 import { newLinesOf } from './newLines.ts'
 
 const idOf = (node: Node): BlockId => node.attrs['id'] as BlockId

@@ -11,11 +11,10 @@ import { NODES } from '#shared/text/schema.ts'
 import { isPlaceholderTitle } from '../commands/blank.ts'
 import { inlineText, KEEPS_IDS } from '../commands/replaceText.ts'
 import { isTitle } from '../commands/title.ts'
-import { labelledTextOf } from '../readings/typedPlan.ts'
+import { labelledTextOf, labelOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { asOneUndo } from '../yjs/undo.ts'
-import { labelOf } from './listKeys.ts'
-import { isParagraph } from './listLines.ts'
+import { isParagraph } from '../commands/listLines.ts'
 import { hasNoWords, newLinesOf, READS_LINES, type TrackedLine } from './newLines.ts'
 import { findOpeners, takeFollowers } from './openers.ts'
 import { tidyLists } from './tidyLists.ts'
@@ -138,7 +137,7 @@ function replaceAll(editor: Editor, replacements: readonly Replacement[]): void 
   const { parent } = editor.state.selection.$from
   const line = newLinesOf(editor).get(idOf(parent))
   if (line?.state === 'empty' && hasNoWords(parent, line))
-    line.supplied = labelOf(editor.state, parent).number
+    line.supplied = labelOf(editor.state, parent).marker
 }
 
 /** Reads all new lines but the one with the id `unfinished`, as one undo step. */

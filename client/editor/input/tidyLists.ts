@@ -11,7 +11,7 @@ import { listMarker, paragraphNumber, renumbered } from '#shared/plan/paragraphN
 import { listLineOf, renumber } from '#shared/plan/renumber.ts'
 import { inlineText, KEEPS_IDS } from '../commands/replaceText.ts'
 import { type LabelledText, labelledTextOf } from '../readings/typedPlan.ts'
-import { SUPPLIES_NUMBERS } from './listLines.ts'
+import { SUPPLIES_NUMBERS } from '../commands/listLines.ts'
 
 /** The entries that this page has shown alone, without an automatic number. Alone again, they lose the 1 that Enter gave them. */
 const singlesOf = memoizeWeak((_schema: Schema) => new Set<unknown>())

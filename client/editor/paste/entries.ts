@@ -14,7 +14,7 @@ import {
   SUPPLIES_NUMBERS,
   textMarker,
   withMarker,
-} from '../input/listLines.ts'
+} from '../commands/listLines.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 
 /** `marker` is the number or bullet that `content` had, if it was in a list. `entry` is a copied goal or item. */

@@ -6,7 +6,7 @@ import type { Node } from '@tiptap/pm/model'
 import { Mapping, type ReplaceStep, StepMap } from '@tiptap/pm/transform'
 import { Decoration, DecorationSet, type DecorationSource } from '@tiptap/pm/view'
 import type { Block } from '#shared/plan/block.ts'
-import type { BlockLabel } from '#shared/plan/numbering.ts'
+import { type BlockLabel, numberAttributes } from '#shared/plan/numbering.ts'
 import { issuerLines } from '#shared/reading/render/issuerLines.ts'
 import { countBlocks } from './blocks.ts'
 import { monthHeadingWidget } from './monthHeading.ts'
@@ -137,9 +137,8 @@ export function decorateBlocks(
     around.push(...ofPage.filter(({ from, to }) => from === to))
     if (heading !== '') around.push(monthHeadingWidget(position, block.id, heading))
     around.push(...ofPage.filter(({ from, to }) => from < to))
-    const number = label.number.trim()
-    if (number !== '')
-      around.push(Decoration.node(position, position + node.nodeSize, { 'data-number': number }))
+    if (label.number.trim() !== '')
+      around.push(Decoration.node(position, position + node.nodeSize, numberAttributes(label.number)))
     if (signature.has(block.id))
       around.push(Decoration.node(position, position + node.nodeSize, { class: 'signature' }))
   })

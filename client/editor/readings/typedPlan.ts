@@ -5,6 +5,7 @@ import { ReplaceStep } from '@tiptap/pm/transform'
 import type { EditorView } from '@tiptap/pm/view'
 import type { Block, Front } from '#shared/plan/block.ts'
 import { type BlockLabel, memoizedBlockLabels } from '#shared/plan/numbering.ts'
+import { listLineOf } from '#shared/plan/renumber.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import { FRONT } from '#shared/text/schema.ts'
 import { isLong } from '../layout/longText.ts'
@@ -51,6 +52,14 @@ export const readerOf = (state: EditorState): PlanReader | undefined =>
 export function labelledTextOf(state: EditorState): LabelledText | undefined {
   const own = key.getState(state)
   return own?.pending?.() ?? own?.shown
+}
+
+/** The month heading and the number or dash that the page shows for a top-level line. */
+export function labelOf(state: EditorState, node: Node): { marker: string; monthHeading: string } {
+  const { blocks = [], labels = [] } = labelledTextOf(state) ?? {}
+  const at = blocks.findIndex(({ id }) => id === node.attrs['id'])
+  const [block, label] = [blocks[at], labels[at]]
+  return { marker: block ? listLineOf(block, label).marker : '', monthHeading: label?.monthHeading ?? '' }
 }
 
 /** The typed plan of exactly this state, once the reader has loaded. */

@@ -4,7 +4,7 @@ import { editorWords } from '../messages/editor.ts'
 import { fileWords } from '../../ui/files/messages.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { makeTitle } from '../commands/title.ts'
-import { toggleList } from '../format/lists.ts'
+import { toggleList } from '../commands/toggleList.ts'
 import { pickImage } from '../image/insertImages.ts'
 
 /** A menu entry. `label` is in the interface language, and `names` are search aliases. */

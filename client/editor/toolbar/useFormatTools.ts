@@ -52,7 +52,7 @@ import {
 } from '../schema/pages.ts'
 import { currentAlign } from '../align/alignment.ts'
 import { clearFormatting } from '../format/blockStyle.ts'
-import { listAt, toggleList } from '../format/lists.ts'
+import { listAt, toggleList } from '../commands/toggleList.ts'
 import { changeIndent } from '../format/indent.ts'
 import { insertTableBelow } from '../format/tables.ts'
 import { pickImage } from '../image/insertImages.ts'

@@ -3,7 +3,7 @@ import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/block.ts'
 import { langOfBlocks } from '#shared/plan/lang.ts'
 import { INDENT_EM, parseIndent } from '#shared/plan/layout.ts'
-import { blockLabels } from '#shared/plan/numbering.ts'
+import { blockLabels, numberAttributes } from '#shared/plan/numbering.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { NODES } from '#shared/text/schema.ts'
@@ -48,7 +48,7 @@ function renderNode(node: NodeJson, key: number, number = ''): ReactNode {
     isHeading ? `h${level + 1}` : (TAGS[node.type] ?? 'p'),
     {
       key,
-      ...(number === '' ? {} : { 'data-number': number }),
+      ...(number === '' ? {} : numberAttributes(number)),
       style: { textAlign, marginLeft: indent === 0 ? undefined : `${indent * INDENT_EM}em` },
       'data-align': textAlign,
       ...(isHeading ? { className: `level-${level}` } : {}),
@@ -83,8 +83,7 @@ function renderDoc(doc: Y.Doc): { title: string | undefined; lang: Plan['lang'];
           {heading}
         </div>,
       )
-    for (const node of nodesOfBlocks([block]))
-      text.push(renderNode(node, text.length, labels[index]?.number.trim()))
+    for (const node of nodesOfBlocks([block])) text.push(renderNode(node, text.length, labels[index]?.number))
   }
   flush()
   return {

@@ -3,7 +3,7 @@ import { type Attrs, Fragment, type Node } from '@tiptap/pm/model'
 import type { Transaction } from '@tiptap/pm/state'
 import { listMarker } from '#shared/plan/paragraphNumbers.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { inlineText } from '../commands/replaceText.ts'
+import { inlineText } from './replaceText.ts'
 import { newBlockId } from '../schema/ids.ts'
 
 export const isParagraph = (node?: Node | null): boolean => node?.type.name === NODES.paragraph

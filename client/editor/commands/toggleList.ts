@@ -5,10 +5,8 @@ import type { EditorState } from '@tiptap/pm/state'
 import { printNumber, typedNumber } from '#shared/plan/numbering.ts'
 import { nextMarker } from '#shared/plan/paragraphNumbers.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { labelOf } from '../input/listKeys.ts'
-import { isListEntry, SUPPLIES_NUMBERS, textMarker } from '../input/listLines.ts'
-import { shownPlanOf } from '../readings/typedPlan.ts'
-import { convertBlocks } from './blockStyle.ts'
+import { isListEntry, isListLine, markerOf, SUPPLIES_NUMBERS, textMarker } from './listLines.ts'
+import { labelOf, shownPlanOf } from '../readings/typedPlan.ts'
 import { selectedBlocks } from './selectedBlocks.ts'
 
 type ListName = typeof NODES.bulletList | typeof NODES.orderedList
@@ -16,8 +14,9 @@ type ListName = typeof NODES.bulletList | typeof NODES.orderedList
 const listOf = (marker: string): ListName | null =>
   marker === '' ? null : typedNumber(marker) ? NODES.orderedList : NODES.bulletList
 
+/** This runs for the toolbar on each key, so it looks only an automatic number up. */
 const markerIn = (state: EditorState, node: Node | null): string =>
-  node === null ? '' : isListEntry(node) ? labelOf(state, node).number : textMarker(node)
+  node && isListLine(node) ? (markerOf(node) ?? labelOf(state, node).marker) : ''
 
 /** The kind of list that the cursor's line is in, at the top level. */
 export const listAt = (state: EditorState): ListName | null =>
@@ -38,13 +37,14 @@ function firstMarker(state: EditorState, name: ListName): string {
 
 export const toggleList =
   (name: ListName): Command =>
-  (props) => {
-    const { tr, editor, commands } = props
+  ({ tr, editor, commands }) => {
     const { state } = editor
     const selected = selectedBlocks(tr)
     if (selected.some(({ pos }) => tr.doc.resolve(pos).depth > 0))
       return commands.toggleList(name, NODES.listItem)
-    if (selected.every(({ node }) => node.type.name === NODES.heading)) convertBlocks(NODES.paragraph)(props)
+    if (selected.every(({ node }) => node.type.name === NODES.heading))
+      for (const { node, pos } of selected)
+        tr.setNodeMarkup(pos, editor.schema.nodes[NODES.paragraph], node.attrs)
     const lines = selectedBlocks(tr).filter(
       ({ node }) => node.type.name !== NODES.heading && (node.content.size > 0 || selected.length === 1),
     )
