@@ -168,6 +168,7 @@ export function useFormatTools(editor: Editor): Tools {
     lists: LIST_TOOLS.map(({ name, icon }) => ({
       label: words[name],
       icon,
+      keys: name,
       isActive: active.includes(name),
       run: run(toggleList(name)),
     })),
