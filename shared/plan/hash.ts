@@ -4,3 +4,5 @@ export function hashOf(words: string): number {
   for (let i = 0; i < words.length; i++) hash = Math.imul(hash ^ words.charCodeAt(i), 0x01000193)
   return hash >>> 0
 }
+
+export const digestOf = (text: string): string => hashOf(text).toString(36)

@@ -2,6 +2,12 @@ import { z } from 'zod'
 import { BlockId } from '#shared/plan/ids.ts'
 
 export const MAX_ANCHORED_ITEMS = 20
+/** Words kept on either side of a quote, and of each of its `others`, in UTF-16 units. */
+export const SIDE_LENGTH = 32
+export const OTHER_SIDE_LENGTH = 12
+export const MAX_OTHERS = 12
+
+const OtherSide = z.string().max(OTHER_SIDE_LENGTH)
 
 /** A comment's position in the text, with the quote and its context as a fallback. */
 export const Anchor = z.object({
@@ -19,12 +25,19 @@ export const Anchor = z.object({
   quote: z.string().max(2_000).describe('The words that are commented on, or a section’s heading.'),
   before: z
     .string()
-    .max(32)
+    .max(SIDE_LENGTH)
     .describe('The words before the quote, which help to find it again. May be empty.'),
-  after: z.string().max(32).describe('The words after it. May be empty.'),
-  /** On a suggestion, the block above. Its quote is then looked for only where a split or join would leave it. */
+  after: z.string().max(SIDE_LENGTH).describe('The words after it. May be empty.'),
+  others: z
+    .array(z.object({ block: BlockId, before: OtherSide, after: OtherSide }))
+    .max(MAX_OTHERS)
+    .optional()
+    .describe('Where else the quote stood when the comment was made. The comment never moves there.'),
+  /** The block that followed the quote's last one. Enter in the quote leaves its second half above this. */
+  below: z.string().max(64).optional(),
+  /** On a suggestion, the block above. Without `others`, its quote is then looked for only where a split or join would leave it. */
   above: z.string().max(64).optional(),
-  /** Of a whole section's text when the comment was made (sectionText.ts). */
+  /** Of the section's text (sectionText.ts) or the quote's lines (lineDigests.ts) when the comment was made. */
   digest: z.string().max(16).optional(),
   month: z
     .object({

@@ -1,33 +1,37 @@
 /**
- * Where a comment is in a text that goes on changing (RULES J7). An Anchor holds two Yjs
- * relative positions, the block's id and the quoted words with what is on either side.
+ * Where a comment is in a text that goes on changing (RULES J7). An Anchor holds two Yjs relative positions, the
+ * block's id, the quoted words with what is on either side, and the other places where those words stood.
  *
  * Invariants:
- * 1. The relative positions count first, if they still hold the quoted words.
- * 2. Else the quote is searched: in its block, in the passages next to it, in the whole text. A split or a
- *    move deletes and re-inserts, which positions cannot follow and words can. Line breaks do not count,
- *    so a quote that was split is found across the break.
- * 3. A quote that occurs once is found, if it is long or in its own block. Otherwise its surroundings must point
- *    it out clearly; twins of one block count once.
+ * 1. The relative positions count first, if they still hold the quoted words in their own block.
+ * 2. Else the quote is searched. A split, a move, a paste or a new type of block deletes and re-inserts, which positions
+ *    cannot follow and words can. Line breaks and labels (lineLabel.ts) do not count.
+ * 3. Equal words that were elsewhere when the comment was made are never taken (followQuote.ts).
  * 4. Words edited in place stay marked (`changed`) while their surroundings or half of the quote are left,
- *    even if the old wording also occurs elsewhere.
+ *    even if the old wording also occurs elsewhere (editedWords.ts).
  * 5. Everything else is an orphan, with its quote. Nothing here throws, whatever an anchor holds: anchors
  *    come from other people.
+ * 6. The place depends only on the anchor and the text, so every page finds the same one.
  */
 import { fromBase64, toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { Anchor } from './anchorSchema.ts'
+import { type Anchor, SIDE_LENGTH } from './anchorSchema.ts'
+import { editedWords, resembles } from './editedWords.ts'
+import { contextScore, findQuote, type SearchText, searchTextOf, spanOfHit, unbroken } from './findQuote.ts'
+import { followQuote } from './followQuote.ts'
+import { lineDigests } from './lineDigests.ts'
+import { isDistinctive } from './movedWords.ts'
+import { othersOf } from './occurrences.ts'
 import {
-  contextScore,
-  findQuote,
-  type SearchText,
-  sharedEnd,
-  sharedStart,
-  spotAt,
-  unbroken,
-} from './findQuote.ts'
-import { type DocPassages, type Passage, type SpotSpan, type Spot, wordsOfSpan } from './passages.ts'
+  type DocPassages,
+  firstUnits,
+  lastUnits,
+  type Passage,
+  type SpotSpan,
+  type Spot,
+  wordsOfSpan,
+} from './passages.ts'
 
 export type ResolvedAnchor =
   | { kind: 'range'; block: BlockId; from: Spot; to: Spot; changed: boolean }
@@ -38,18 +42,13 @@ export type ResolvedAnchor =
 
 /** Longest quote, UTF-16 units; a longer selection is commented on by its beginning (shared/record/events.ts). */
 const QUOTE_LENGTH = 2_000
-/** Words kept on either side, UTF-16 units. */
-const SIDE_LENGTH = 32
-const LOW = /^[\udc00-\udfff]/u
-const HIGH = /[\ud800-\udbff]$/u
 
-/** The first or last `length` units, without half of a character. */
-const firstUnits = (text: string, length: number): string => text.slice(0, length).replace(HIGH, '')
-const lastUnits = (text: string, length: number): string =>
-  text.slice(Math.max(0, text.length - length)).replace(LOW, '')
+/** Word's comments and a script's are placed in bulk, on one reading of the text. */
+const searchTexts = new WeakMap<DocPassages, SearchText>()
 
 /** An anchor on these words; null when they are only white space. */
-export function anchorOn({ passages, pieces }: DocPassages, span: SpotSpan): Anchor | null {
+export function anchorOn(source: DocPassages, span: SpotSpan): Anchor | null {
+  const { passages, pieces } = source
   const tight = tighten(passages, span)
   if (tight === null) return null
   const { from, to } = tight
@@ -60,14 +59,21 @@ export function anchorOn({ passages, pieces }: DocPassages, span: SpotSpan): Anc
   )
   const end = words.findLast(([, { passage, offset }]) => passage === to.passage && to.offset > offset)
   if (own === undefined || start === undefined || end === undefined) return null
-  return {
+  const last = passages[to.passage]?.block
+  const below = passages.find(({ block }, index) => index > to.passage && block !== last)?.block
+  const anchor = {
     block: own.block,
     // Held to the first and to the last of the quoted characters: what is typed beside them stays outside.
     from: positionIn(start[0], from.offset - start[1].offset, 0),
     to: positionIn(end[0], to.offset - end[1].offset, -1),
     quote: wordsOfSpan(passages, tight),
     ...contextOf(passages, tight),
+    ...(below && { below }),
+    digest: lineDigests(source, tight)[0],
   }
+  const search = searchTexts.get(source) ?? searchTextOf(passages)
+  searchTexts.set(source, search)
+  return { ...anchor, others: othersOf(search, anchor, tight) }
 }
 
 /** The words on either side of a span, as an anchor keeps them. */
@@ -139,46 +145,12 @@ export const hasPositions = ({ from, to }: Anchor): boolean => isPosition(from) 
 function absolute(doc: Y.Doc, position: string): Y.AbsolutePosition | null {
   try {
     const relative = Y.decodeRelativePosition(fromBase64(position))
-    return Y.createAbsolutePositionFromRelativePosition(relative, doc)
+    // Only the page that pressed Undo knows which letters stand for the deleted ones, so that is not followed.
+    return Y.createAbsolutePositionFromRelativePosition(relative, doc, false)
   } catch {
     // Not a position of this document, or bytes that are none at all: the quote decides.
     return null
   }
-}
-
-/** Characters on each side that must be unchanged. */
-const CONTEXT = 4
-
-/** The offset where `score` is highest, if it reaches `needed`. */
-function bestOffset(
-  from: number,
-  to: number,
-  needed: number,
-  score: (offset: number) => number,
-): number | null {
-  let best = { offset: from, score: -1 }
-  for (let offset = from; offset <= to; offset++)
-    if (score(offset) > best.score) best = { offset, score: score(offset) }
-  return best.score >= needed ? best.offset : null
-}
-
-/** The words that are in the anchor's own block between what was before and after its quote. */
-function betweenContext(passages: readonly Passage[], { block, before, after }: Anchor): SpotSpan | null {
-  for (const [passage, { block: id, text }] of passages.entries()) {
-    if (id !== block) continue
-    const from = bestOffset(0, text.length, Math.min(CONTEXT, before.length), (at) =>
-      sharedEnd(text.slice(0, at), before),
-    )
-    if (from === null) continue
-    const to =
-      after === ''
-        ? text.length
-        : bestOffset(from, text.length, Math.min(CONTEXT, after.length), (at) =>
-            sharedStart(text.slice(at), after),
-          )
-    if (to !== null && to > from) return { from: { passage, offset: from }, to: { passage, offset: to } }
-  }
-  return null
 }
 
 /** The whole text of the first run of these blocks; null if none is left. */
@@ -201,25 +173,27 @@ export function resolveAnchor(text: SearchText, anchor: Anchor, held: SpotSpan |
   const quote = unbroken(anchor.quote)
   const orphan: ResolvedAnchor = { kind: 'orphan', quote: anchor.quote }
   if (quote === '') return orphan
-  const heldWords = held === null ? '' : unbroken(wordsOfSpan(passages, held))
   const range = ({ from, to }: SpotSpan, changed: boolean): ResolvedAnchor => {
     const passage = passages[from.passage]
     return passage === undefined ? orphan : { kind: 'range', block: passage.block, from, to, changed }
   }
-  if (held !== null && heldWords === quote) return range(held, false)
-  const hit = findQuote(text, anchor, quote)
-  const found = hit && {
-    from: spotAt(text, hit.first, hit.start),
-    to: spotAt(text, hit.last, hit.start + quote.length - 1, 1),
-  }
-  const hasEvidence = held !== null || anchor.before + anchor.after !== ''
-  const edited =
-    (hasEvidence ? betweenContext(passages, anchor) : null) ?? (isEditOf(heldWords, quote) ? held : null)
+  const { block, others } = anchor
+  // The editor's binding may write a neighbour into a deleted block's element, and keep the letters that both share.
+  const own = held && (others === undefined || passages[held.from.passage]?.block === block) ? held : null
+  const isHeld = own !== null && unbroken(wordsOfSpan(passages, own)) === quote
+  if (isHeld && !others?.some((other) => other.block === block)) return range(own, false)
+  const hit = others ? null : findQuote(text, anchor, quote)
+  const found = others ? followQuote(text, anchor, others, held) : hit && spanOfHit(text, hit, quote)
+  const edited = editedWords(text, anchor, isHeld ? null : own)
   if (edited === null) return found === null ? orphan : range(found, false)
-  return found !== null && isBetter(text, anchor, found, edited) ? range(found, false) : range(edited, true)
+  if (found !== null && isBetter(text, anchor, found, edited)) return range(found, false)
+  return range(edited, unbroken(wordsOfSpan(passages, edited)) !== quote)
 }
 
-/** Whether the quote, found whole, beats the edited words at its old place: it overlaps them or has more of its context. */
+/**
+ * Whether the quote, found whole, beats the edited words at its old place: it overlaps them, or has more of its context,
+ * or it was moved and quite other words have taken its place.
+ */
 function isBetter(text: SearchText, anchor: Anchor, found: SpotSpan, edited: SpotSpan): boolean {
   const flatOffset = ({ passage, offset }: Spot): number =>
     (text.starts[passage] ?? 0) + unbroken(text.passages[passage]?.text.slice(0, offset) ?? '').length
@@ -227,7 +201,10 @@ function isBetter(text: SearchText, anchor: Anchor, found: SpotSpan, edited: Spo
     contextScore(text.flat, anchor, flatOffset(from), flatOffset(to))
   const overlaps =
     flatOffset(found.from) < flatOffset(edited.to) && flatOffset(edited.from) < flatOffset(found.to)
-  return overlaps || score(found) > score(edited)
+  if (overlaps || score(found) > score(edited)) return true
+  const isMoved =
+    anchor.others !== undefined && (isDistinctive(anchor.quote) || score(found) === score(edited))
+  return isMoved && !resembles(text.passages, edited, anchor)
 }
 
 /** The words that follow a heading, which tell it from others with the same text. */
@@ -238,25 +215,28 @@ export const wordsAfter = (passages: readonly Passage[], heading: number): strin
  * Cutting a section leaves its heading's block behind, emptied or with the text that followed; pasting makes a new one.
  * An anchor from an earlier release has no `after` and stays with its block, so the papers of adopted plans do not change.
  */
-function resolveSection(passages: readonly Passage[], { block, quote, after }: Anchor): ResolvedAnchor {
+function resolveSection(
+  passages: readonly Passage[],
+  { block, quote, after, others = [] }: Anchor,
+): ResolvedAnchor {
   const all = passages.flatMap((one, index) =>
     one.block === block || one.text === quote ? [{ ...one, index }] : [],
   )
   const own = all.filter((one) => one.block === block)
-  const same = all.filter(({ text }) => quote !== '' && text === quote)
+  const equal = all.filter(({ text }) => quote !== '' && text === quote)
+  // An equal heading that was there before may have been cut and pasted too.
+  const moved = others.filter((other) => !equal.some((one) => one.block === other.block))
+  const same = equal.filter(
+    (one) =>
+      !others.some((other) => other.block === one.block) &&
+      !moved.some((other) => wordsAfter(passages, one.index).startsWith(other.after)),
+  )
   const only = (some: typeof all) => (some.length === 1 ? some[0] : undefined)
   const found =
     own.find(({ text }) => after === '' || text === quote) ??
     only(same.filter(({ index }) => after !== '' && wordsAfter(passages, index) === after)) ??
     own.find(({ text }) => text !== '') ??
-    only(same) ??
+    (moved.length === 0 ? only(same) : undefined) ??
     own[0]
   return found ? { kind: 'section', block: found.block, passage: found.index } : { kind: 'orphan', quote }
-}
-
-/** Whether words are the quote with one place edited, at least half of it left. */
-function isEditOf(words: string, quote: string): boolean {
-  const start = sharedStart(words, quote)
-  const rest = sharedEnd(words.slice(start), quote.slice(start))
-  return start + rest > 0 && (start + rest) * 2 >= quote.length
 }

@@ -1,8 +1,8 @@
 import type { Anchor } from './anchorSchema.ts'
-import type { Passage, Spot } from './passages.ts'
+import type { DocPassages, Passage, Spot, SpotSpan } from './passages.ts'
 
 /** Of several hits, the best must share at least this many units with what was on either side. */
-const CLEAR = 4
+export const CLEAR = 4
 /** A shorter quote, such as a sum or a name, may well recur by coincidence. */
 export const DISTINCTIVE_LENGTH = 8
 
@@ -15,11 +15,13 @@ export type SearchText = {
   starts: readonly number[]
   /** Later copies of a block: same id, same words. */
   twins: ReadonlySet<number>
+  /** The passages as Yjs has them, which tells pasted words from a new sentence. */
+  source: DocPassages | undefined
 }
 
 export const unbroken = (text: string): string => text.replaceAll('\n', '')
 
-export function searchTextOf(passages: readonly Passage[]): SearchText {
+export function searchTextOf(passages: readonly Passage[], source?: DocPassages): SearchText {
   const starts: number[] = []
   const twins = new Set<number>()
   const seen = new Set<string>()
@@ -31,7 +33,7 @@ export function searchTextOf(passages: readonly Passage[]): SearchText {
     if (seen.has(name) && passages[index - 1]?.block !== block) twins.add(index)
     seen.add(name)
   }
-  return { passages, flat, starts, twins }
+  return { passages, flat, starts, twins, source }
 }
 
 export type Hit = { start: number; first: number; last: number }
@@ -48,25 +50,40 @@ export function spotAt({ passages, starts }: SearchText, passage: number, at: nu
   return { passage, offset: offset + after }
 }
 
-/** The one place where an anchor's quote occurs, as far as that can be determined; see anchors.ts, invariants 2 and 3. */
-export function findQuote(text: SearchText, anchor: Anchor, quote: string): Hit | null {
-  const { passages, flat, starts, twins } = text
+export const spanOfHit = (text: SearchText, { start, first, last }: Hit, quote: string): SpotSpan => ({
+  from: spotAt(text, first, start),
+  to: spotAt(text, last, start + quote.length - 1, 1),
+})
+
+/** Every place where a quote without line breaks occurs. Twins of one block count once. */
+export function hitsOf({ flat, starts, twins }: SearchText, quote: string): Hit[] {
   const hits: Hit[] = []
+  if (quote === '') return hits
   let [first, last] = [0, 0]
   const reach = (passage: number, at: number): number => {
     let now = passage
     while (now + 1 < starts.length && (starts[now + 1] ?? 0) <= at) now += 1
     return now
   }
+  for (let start = flat.indexOf(quote); start >= 0; start = flat.indexOf(quote, start + 1)) {
+    first = reach(first, start)
+    last = reach(Math.max(first, last), start + quote.length - 1)
+    if (!twins.has(first) && !twins.has(last)) hits.push({ start, first, last })
+  }
+  return hits
+}
+
+/**
+ * The place of a quote whose anchor has no `others`, as one from Word, a script or a release up to 0.8. A quote that
+ * occurs once is found, if it is long or in its own block. Otherwise its surroundings must point it out clearly.
+ */
+export function findQuote(text: SearchText, anchor: Anchor, quote: string): Hit | null {
+  const { passages, flat } = text
   const isNear = (passage: number): boolean =>
     anchor.above === undefined ||
     passages[passage]?.block === anchor.above ||
     [passage, passage - 1].some((one) => passages[one]?.block === anchor.block)
-  for (let start = flat.indexOf(quote); start >= 0; start = flat.indexOf(quote, start + 1)) {
-    first = reach(first, start)
-    last = reach(Math.max(first, last), start + quote.length - 1)
-    if (isNear(first) && !twins.has(first) && !twins.has(last)) hits.push({ start, first, last })
-  }
+  const hits = hitsOf(text, quote).filter(({ first }) => isNear(first))
   const own = new Set(passages.flatMap(({ block }, index) => (block === anchor.block ? [index] : [])))
   const [only] = hits
   const hasContext = anchor.before + anchor.after !== ''

@@ -4,15 +4,16 @@
  */
 import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/block.ts'
+import { digestOf } from '#shared/plan/hash.ts'
 import { type BlockLabel, blockLabels } from '#shared/plan/numbering.ts'
-import { anchorOnSection, type ResolvedAnchor } from './anchors.ts'
+import { anchorOnSection } from './anchors.ts'
 import { type Anchor, MAX_ANCHORED_ITEMS } from './anchorSchema.ts'
 import { blocksOfDoc } from './fromDoc.ts'
-import type { Passage } from './passages.ts'
-import { digestOf } from './sectionText.ts'
 
 /** A drawn month heading, without its colon, and the items below it. */
 export type MonthSection = { heading: string; months: readonly number[]; items: [Block, ...Block[]] }
+
+export const headingWords = (line: string): string => line.replace(/\s+/gu, ' ').replace(/[：: ]+$/u, '')
 
 export function monthSections(blocks: readonly Block[], labels: readonly BlockLabel[]): MonthSection[] {
   const sections: MonthSection[] = []
@@ -20,8 +21,7 @@ export function monthSections(blocks: readonly Block[], labels: readonly BlockLa
   for (const [index, block] of blocks.entries()) {
     const drawn = labels[index]?.monthHeading.trim() ?? ''
     if (drawn !== '') {
-      const heading = drawn.replace(/\s+/gu, ' ').replace(/[：: ]+$/u, '')
-      current = { heading, months: block.months ?? [], items: [block] }
+      current = { heading: headingWords(drawn), months: block.months ?? [], items: [block] }
       sections.push(current)
     } else if (block.kind === 'heading') current = undefined
     else if (block.months?.join() === current?.months.join()) current?.items.push(block)
@@ -53,7 +53,10 @@ export function anchorOnMonth(section: MonthSection): Anchor {
  * A comment stays with its month, wherever the items go. Of the headings that name that month, it takes the one with
  * the largest share of its old items, or else the only one with its wording.
  */
-function findMonth(sections: readonly MonthSection[], { month, quote }: Anchor): MonthSection | undefined {
+export function findMonth(
+  sections: readonly MonthSection[],
+  { month, quote }: Anchor,
+): MonthSection | undefined {
   const same = sections.filter(({ months }) => months.join() === month?.months.join())
   const share = ({ items }: MonthSection): number =>
     items.filter(({ id }) => month?.items.includes(id)).length / items.length
@@ -61,22 +64,4 @@ function findMonth(sections: readonly MonthSection[], { month, quote }: Anchor):
   if (best !== undefined && share(best) > 0) return best
   const worded = same.filter(({ heading }) => heading === quote)
   return worded.length === 1 ? worded[0] : undefined
-}
-
-/** Returns a function that resolves an anchor on a month, and gives null for any other. It reads `doc` at most once. */
-export function monthResolver(
-  doc: Y.Doc,
-  passages: readonly Passage[],
-): (anchor: Anchor) => ResolvedAnchor | null {
-  let sections: MonthSection[] | undefined
-  return (anchor) => {
-    if (anchor.month === undefined || anchor.from !== null) return null
-    const items = findMonth((sections ??= monthSectionsOf(doc)), anchor)?.items ?? []
-    const passage = passages.findIndex(({ block }) => block === items[0]?.id)
-    const last = passages.findLastIndex(({ block }) => block === items.at(-1)?.id)
-    const block = passages[passage]?.block
-    return block === undefined
-      ? { kind: 'orphan', quote: anchor.quote }
-      : { kind: 'month', block, passage, last: Math.max(passage, last) }
-  }
 }

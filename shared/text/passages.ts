@@ -18,7 +18,8 @@ export type SpotSpan = { from: Spot; to: Spot }
 /** A piece of a passage's words: a Y.XmlText and the offset at which it begins. */
 export type Piece = { passage: number; offset: number; length: number }
 
-export type DocPassages = { passages: Passage[]; pieces: Map<Y.XmlText, Piece> }
+/** `elements` has the element of each passage. */
+export type DocPassages = { passages: Passage[]; pieces: Map<Y.XmlText, Piece>; elements: Y.XmlElement[] }
 
 const WORDS: ReadonlySet<string> = new Set([NODES.heading, NODES.paragraph, NODES.goal, NODES.monthlyItem])
 /** Nodes whose id stands for all the text blocks in them. */
@@ -39,6 +40,7 @@ const Delta = z.array(z.object({ insert: z.string().catch('') })).catch([])
 export function passagesOfDoc(doc: Y.Doc): DocPassages {
   const passages: Passage[] = []
   const pieces = new Map<Y.XmlText, Piece>()
+  const elements: Y.XmlElement[] = []
   const read = (element: Y.XmlElement, holder: unknown): void => {
     const id = holder ?? element.getAttribute('id')
     if (!holdsWords(element.nodeName)) {
@@ -59,9 +61,10 @@ export function passagesOfDoc(doc: Y.Doc): DocPassages {
       } else if (child instanceof Y.XmlElement && child.nodeName === NODES.hardBreak) text += '\n'
     }
     passages.push({ block: passageBlock(id, passage), text })
+    elements.push(element)
   }
   for (const child of doc.getXmlFragment(BODY).toArray()) if (child instanceof Y.XmlElement) read(child, null)
-  return { passages, pieces }
+  return { passages, pieces, elements }
 }
 
 /** The words of a span, passages separated by line breaks. */
@@ -75,3 +78,11 @@ export function wordsOfSpan(passages: readonly Passage[], { from, to }: SpotSpan
     })
     .join('\n')
 }
+
+const LOW = /^[\udc00-\udfff]/u
+const HIGH = /[\ud800-\udbff]$/u
+
+/** The first or last `length` units, without half of a character. */
+export const firstUnits = (text: string, length: number): string => text.slice(0, length).replace(HIGH, '')
+export const lastUnits = (text: string, length: number): string =>
+  text.slice(Math.max(0, text.length - length)).replace(LOW, '')

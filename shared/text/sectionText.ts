@@ -1,11 +1,11 @@
 import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/block.ts'
-import { hashOf } from '#shared/plan/hash.ts'
+import { digestOf } from '#shared/plan/hash.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { wordsAfter } from './anchors.ts'
-import type { Anchor } from './anchorSchema.ts'
+import { type Anchor, MAX_OTHERS, OTHER_SIDE_LENGTH } from './anchorSchema.ts'
 import { blocksOfDoc } from './fromDoc.ts'
-import { passagesOfDoc } from './passages.ts'
+import { firstUnits, passagesOfDoc } from './passages.ts'
 
 /** What a comment on a block as a whole is about: a heading's section, the block itself, or for the first, everything. */
 export function sectionText(blocks: readonly Block[], id: BlockId): string {
@@ -20,15 +20,19 @@ export function sectionText(blocks: readonly Block[], id: BlockId): string {
     .join('\n')
 }
 
-export const digestOf = (text: string): string => hashOf(text).toString(36)
-
 /** An anchor on a whole section, with what tells later whether the section has changed, and where it has moved. */
 export function withDigest(anchor: Anchor, doc: Y.Doc): Anchor {
   if (anchor.from !== null) return anchor
   const { passages } = passagesOfDoc(doc)
   const heading = passages.findIndex(({ block }) => block === anchor.block)
+  const others = passages.flatMap(({ block, text }, index) =>
+    text !== '' && text === anchor.quote && block !== anchor.block
+      ? { block, before: '', after: firstUnits(wordsAfter(passages, index), OTHER_SIDE_LENGTH) }
+      : [],
+  )
   return {
     ...anchor,
+    ...(others.length > 0 && { others: others.slice(0, MAX_OTHERS) }),
     after: heading < 0 ? '' : wordsAfter(passages, heading),
     digest: digestOf(sectionText(blocksOfDoc(doc).blocks, anchor.block)),
   }

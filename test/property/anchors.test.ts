@@ -2,6 +2,7 @@ import {
   array,
   assert,
   base64String,
+  boolean,
   constantFrom,
   integer,
   oneof,
@@ -18,6 +19,7 @@ import { DISTINCTIVE_LENGTH, searchTextOf } from '#shared/text/findQuote.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import {
   anchorAt,
+  asReleased,
   docWith,
   elementAt,
   move,
@@ -64,7 +66,7 @@ const occurrences = (text: string, quote: string): number => {
 
 test('[J7] after any edits an anchor resolves to its text, to what remains of it, or to an orphan with its quote', () => {
   assert(
-    property(texts, at, at, edits, (blocks, where, length, changes) => {
+    property(texts, at, at, edits, boolean(), (blocks, where, length, changes, isReleased) => {
       const doc = docWith(...blocks)
       const undo = new Y.UndoManager(doc.getXmlFragment('body'), { captureTimeout: 0 })
       const passage = where % blocks.length
@@ -72,7 +74,8 @@ test('[J7] after any edits an anchor resolves to its text, to what remains of it
       const first = where % characters.length
       const from = characters.slice(0, first).join('').length
       const to = characters.slice(0, first + 1 + (length % (characters.length - first))).join('').length
-      const anchor = anchorAt(doc, { from: { passage, offset: from }, to: { passage, offset: to } })
+      const made = anchorAt(doc, { from: { passage, offset: from }, to: { passage, offset: to } })
+      const anchor = isReleased ? asReleased(made) : made
       expect(anchoredText(doc, anchor)).toBe(anchor.quote)
       for (const [step, change] of changes.entries()) {
         edit(doc, undo, change, step)
@@ -87,7 +90,7 @@ test('[J7] after any edits an anchor resolves to its text, to what remains of it
           anchor.quote.length >= DISTINCTIVE_LENGTH ||
           flat.includes(anchor.before + anchor.quote + anchor.after) ||
           passages.some(({ block, text }) => block === anchor.block && text.includes(anchor.quote))
-        if (occurrences(flat, anchor.quote) === 1 && isRecognisable && !isEditedInPlace)
+        if (isReleased && occurrences(flat, anchor.quote) === 1 && isRecognisable && !isEditedInPlace)
           expect(anchoredText(doc, anchor).replaceAll('\n', '')).toBe(anchor.quote)
         if (occurrences(flat, anchor.quote) === 0)
           expect(place.kind === 'range' && !place.changed).toBe(false)
@@ -103,10 +106,13 @@ test('[J7] resolving an arbitrary anchor never throws', () => {
     property(
       texts,
       record({ from: position, to: position, quote: words, before: words, after: words }),
-      (blocks, made) => {
+      boolean(),
+      (blocks, made, hasOthers) => {
         const doc = docWith(...blocks)
         const text = passagesOfDoc(doc)
-        const anchor = { ...made, block: BlockId.parse('p0') }
+        const block = BlockId.parse('p0')
+        const others = hasOthers ? [{ block, before: made.after, after: made.before }] : undefined
+        const anchor = { ...made, block, others }
         const place = resolveAnchor(searchTextOf(text.passages), anchor, heldSpan(doc, text, anchor))
         expect(['range', 'orphan']).toContain(place.kind)
       },

@@ -3,7 +3,7 @@
  * typing, and are looked up again from their anchors when the typing pauses.
  */
 import { Extension } from '@tiptap/core'
-import { type EditorState, Plugin, PluginKey, type Transaction } from '@tiptap/pm/state'
+import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
 import { DecorationSet, type EditorView } from '@tiptap/pm/view'
 import { mayComment } from '#shared/record/permissions.ts'
 import { anchorOn, placeOfBlocks } from '#shared/text/anchors.ts'
@@ -94,23 +94,6 @@ function offerSelection(view: EditorView, commenting: Commenting): () => void {
     // An editor may be destroyed after its successor was made.
     if (commenting.selection.get() === selected) commenting.selection.set(null)
   }
-}
-
-/**
- * Types a character into commented words. When the browser does it, ProseMirror rebuilds the highlight's element,
- * which lays the text out a second time. An input method sends no such key.
- */
-function typeInHighlight(view: EditorView, { key: text, ctrlKey, metaKey }: KeyboardEvent): boolean {
-  const { from, empty } = view.state.selection
-  const cursor = getSelection()
-  const node = cursor?.anchorNode
-  if (text.length !== 1 || ctrlKey || metaKey || !node?.parentElement?.matches('.comment-mark')) return false
-  // The editor learns of a moved cursor a moment after the browser.
-  if (!empty || !cursor?.isCollapsed || view.posAtDOM(node, cursor.anchorOffset) !== from) return false
-  const insert = (): Transaction => view.state.tr.insertText(text).scrollIntoView()
-  if (!view.someProp('handleTextInput', (handle) => handle(view, from, from, text, insert)))
-    view.dispatch(insert())
-  return true
 }
 
 /** Keeps one view's decorations up to date. */
@@ -206,7 +189,6 @@ export const commentExtension = (commenting: Commenting): Extension =>
         view: (view) => new CommentView(view, commenting),
         props: {
           decorations: (state) => key.getState(state),
-          handleKeyPress: typeInHighlight,
           handleDOMEvents: openOnClick(commenting),
         },
       }),

@@ -1,8 +1,7 @@
 import type * as Y from 'yjs'
-import { heldSpan, placeOfBlocks, type ResolvedAnchor, resolveAnchor } from '#shared/text/anchors.ts'
+import { anchorResolver } from '#shared/text/anchorResolver.ts'
+import { placeOfBlocks, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
-import { type SearchText, searchTextOf } from '#shared/text/findQuote.ts'
-import { monthResolver } from '#shared/text/monthSections.ts'
 import type { DocPassages, Passage } from '#shared/text/passages.ts'
 import { type EditorPassages, samePassages } from './passages.ts'
 
@@ -11,19 +10,18 @@ export type Anchored = [id: string, anchor: Anchor, moved?: readonly string[]]
 
 type Entry = { place: ResolvedAnchor; passages: readonly Passage[] }
 
-function isCurrent({ place, passages }: Entry, { quote }: Anchor, now: readonly Passage[]): boolean {
+function isCurrent({ place, passages }: Entry, { block, quote }: Anchor, now: readonly Passage[]): boolean {
   if (passages === now) return true
   // An item can change its month and keep its words.
   if (place.kind === 'orphan' || place.kind === 'month') return false
-  // Its heading may have been cut, and pasted since.
+  // Its words or its heading may have been cut, and pasted since.
+  if (place.block !== block || (place.kind === 'range' && place.changed)) return false
   if (place.kind === 'section' && passages[place.passage]?.text !== quote) return false
   const [first, last] =
     place.kind === 'range' ? [place.from.passage, place.to.passage] : [place.passage, place.passage]
   return passages
     .slice(first, last + 1)
-    .every(
-      ({ block, text }, index) => block === now[first + index]?.block && text === now[first + index]?.text,
-    )
+    .every((one, index) => one.block === now[first + index]?.block && one.text === now[first + index]?.text)
 }
 
 /** An unmoved place keeps its identity, so that its card is not drawn again. */
@@ -36,21 +34,20 @@ export class PlaceCache {
 
   resolve(doc: Y.Doc, text: EditorPassages, anchors: readonly Anchored[]): Map<string, ResolvedAnchor> {
     const { passages } = text
-    let index: { source: DocPassages | null; search: SearchText } | undefined
-    const placeOfMonth = monthResolver(doc, passages)
+    let source: DocPassages | null | undefined
+    let resolve: ((anchor: Anchor) => ResolvedAnchor) | undefined
     const placeOf = (anchor: Anchor, moved: readonly string[] = []): ResolvedAnchor => {
       const cached = this.entries.get(anchor)
       if (cached !== undefined && isCurrent(cached, anchor, passages)) {
         cached.passages = passages
         return cached.place
       }
-      index ??= { source: samePassages(doc, text), search: searchTextOf(passages) }
-      const found =
-        placeOfBlocks(passages, moved) ??
-        placeOfMonth(anchor) ??
-        resolveAnchor(index.search, anchor, index.source && heldSpan(doc, index.source, anchor))
-      const place = keptIfSame(cached?.place, found)
-      if (index.source !== null) this.entries.set(anchor, { place, passages })
+      if (resolve === undefined) {
+        source = samePassages(doc, text)
+        resolve = anchorResolver(doc, source, passages)
+      }
+      const place = keptIfSame(cached?.place, placeOfBlocks(passages, moved) ?? resolve(anchor))
+      if (source !== null) this.entries.set(anchor, { place, passages })
       return place
     }
     return new Map(anchors.map(([id, anchor, moved]) => [id, placeOf(anchor, moved)]))

@@ -1,10 +1,9 @@
 import type * as Y from 'yjs'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import type { Remark, Thread } from '#shared/record/threads.ts'
-import { contextOf, heldSpan, placeOfBlocks, resolveAnchor } from '#shared/text/anchors.ts'
-import { searchTextOf } from '#shared/text/findQuote.ts'
+import { anchorResolver } from '#shared/text/anchorResolver.ts'
+import { contextOf, placeOfBlocks } from '#shared/text/anchors.ts'
 import { movedBy } from '#shared/text/merge/applying/patchText.ts'
-import { monthResolver } from '#shared/text/monthSections.ts'
 import { passagesOfDoc, type Spot } from '#shared/text/passages.ts'
 
 /** `paragraph` counts the paragraphs that share the block's id, as those of a cell do. */
@@ -36,7 +35,7 @@ export function withContexts<T extends Pick<Thread, 'anchor' | 'suggestion' | 'b
     if (suggestion === undefined || base || anchor === null || anchor.before + anchor.after !== '')
       return thread
     const source = passagesOfDoc(doc)
-    const place = resolveAnchor(searchTextOf(source.passages), anchor, heldSpan(doc, source, anchor))
+    const place = anchorResolver(doc, source)(anchor)
     if (place.kind !== 'range' || place.changed) return thread
     return { ...thread, anchor: { ...anchor, ...contextOf(source.passages, place) } }
   })
@@ -45,8 +44,7 @@ export function withContexts<T extends Pick<Thread, 'anchor' | 'suggestion' | 'b
 /** Resolves each thread's anchor against the current text. */
 export function locateThreads(doc: Y.Doc, threads: readonly Thread[], byline: Byline): ExportThread[] {
   const source = passagesOfDoc(doc)
-  const search = searchTextOf(source.passages)
-  const placeOfMonth = monthResolver(doc, source.passages)
+  const placeOf = anchorResolver(doc, source)
   const counts = new Map<BlockId, number>()
   const paragraphs = source.passages.map(({ block }) => {
     const paragraph = counts.get(block) ?? 0
@@ -60,10 +58,7 @@ export function locateThreads(doc: Y.Doc, threads: readonly Thread[], byline: By
   }
   const locate = ({ anchor, patch }: Thread): ExportThread['range'] => {
     if (anchor === null) return null
-    const place =
-      placeOfBlocks(source.passages, movedBy(patch)) ??
-      placeOfMonth(anchor) ??
-      resolveAnchor(search, anchor, heldSpan(doc, source, anchor))
+    const place = placeOfBlocks(source.passages, movedBy(patch)) ?? placeOf(anchor)
     if (place.kind === 'orphan') return null
     if (place.kind === 'range') return range(place.from, place.to)
     const { passage } = place

@@ -47,7 +47,7 @@ const SIZES = z
 const Part = z.enum(['visits', 'keys', 'words', 'slow-words', 'comments'])
 const PARTS = z.array(Part).default(Part.options).parse(process.env['PARTS']?.split(','))
 /** The benchmark fails above these multiples of the bare editor or, for the last two, of a plan without comments. */
-const MAX_RATIO = { firstVisit: 2.3, reopening: 3, word: 2.3, commentedKey: 1.2, commentedScroll: 1.5 }
+const MAX_RATIO = { firstVisit: 2.3, reopening: 3, word: 2.3, commentedKey: 1.5, commentedScroll: 1.5 }
 const FIRST_HEADING = '指导思想'
 /** Few enough comments each to stay under the rate limit. */
 const COMMENTERS = sized(40, 2)

@@ -4,7 +4,7 @@ import { applySuggestion, type Obstacle, type StoredSuggestion } from '#shared/w
 import { basedOn } from '#shared/text/merge/applying/wording.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { fork, threeWay } from '../../harness/merge/replicas.ts'
-import { anchorAt, docWith, move, placeOf, split, textAt } from './text.ts'
+import { anchorAt, asReleased, docWith, move, placeOf, split, textAt } from './text.ts'
 
 const TEXT = '三月举办书画展，经费3000元，评选优秀书画作品。'
 const textsOf = (doc: Y.Doc): string[] => passagesOfDoc(doc).passages.map(({ text }) => text)
@@ -26,7 +26,7 @@ describe.each([
   ['a wording of an earlier release or a program', false],
 ])('%s', (_, hasBase) => {
   const anchorFor = (doc: Y.Doc, words: string) =>
-    hasBase ? basedOn(doc, anchorAt(doc, words)) : { anchor: anchorAt(doc, words) }
+    hasBase ? basedOn(doc, anchorAt(doc, words)) : { anchor: asReleased(anchorAt(doc, words)) }
 
   test.each([
     ['3000元', '5000元'],

@@ -2,9 +2,9 @@ import { expect } from 'vitest'
 import * as Y from 'yjs'
 import { type Block, DEFAULT_NUMBERING, type Front } from '#shared/plan/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
-import { anchorOn, heldSpan, type ResolvedAnchor, resolveAnchor } from '#shared/text/anchors.ts'
+import { anchorResolver } from '#shared/text/anchorResolver.ts'
+import { anchorOn, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
-import { searchTextOf } from '#shared/text/findQuote.ts'
 import { passagesOfDoc, type SpotSpan, wordsOfSpan } from '#shared/text/passages.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 
@@ -44,9 +44,13 @@ export function anchorAt(doc: Y.Doc, words: string | SpotSpan): Anchor {
   return anchor
 }
 
+/** The anchor as 0.8 and earlier releases stored it. */
+export function asReleased({ block, from, to, quote, before, after }: Anchor): Anchor {
+  return { block, from, to, quote, before, after }
+}
+
 export function placeOf(doc: Y.Doc, anchor: Anchor): ResolvedAnchor {
-  const text = passagesOfDoc(doc)
-  return resolveAnchor(searchTextOf(text.passages), anchor, heldSpan(doc, text, anchor))
+  return anchorResolver(doc, passagesOfDoc(doc))(anchor)
 }
 
 /** The text a comment currently covers; '' for an orphan. */

@@ -163,9 +163,11 @@ describe('an answered comment', () => {
     expect(isListed('', 'partly-accepted', undefined, { suggestion })).toBe(true)
   })
 
-  test('is not settled by an edit beside them', () => {
-    expect(isListed('请写明用途', 'accepted', (paragraph) => paragraph.insert(12, '（用于活动）'))).toBe(true)
-    expect(isListed(CORRECTION, 'accepted', (paragraph) => paragraph.insert(0, '本会'))).toBe(true)
+  test('is settled by any edit of their line', () => {
+    expect(isListed('请写明用途', 'accepted', (paragraph) => paragraph.insert(12, '（用于活动）'))).toBe(
+      false,
+    )
+    expect(isListed(CORRECTION, 'accepted', (paragraph) => paragraph.insert(0, '本会'))).toBe(false)
   })
 })
 
@@ -191,7 +193,7 @@ test('an accepted comment on a section, or on the whole text, is listed until th
   const listed = (): string[] => unchangedPassages(doc, threads, answers).map(({ comment }) => comment)
   expect(listed()).toEqual(comments)
   for (const [paragraph, { passage }] of source.pieces) if (passage === 2) paragraph.insert(0, '用于活动的')
-  expect(listed()).toEqual(['再加一项', '经费应为42000元'])
+  expect(listed()).toEqual(['再加一项'])
 })
 
 test('undecided work has a row, and the goals are left to 检查', () => {

@@ -1,0 +1,97 @@
+/** The places where a quote stands in a text, with or without labels (lineLabel.ts), and the words around each. */
+import { type Anchor, MAX_OTHERS, OTHER_SIDE_LENGTH, SIDE_LENGTH } from './anchorSchema.ts'
+import {
+  hitsOf,
+  type SearchText,
+  searchTextOf,
+  sharedEnd,
+  sharedStart,
+  spanOfHit,
+  unbroken,
+} from './findQuote.ts'
+import { labelLength, unlabelled } from './lineLabel.ts'
+import { firstUnits, lastUnits, type Spot, type SpotSpan } from './passages.ts'
+
+/** The words on either side, without labels. A line break stands for the start or the end of a line. */
+export type Sides = Pick<Anchor, 'before' | 'after'>
+export type Occurrence = SpotSpan & Sides & Pick<Anchor, 'block'>
+type Quoted = Sides & Pick<Anchor, 'quote'>
+
+const bareTexts = new WeakMap<SearchText, SearchText>()
+
+/** The text without its labels. */
+export function bareText(text: SearchText): SearchText {
+  const bare =
+    bareTexts.get(text) ??
+    searchTextOf(text.passages.map(({ block, text }) => ({ block, text: unlabelled(text) })))
+  bareTexts.set(text, bare)
+  return bare
+}
+
+/** Where a span of `bareText` is in the text itself. */
+export function withLabels({ passages }: SearchText, { from, to }: SpotSpan): SpotSpan {
+  const shift = ({ passage, offset }: Spot): Spot => ({
+    passage,
+    offset: offset + labelLength(passages[passage]?.text ?? ''),
+  })
+  return { from: shift(from), to: shift(to) }
+}
+
+/** An anchor's words without labels, its sides as `Sides` has them. The quote is empty if it is only a label. */
+export function bareQuote({ before, quote, after }: Quoted): Quoted {
+  // A side that was cut may have lost half a character too.
+  const isWhole = (side: string): boolean => side.length < SIDE_LENGTH - 1
+  const [first = '', ...rest] = quote.split('\n')
+  const label = isWhole(before) ? labelLength(before + first + (rest.length > 0 ? '' : after)) : 0
+  return {
+    before: isWhole(before) ? `\n${before.slice(label)}` : before,
+    quote: [first.slice(Math.max(0, label - before.length)), ...rest.map(unlabelled)].join('\n'),
+    after: isWhole(after) ? `${after}\n` : after,
+  }
+}
+
+function sidesOf({ passages }: SearchText, { from, to }: SpotSpan): Sides {
+  const line = (passage: number): string => passages[passage]?.text ?? ''
+  const start = line(from.passage).slice(labelLength(line(from.passage)), from.offset)
+  return {
+    before: `${unlabelled(line(from.passage - 1))}\n${start}`,
+    after: `${line(to.passage).slice(to.offset)}\n${unlabelled(line(to.passage + 1))}`,
+  }
+}
+
+export function occurrencesOf(text: SearchText, anchor: Quoted): Occurrence[] {
+  const spansIn = (where: SearchText, quote: string): SpotSpan[] =>
+    hitsOf(where, quote).map((hit) => spanOfHit(where, hit, quote))
+  const spans = [
+    ...spansIn(bareText(text), unbroken(bareQuote(anchor).quote)).map((span) => withLabels(text, span)),
+    ...spansIn(text, unbroken(anchor.quote)),
+  ]
+  // Of two with the same end, the one with the label counts.
+  const distinct = new Map(spans.map((span) => [`${span.to.passage} ${span.to.offset}`, span]))
+  return [...distinct.values()].flatMap((span) => {
+    const block = text.passages[span.from.passage]?.block
+    return block === undefined ? [] : { ...span, ...sidesOf(text, span), block }
+  })
+}
+
+/** How many units of the `old` sides stand around an occurrence now. A line may have been split or joined since. */
+export const likeness = (old: Sides, now: Sides): number =>
+  Math.max(sharedEnd(old.before, now.before), sharedEnd(unbroken(old.before), unbroken(now.before))) +
+  Math.max(sharedStart(old.after, now.after), sharedStart(unbroken(old.after), unbroken(now.after)))
+
+/** Sides within their own line, and no longer than an anchor keeps them for its `others`. */
+export const nearSides = ({ before, after }: Sides): Sides => ({
+  before: lastUnits(before.slice(Math.max(0, before.lastIndexOf('\n'))), OTHER_SIDE_LENGTH),
+  after: firstUnits(after.slice(0, after.indexOf('\n') + 1 || undefined), OTHER_SIDE_LENGTH),
+})
+
+/** The `others` of an anchor that is made on `span`. Those that are easiest to take for it come first. */
+export function othersOf(text: SearchText, anchor: Anchor, { to }: SpotSpan): NonNullable<Anchor['others']> {
+  const sides = nearSides(bareQuote(anchor))
+  return occurrencesOf(text, anchor)
+    .filter((one) => one.to.passage !== to.passage || one.to.offset !== to.offset)
+    .map((one) => ({ one, isOwn: Number(one.block === anchor.block), score: likeness(sides, one) }))
+    .sort((a, b) => b.isOwn - a.isOwn || b.score - a.score)
+    .slice(0, MAX_OTHERS)
+    .map(({ one }) => ({ block: one.block, ...nearSides(one) }))
+}
