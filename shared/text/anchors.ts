@@ -34,7 +34,8 @@ import {
 } from './passages.ts'
 
 export type ResolvedAnchor =
-  | { kind: 'range'; block: BlockId; from: Spot; to: Spot; changed: boolean }
+  /** `changed` is about the words themselves. The editor adds `isLineEdited` for an accepted comment. */
+  | { kind: 'range'; block: BlockId; from: Spot; to: Spot; changed: boolean; isLineEdited?: true }
   | { kind: 'section'; block: BlockId; passage: number }
   /** From the passage of a month's first item to that of its last (monthSections.ts). */
   | { kind: 'month'; block: BlockId; passage: number; last: number }
@@ -84,6 +85,14 @@ export const contextOf = (
   before: lastUnits(passages[from.passage]?.text.slice(0, from.offset) ?? '', SIDE_LENGTH),
   after: firstUnits(passages[to.passage]?.text.slice(to.offset) ?? '', SIDE_LENGTH),
 })
+
+/** Whether anything in the lines of a comment's words was edited since it was made. */
+export function isLineEdited(source: DocPassages, span: SpotSpan, anchor: Anchor): boolean {
+  if (anchor.digest !== undefined) return !lineDigests(source, span).includes(anchor.digest)
+  // An older anchor knows only the words beside its quote, and a script's may know none.
+  const { before, after } = contextOf(source.passages, span)
+  return anchor.before + anchor.after !== '' && (before !== anchor.before || after !== anchor.after)
+}
 
 const positionIn = (type: Y.XmlText, index: number, assoc: number): string =>
   toBase64(Y.encodeRelativePosition(Y.createRelativePositionFromTypeIndex(type, index, assoc)))

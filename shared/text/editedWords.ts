@@ -1,9 +1,10 @@
 /** What is left of a comment's words in their own block, when the quote no longer stands there whole. */
 import { similarity } from '#shared/plan/similarity.ts'
 import type { Anchor } from './anchorSchema.ts'
-import { type SearchText, sharedEnd, sharedStart, spotAt, unbroken } from './findQuote.ts'
+import { type SearchText, spotAt, unbroken } from './findQuote.ts'
 import { bareText, bareQuote, withLabels } from './occurrences.ts'
 import { type Passage, type SpotSpan, wordsOfSpan } from './passages.ts'
+import { sharedEnd, sharedStart } from './sharedEnds.ts'
 
 /** Characters on each side that must be unchanged. */
 const CONTEXT = 4
@@ -107,7 +108,8 @@ function halvesOf(text: SearchText, anchor: Anchor): { head?: SpotSpan; whole?: 
     head + tail >= (lines.length > 1 ? quote.length / 2 : quote.length) &&
     // Any line may end in a full stop.
     (/\p{L}.*\p{L}/u.test(flat.slice(end - tail, end)) || starts.includes(end - tail))
-  const isHead = head * 2 >= quote.length || (lines.length > 1 && head >= (lines[0]?.length ?? 0))
+  // A whole quote that was not followed is one of the others.
+  const isHead = head < quote.length && head >= Math.min(quote.length / 2, lines[0]?.length ?? 0)
   return { ...(isHead && { head: span(start, start + head) }), ...(isWhole && { whole: span(start, end) }) }
 }
 

@@ -1,5 +1,6 @@
 import type { Anchor } from './anchorSchema.ts'
 import type { DocPassages, Passage, Spot, SpotSpan } from './passages.ts'
+import { sharedEnd, sharedStart } from './sharedEnds.ts'
 
 /** Of several hits, the best must share at least this many units with what was on either side. */
 export const CLEAR = 4
@@ -123,16 +124,4 @@ export function contextScore(flat: string, anchor: Anchor, start: number, end: n
   const [before, after] = [unbroken(anchor.before), unbroken(anchor.after)]
   const left = sharedEnd(flat.slice(Math.max(0, start - before.length), start), before)
   return left + sharedStart(flat.slice(end, end + after.length), after)
-}
-
-export function sharedStart(a: string, b: string): number {
-  let length = 0
-  while (length < a.length && length < b.length && a[length] === b[length]) length += 1
-  return length
-}
-
-export function sharedEnd(a: string, b: string): number {
-  let length = 0
-  while (length < a.length && length < b.length && a.at(-1 - length) === b.at(-1 - length)) length += 1
-  return length
 }

@@ -1,16 +1,9 @@
 /** The places where a quote stands in a text, with or without labels (lineLabel.ts), and the words around each. */
 import { type Anchor, MAX_OTHERS, OTHER_SIDE_LENGTH, SIDE_LENGTH } from './anchorSchema.ts'
-import {
-  hitsOf,
-  type SearchText,
-  searchTextOf,
-  sharedEnd,
-  sharedStart,
-  spanOfHit,
-  unbroken,
-} from './findQuote.ts'
+import { hitsOf, type SearchText, searchTextOf, spanOfHit, unbroken } from './findQuote.ts'
 import { labelLength, unlabelled } from './lineLabel.ts'
 import { firstUnits, lastUnits, type Spot, type SpotSpan } from './passages.ts'
+import { sharedEnd, sharedStart } from './sharedEnds.ts'
 
 /** The words on either side, without labels. A line break stands for the start or the end of a line. */
 export type Sides = Pick<Anchor, 'before' | 'after'>
@@ -37,10 +30,11 @@ export function withLabels({ passages }: SearchText, { from, to }: SpotSpan): Sp
   return { from: shift(from), to: shift(to) }
 }
 
+/** Whether a side reaches the end of its line. One that was cut may have lost half a character too. */
+const isWhole = (side: string): boolean => side.length < SIDE_LENGTH - 1
+
 /** An anchor's words without labels, its sides as `Sides` has them. The quote is empty if it is only a label. */
 export function bareQuote({ before, quote, after }: Quoted): Quoted {
-  // A side that was cut may have lost half a character too.
-  const isWhole = (side: string): boolean => side.length < SIDE_LENGTH - 1
   const [first = '', ...rest] = quote.split('\n')
   const label = isWhole(before) ? labelLength(before + first + (rest.length > 0 ? '' : after)) : 0
   return {
@@ -59,9 +53,10 @@ function sidesOf({ passages }: SearchText, { from, to }: SpotSpan): Sides {
   }
 }
 
+const spansIn = (where: SearchText, quote: string): SpotSpan[] =>
+  hitsOf(where, quote).map((hit) => spanOfHit(where, hit, quote))
+
 export function occurrencesOf(text: SearchText, anchor: Quoted): Occurrence[] {
-  const spansIn = (where: SearchText, quote: string): SpotSpan[] =>
-    hitsOf(where, quote).map((hit) => spanOfHit(where, hit, quote))
   const spans = [
     ...spansIn(bareText(text), unbroken(bareQuote(anchor).quote)).map((span) => withLabels(text, span)),
     ...spansIn(text, unbroken(anchor.quote)),

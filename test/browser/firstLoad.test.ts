@@ -24,6 +24,8 @@ test('little JavaScript loads between an invitation link and readable, then edit
   const { token } = await chair.invite('member', await chair.createPlan(SCHOOL_YEAR))
   const { page } = await newDevice(null, { serviceWorker: true })
   await page.addInitScript(() => {
+    // A ResizeObserver loop is reported only here, and is no page error.
+    addEventListener('error', ({ message }) => performance.mark('error', { detail: message }))
     new MutationObserver((_changes, observer) => {
       if (!document.body?.textContent.includes('坚持以教职工为本')) return
       performance.mark('readable')
@@ -61,4 +63,9 @@ test('little JavaScript loads between an invitation link and readable, then edit
       expect(bytes, `${mark}, ${encoding}:\n${scripts.join('\n')}`).toBeLessThanOrEqual(limit)
     }
   }
+  const errors = await page.evaluate(async () => {
+    await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
+    return (performance.getEntriesByName('error') as PerformanceMark[]).map(({ detail }) => String(detail))
+  })
+  expect(errors).toEqual([])
 })

@@ -14,7 +14,7 @@ test('答复 starts at the first comment, and each answer moves to the next one 
   )
   await startConsultation(id)
   for (const quote of quotes.toReversed()) await commentOn(id, quote, `${quote}的意见`)
-  const { beside, comments, shell } = await mountPlan(id)
+  const { beside, comments, editor, page, shell } = await mountPlan(id)
   const isAt = async (quote: string): Promise<void> => {
     await comments.activeThread.shows(`${quote}的意见`)
     await expect.poll(() => comments.activeMarks.allInnerTexts()).toEqual([quote])
@@ -31,6 +31,9 @@ test('答复 starts at the first comment, and each answer moves to the next one 
   await comments.thread('第二车间').shows('正文还没有改')
   await beside.stepper.shows('1 / 1')
   await isAt('第三车间')
+  await editor.selectAfter('走访第二车间。')
+  await page.keyboard.insertText('共90人。')
+  await comments.thread('第二车间').root.waitFor({ state: 'detached' })
 })
 
 test('[soak] on a phone, 提意见 uses the selection while it shows, and 去修改 opens that comment', async () => {

@@ -3,6 +3,7 @@ import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { newId } from '../harness/testApp.ts'
 import { hasFocus, isReachable } from '../pages/controls.ts'
+import { commentOn } from './harness/commentOn.ts'
 import { backend, mount, type MountedPlan, mountPath, NARROW } from './harness/mount.ts'
 import { changeRole } from './harness/setup.ts'
 
@@ -75,6 +76,28 @@ test('[J7] a comment follows its words through a move and a split, and keeps its
   await comments.orphans.waitFor()
   await expect.poll(() => comments.thread().quote.innerText()).toBe('会员例会')
   await expect.poll(() => marked()).toEqual([])
+})
+
+test('[J7] a comment leaves equal words alone, follows a real paste, and its words point to its card', async () => {
+  const plan = await mount(
+    '工会工作计划\n一、月度安排\n三月份\n1、走访困难职工，高敏负责。\n2、读书会。\n七月份\n1、走访困难职工，孙涛负责。\n2、高温慰问。',
+  )
+  const { comments, editor, page } = plan
+  await commentOn(plan.id, '走访困难职工', '要带慰问品')
+  const card = page.getByRole('comment')
+  await card.waitFor()
+  await expect.poll(() => comments.marks.getAttribute('aria-details')).toBe(await card.getAttribute('id'))
+  await expectAccessible(comments)
+  await editor.selectAfter('', '走访困难职工，高敏负责。')
+  const clipboard = await editor.copy('ControlOrMeta+x')
+  await comments.shows('原文已删除')
+  expect(await comments.marks.count()).toBe(0)
+  await editor.clickEnd('高温慰问')
+  await pressSlowly(plan, 'End', 'Enter')
+  await editor.pasteWithKeys(clipboard)
+  await expect
+    .poll(() => editor.items('高敏').locator('.comment-mark').allInnerTexts())
+    .toEqual(['走访困难职工'])
 })
 
 test('[soak][J7] a comment on a section moves when the section is cut and pasted', async () => {

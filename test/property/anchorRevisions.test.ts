@@ -192,15 +192,12 @@ scenario({
   title: '[J7] a comment is on its own words or says that they are gone, whatever equal words the plan has',
   test: 40,
   soak: 5_000,
-  run: (seed) => {
-    if (process.env['ONLY'] && !process.env['ONLY'].includes(String(seed))) return
-    try {
-      run(seed)
-    } catch (e) {
-      console.log('FAIL', seed, (e as Error).message.slice(0, 2500))
-    }
-  },
+  run,
   checkTotals: () => {
-    console.log(totals)
+    if (process.env['WHY']) console.log(totals)
+    expect(totals.deleted).toBeGreaterThan(0)
+    expect(totals.uniqueFollowed / totals.unique).toBeGreaterThan(0.97)
+    expect(totals.followed / totals.there).toBeGreaterThan(0.9)
+    expect(totals.swapped / totals.tangled).toBeLessThan(0.1)
   },
 })

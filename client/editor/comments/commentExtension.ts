@@ -6,9 +6,10 @@ import { Extension } from '@tiptap/core'
 import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
 import { DecorationSet, type EditorView } from '@tiptap/pm/view'
 import { mayComment } from '#shared/record/permissions.ts'
-import { anchorOn, placeOfBlocks } from '#shared/text/anchors.ts'
+import { anchorOn, isLineEdited, placeOfBlocks, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { movedBy } from '#shared/text/merge/applying/patchText.ts'
+import { type DocPassages, passagesOfDoc } from '#shared/text/passages.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { isTitle } from '../commands/title.ts'
 import { commentDecorations } from './commentDecorations.ts'
@@ -33,6 +34,21 @@ function anchorsOf({ journal }: Commenting): Anchored[] {
     .flatMap(({ id, anchor, patch }): Anchored[] => (anchor === null ? [] : [[id, anchor, movedBy(patch)]]))
   for (const draft of newDrafts(journal)) anchors.push([draft.key, draft.anchor])
   return anchors
+}
+
+/** Notes which accepted comments have had their line edited, so that their cards stop asking for it. */
+function noteEditedLines(
+  { journal, doc, places: before }: Commenting,
+  places: Map<string, ResolvedAnchor>,
+): void {
+  const { answers } = journal.state.get().consultation
+  let source: DocPassages | undefined
+  for (const { id, anchor } of journal.threads.get()) {
+    if (anchor === null || (answers.get(id)?.decision ?? 'rejected') === 'rejected') continue
+    const place = places.get(id)
+    if (place?.kind === 'range' && isLineEdited((source ??= passagesOfDoc(doc)), place, anchor))
+      places.set(id, keptIfSame(before.get().get(id), { ...place, isLineEdited: true }))
+  }
 }
 
 /** An anchor on the selected words; null when none are selected. */
@@ -152,6 +168,7 @@ class CommentView {
       const place = block === null ? null : placeOfBlocks(text.passages, [block])
       if (place) places.set(id, keptIfSame(commenting.places.get().get(id), place))
     }
+    noteEditedLines(commenting, places)
     commenting.places.set(places)
     const inputs = [
       commenting.places.get(),

@@ -28,6 +28,7 @@ class ScrollAnchor {
   private readonly sizes = new ResizeObserver(() => this.refresh())
   private readonly notices = new MutationObserver(() => this.observeSizes())
   private readonly onScroll = (): void => this.refresh()
+  private readonly firstFrame: number
   private anchors: Anchor[] = []
   /** The scroll position when the anchors were measured. */
   private scrollTop = 0
@@ -38,7 +39,8 @@ class ScrollAnchor {
     scroller.style.setProperty('overflow-anchor', 'none')
     scroller.addEventListener('scroll', this.onScroll, { passive: true })
     this.notices.observe(scroller, { childList: true })
-    this.observeSizes()
+    // This runs in a ResizeObserver's callback, where observing an outer element is reported as a loop.
+    this.firstFrame = requestAnimationFrame(() => this.observeSizes())
     // ProseMirror creates all plugin views again when one plugin goes, as when the text becomes read-only.
     const earlier = anchorOf.get(view)
     if (earlier?.scroller === scroller) [this.anchors, this.scrollTop] = [earlier.anchors, earlier.scrollTop]
@@ -46,6 +48,7 @@ class ScrollAnchor {
   }
 
   destroy(): void {
+    cancelAnimationFrame(this.firstFrame)
     this.scroller.removeEventListener('scroll', this.onScroll)
     this.sizes.disconnect()
     this.notices.disconnect()

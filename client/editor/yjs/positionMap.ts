@@ -1,5 +1,5 @@
 import type { Node } from '@tiptap/pm/model'
-import { sharedEnd, sharedStart } from '#shared/text/findQuote.ts'
+import { sharedEnd, sharedStart } from '#shared/text/sharedEnds.ts'
 
 /** Characters compared on each side of a position. */
 const CONTEXT = 32

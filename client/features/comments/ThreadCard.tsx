@@ -99,6 +99,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
     !thread.accepted &&
     place?.kind === 'range' &&
     !place.changed &&
+    !place.isLineEdited &&
     mayWrite(rights.role, rights.stage)
   const onGo = (isEditing: boolean): void => {
     commenting.active.set(thread.id)

@@ -5,10 +5,9 @@ import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import type { Answer } from '#shared/record/consultation.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import { anchorResolver } from '#shared/text/anchorResolver.ts'
-import { contextOf, type ResolvedAnchor } from '#shared/text/anchors.ts'
+import { isLineEdited, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { lineDigests } from '#shared/text/lineDigests.ts'
 import { monthText, monthWith } from '#shared/text/monthSections.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { sectionText } from '#shared/text/sectionText.ts'
@@ -34,13 +33,7 @@ export function unchangedPassages(
   const placeOf = anchorResolver(doc, source)
   let blocks: readonly Block[] | undefined
   const isUnchanged = (place: Exclude<ResolvedAnchor, { kind: 'orphan' }>, anchor: Anchor): boolean => {
-    if (place.kind === 'range') {
-      if (place.changed) return false
-      if (anchor.digest !== undefined) return lineDigests(source, place).includes(anchor.digest)
-      // An older anchor knows only the words beside its quote, and a script's may know none.
-      const { before, after } = contextOf(source.passages, place)
-      return anchor.before + anchor.after === '' || (before === anchor.before && after === anchor.after)
-    }
+    if (place.kind === 'range') return !place.changed && !isLineEdited(source, place, anchor)
     const month = place.kind === 'month' && monthWith(doc, place.block)
     const section = month ? monthText(month) : sectionText((blocks ??= blocksOfDoc(doc).blocks), place.block)
     return digestOf(section) === anchor.digest

@@ -25,7 +25,7 @@ type Options = {
   /** False for a locked text, whose threads are a record. */
   showsThreads: boolean
   unsent: readonly Thread[]
-  /** Comments that the user has accepted. Their cards stay until their words are changed. */
+  /** Comments that the user has accepted. Their cards stay until their line is edited. */
   toEdit: readonly EventId[]
 }
 
@@ -53,7 +53,11 @@ export function useCards(
       return { id, place: place?.kind === 'orphan' ? undefined : place, isUnsettled: false, isOpen, ...more }
     }
     const awaitsEdit = ({ thread, place }: Card): boolean =>
-      showsThreads && place?.kind === 'range' && !place.changed && toEdit.some((id) => id === thread?.id)
+      showsThreads &&
+      place?.kind === 'range' &&
+      !place.changed &&
+      !place.isLineEdited &&
+      toEdit.some((id) => id === thread?.id)
     const turnOf = ({ id, place }: Card): ResolvedAnchor | undefined => (id === last.id ? last.place : place)
     const comments = [...new Set([...threads, ...unsent])]
       .map((thread) => cardOf(thread.id, { thread, isUnsettled: showsThreads && !thread.resolved }))
