@@ -84,13 +84,14 @@ test('[J7] a comment leaves equal words alone, follows a real paste, and its wor
   )
   const { comments, editor, page } = plan
   await commentOn(plan.id, '走访困难职工', '要带慰问品')
-  const card = page.getByRole('comment')
+  // Playwright does not know this role.
+  const card = page.locator('[role=comment]')
   await card.waitFor()
   await expect.poll(() => comments.marks.getAttribute('aria-details')).toBe(await card.getAttribute('id'))
   await expectAccessible(comments)
   await editor.selectAfter('', '走访困难职工，高敏负责。')
   const clipboard = await editor.copy('ControlOrMeta+x')
-  await comments.shows('原文已删除')
+  await comments.shows('已不在正文里')
   expect(await comments.marks.count()).toBe(0)
   await editor.clickEnd('高温慰问')
   await pressSlowly(plan, 'End', 'Enter')
