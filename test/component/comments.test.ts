@@ -91,6 +91,7 @@ test('[J7] a comment leaves equal words alone, follows a real paste, and its wor
   await expectAccessible(comments)
   await editor.selectAfter('', '走访困难职工，高敏负责。')
   const clipboard = await editor.copy('ControlOrMeta+x')
+  await comments.open()
   await comments.shows('已不在正文里')
   expect(await comments.marks.count()).toBe(0)
   await editor.clickEnd('高温慰问')
