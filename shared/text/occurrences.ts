@@ -1,6 +1,6 @@
 /** The places where a quote stands in a text, with or without labels (lineLabel.ts), and the words around each. */
 import { type Anchor, MAX_OTHERS, OTHER_SIDE_LENGTH, SIDE_LENGTH } from './anchorSchema.ts'
-import { hitsOf, type SearchText, searchTextOf, spanOfHit, unbroken } from './findQuote.ts'
+import { type Hit, hitsOf, type SearchText, searchTextOf, spanOfHit, unbroken } from './findQuote.ts'
 import { labelLength, unlabelled } from './lineLabel.ts'
 import { firstUnits, lastUnits, type Spot, type SpotSpan } from './passages.ts'
 import { sharedEnd, sharedStart } from './sharedEnds.ts'
@@ -53,13 +53,22 @@ function sidesOf({ passages }: SearchText, { from, to }: SpotSpan): Sides {
   }
 }
 
-const spansIn = (where: SearchText, quote: string): SpotSpan[] =>
-  hitsOf(where, quote).map((hit) => spanOfHit(where, hit, quote))
+/** A full stop occurs thousands of times in a long plan. So many are weighed, those in the anchor's block first. */
+const MAX_HITS = 300
 
-export function occurrencesOf(text: SearchText, anchor: Quoted): Occurrence[] {
+function spansIn(text: SearchText, quote: string, block: string): SpotSpan[] {
+  const isOwn = ({ first }: Hit): number => Number(text.passages[first]?.block === block)
+  return hitsOf(text, quote)
+    .sort((a, b) => isOwn(b) - isOwn(a))
+    .slice(0, MAX_HITS)
+    .map((hit) => spanOfHit(text, hit, quote))
+}
+
+export function occurrencesOf(text: SearchText, anchor: Anchor): Occurrence[] {
+  const bare = spansIn(bareText(text), unbroken(bareQuote(anchor).quote), anchor.block)
   const spans = [
-    ...spansIn(bareText(text), unbroken(bareQuote(anchor).quote)).map((span) => withLabels(text, span)),
-    ...spansIn(text, unbroken(anchor.quote)),
+    ...bare.map((span) => withLabels(text, span)),
+    ...spansIn(text, unbroken(anchor.quote), anchor.block),
   ]
   // Of two with the same end, the one with the label counts.
   const distinct = new Map(spans.map((span) => [`${span.to.passage} ${span.to.offset}`, span]))
