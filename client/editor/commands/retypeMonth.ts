@@ -11,7 +11,7 @@ import { labelledTextOf, readerOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 import { changeOfMonths, monthsOf } from './months.ts'
-import { KEEPS_IDS, replaceText } from './replaceText.ts'
+import { replaceText } from './replaceText.ts'
 
 export type Task = { id: BlockId; node: Node; position: number }
 /** A heading as it is drawn, and the items below it. */
@@ -116,7 +116,7 @@ function setMonths(
   months: readonly number[],
   monthHeading: string | null,
 ): void {
-  const tr = editor.state.tr.setMeta(KEEPS_IDS, true)
+  const { tr } = editor.state
   const moved = tasks.filter(({ node }) => node.attrs['months'] !== months.join())
   const edits = moved.flatMap(({ node, position }) => {
     const change = changeOfMonths(node, months)

@@ -101,3 +101,25 @@ test('a new first task takes over the heading', () => {
   page.type('植树。')
   expect(schedule(page)).toEqual(['三月份： 3/跳绳比赛。 3/读书会。', '四月份： 4/植树。 4/春游。 4/体检。'])
 })
+
+test.each(['1、', '（1）'])(
+  'numbers like %s stay consecutive when a month gains a first task, or joins another',
+  (style) => {
+    const numbered = (...tasks: string[]) => tasks.map((task, at) => style.replace('1', `${at + 1}`) + task)
+    const page = plan(
+      '三月份：',
+      ...numbered('跳绳。', '读书。'),
+      '四月份：',
+      ...numbered('春游。', '体检。'),
+    )
+    addFirstTask(page.editor, monthOf(page, '四月份：').tasks[0].id)
+    page.type('植树。')
+    expect(page.listing().slice(-3)).toEqual(
+      numbered('植树。', '春游。', '体检。').map((one) => `monthlyItem4 ${one}`),
+    )
+    retype(page, '四月份：', '')
+    expect(page.listing().slice(-5)).toEqual(
+      numbered('跳绳。', '读书。', '植树。', '春游。', '体检。').map((one) => `monthlyItem3 ${one}`),
+    )
+  },
+)
