@@ -6,6 +6,7 @@ const stubs = Object.entries({
 Object.assign(globalThis, Object.fromEntries(stubs))
 export const { extensionsOf } = await import('../../../client/editor/extensions.ts')
 export const { insertBlocks } = await import('../../../client/editor/paste/insertBlocks.ts')
+export const { pasteFragment } = await import('../../../client/editor/paste/fragment.ts')
 export const { Reader } = await import('../../../client/editor/readings/reader.ts')
 export const { readPasted } = await import('../../../client/editor/paste/readPasted.ts')
 export const { toggleList } = await import('../../../client/editor/commands/toggleList.ts')
