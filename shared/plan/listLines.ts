@@ -29,6 +29,10 @@ export function pinnedNumbers(before: readonly ListLine[], after: readonly ListL
     pinned.set(id, value)
     return true
   })
+  // The rule takes a new list's first number as it is, but one that starts with 5、 was meant too.
+  const old = new Set(numberedLines(before).map(({ id }) => id))
+  for (const { id, value, list } of numberedLines(after))
+    if (value > 1 && list[0]?.id === id && list.every((line) => !old.has(line.id))) pinned.set(id, value)
   return pinned
 }
 
@@ -69,21 +73,12 @@ export function markersFor(
   const numbered = new Map(numberedLines(lines).map((line) => [line.index, line]))
   const markers = new Map<number, string>()
   let place = 0
-  for (const [index, { source, continuesRun, opens }] of lines.entries()) {
+  for (const [index, { source, continuesRun }] of lines.entries()) {
     place = continuesRun ? place + 1 : 1
     const [line, due] = [numbered.get(index), numbers.get(index)]
     if (line === undefined || due === undefined) continue
     const isAutomatic = source === 'automatic'
     const drawn = continuesRun || lines[index + 1]?.continuesRun ? place : null
-    // A lone entry stays without a number unless its neighbour's leads to or from it.
-    const [above, below] = [numbers.get(index - 1), numbers.get(index + 1)]
-    if (
-      isAutomatic &&
-      drawn === null &&
-      above !== due - 1 &&
-      ((above !== undefined && !opens) || below !== due + 1)
-    )
-      continue
     if (due !== (isAutomatic ? drawn : line.value)) {
       const model = isAutomatic
         ? (line.list.find((other) => lines[other.index]?.source !== 'automatic') ?? typedNumber(style))
@@ -100,18 +95,32 @@ type Options = {
   keeps?: KeepsNumber
   /** The style of automatic numbers. */
   style?: string | undefined
-  /** Lines that belong to the list beside them, although they had no number before. */
-  joining?: readonly unknown[]
+  /** The texts that `after` was made from, if those are not `before`. */
+  sides?: readonly (readonly BlockLine[])[]
+}
+
+/** Whether a text counts from one line to the other without a break, in one list. */
+function countsOn(lines: readonly ListLine[], ids: readonly unknown[]): boolean {
+  const [first, second] = numberedLines(lines).filter(({ id }) => ids.includes(id))
+  if (first === undefined || first.list !== second?.list) return false
+  return second.value - first.value === first.list.indexOf(second) - first.list.indexOf(first)
 }
 
 /** The markers to store, by index in `after`, so that its lists count on as those of `before` did. */
 export function renumberedMarkers(
   before: readonly BlockLine[],
   after: readonly BlockLine[],
-  { keeps, style, joining = [] }: Options = {},
+  { keeps, style, sides = [before] }: Options = {},
 ): Map<number, string> {
   const old = new Map(numberedLines(before).map(({ id, value }) => [id, value]))
-  const lines = withLoneEntries(after, ({ id }) => old.has(id) || joining.includes(id))
+  // An automatic entry that is left alone keeps a number if a neighbour's counted with it.
+  const unnumbered = new Set(sides.flat().flatMap(({ id, marker }) => (marker ? [] : [id])))
+  const lines = withLoneEntries(
+    after,
+    ({ id }, index) =>
+      !unnumbered.has(id) &&
+      sides.some((side) => [index - 1, index + 1].some((at) => countsOn(side, [id, after[at]?.id]))),
+  )
   const numbers = renumber(before, lines, (line, isNewList) => {
     // Nobody meant an automatic 1 as a restart, so two runs that meet become one.
     const { source, continuesRun } = lines[line.index] ?? {}

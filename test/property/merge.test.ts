@@ -37,6 +37,7 @@ test.each([
   ['a paragraph that was made a goal stays one when a section is moved above it', 2015],
   ['an item that was made a heading stays one when its section is moved', 2610],
   ['an item that was made a goal stays one when its section is moved', 3828],
+  ['an item that is moved above a numbered list does not become its first line', 79],
 ])('%s', (_, seed) => {
   expect(runHistory(seed, threeWay, true).failure).toBeNull()
 })

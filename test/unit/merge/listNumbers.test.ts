@@ -167,6 +167,7 @@ describe.each(LOOKS.filter(({ style }) => style?.includes('1')))(
       ['a new skip stays', 'abcd', 'ab7cd', 'xabcdy', 'xab7cdy'],
       ['a new restart stays', 'abcd', 'ab1cd', 'xabcd', 'xab1cd'],
       ['a skip of each side stays', 'abc|de', 'ab7c|dye', 'xabc|d8e', 'xab7c|dy8e'],
+      ['a new list that goes on from the one above counts on', 'abc', 'abc|4x', 'ac', 'ac|3x'],
       ['a corrected repeat counts on', 'ab2cd', 'abcd', 'ab2cdy', 'abcdy'],
       ['a corrected skip counts on', 'ab7cd', 'abcd', 'xab7cd', 'xabcd'],
     ])('%s', (_, outline, first, second, both) => {

@@ -136,7 +136,7 @@ export function mergeNumbered(
     keeps: ({ id, value }) =>
       pins[start].has(id) ? pins[start].get(id) !== value : pinned.get(id) === value,
     style: front && styleOf(front),
-    joining: SIDES.flatMap((side) => numberedLines(linesOf(bodies[side])).map(({ id }) => id)),
+    sides: SIDES.map((side) => linesOf(bodies[side])),
   })
   return withMarkers(merged, markers)
 }
