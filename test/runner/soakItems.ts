@@ -131,6 +131,13 @@ export const ITEMS: readonly Item[] = [
     scenarios: 1,
     weight: 6,
   },
+  {
+    item: 31,
+    what: 'revisions of typed and imported plans, against a model of the outline',
+    files: ['unit/editor/revisionScripts'],
+    scenarios: 1,
+    weight: 6,
+  },
   { item: 10, what: 'first opens of a new plan', files: ['relay/createRace'], scenarios: 1, weight: 2 },
   {
     item: 12,
