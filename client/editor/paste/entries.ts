@@ -80,7 +80,9 @@ export function insertLines(
     end += parent.nodeSize
   } else {
     insertAbove(tr, start, nodes)
-    if (words.size === 0) tr.delete(end + 1, end + 1 + parent.nodeSize)
+    // An empty line is filled, so that her cursor has it to return to after an undo.
+    if (words.size === 0)
+      tr.delete(end + 1, end + 1 + parent.nodeSize).setNodeAttribute(start, 'id', parent.attrs['id'])
   }
   tr.setSelection(TextSelection.create(tr.doc, end))
 }

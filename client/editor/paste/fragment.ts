@@ -33,7 +33,20 @@ function entryBeside(host: Node, node: Node): Node | undefined {
   return type.create({ ...attrs, ...NO_PLACE, id: newBlockId() }, content)
 }
 
-/** Lines of one list that were copied in this editor join the list at the cursor. */
+/** Whether a month was cut with its heading: nothing of it is left. `start` is the first of the cut nodes. */
+function isCutMonth(doc: Node, first: Node, start: Node | undefined): boolean {
+  const { months, monthHeading } = first.attrs
+  const heading = String(monthHeading ?? '').trim()
+  return (
+    isItem(first) &&
+    (heading !== '' || start?.attrs['months'] !== months) &&
+    doc.children.every(
+      ({ attrs, textContent }) => attrs['months'] !== months && (!heading || textContent !== heading),
+    )
+  )
+}
+
+/** Lines of one list that were copied in this editor join the list at the cursor. Whole months stay months. */
 function pasteOwnLines(editor: Editor, nodes: readonly Node[]): boolean {
   const { doc, selection } = editor.state
   const { parent, depth } = selection.$from
@@ -43,16 +56,9 @@ function pasteOwnLines(editor: Editor, nodes: readonly Node[]): boolean {
   const copied = nodes.filter((node, index) => !isLineEnd(node, index))
   const [first] = copied
   if (depth !== 1 || first === undefined || !isListLine(parent)) return false
-  const { months } = first.attrs
   const isWhole = copied.length < nodes.length
-  // A month that was cut with its heading is pasted as that month, and so are several.
-  const isCutMonth =
-    first !== nodes[0] &&
-    first.attrs['monthHeading'] !== undefined &&
-    nodes[0]?.attrs['months'] !== months &&
-    doc.children.every(({ attrs }) => attrs['months'] !== months)
   const hasMonths = new Set(copied.filter(isItem).map(({ attrs }) => attrs['months'] as unknown)).size > 1
-  if (isItem(parent) && isWhole && (isCutMonth || hasMonths))
+  if (isItem(parent) && ((isWhole && hasMonths) || isCutMonth(doc, first, nodes[0])))
     return dispatch(editor, (tr) => insertNodes(tr, copied))
   const isLine = (node: Node): boolean =>
     isParagraph(node) || (isListEntry(node) && (!isItem(node) || isListEntry(parent)))

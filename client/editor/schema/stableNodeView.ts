@@ -25,7 +25,8 @@ export function stableNodeView({ node: first }: { node: Node }): NodeView {
         // Patch only changed attributes: decorations set their own.
         for (const name of new Set([...rendered.getAttributeNames(), ...nextElement.getAttributeNames()])) {
           const value = nextElement.getAttribute(name)
-          if (value === rendered.getAttribute(name)) continue
+          // The stored number has the name of the decoration that shows it, and may differ from it.
+          if (value === rendered.getAttribute(name) || name === 'data-number') continue
           if (value === null) dom.removeAttribute(name)
           else dom.setAttribute(name, value)
         }
