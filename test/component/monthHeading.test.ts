@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { expectAccessible } from '../harness/axe.ts'
+import { boxOf } from '../pages/controls.ts'
 import { Keyboard, ROUTES } from '../pages/keyboard.ts'
 import { mount, type MountedPlan, PHONE } from './harness/mount.ts'
 import { startConsultation, storedText } from './harness/setup.ts'
@@ -143,4 +144,61 @@ test('a delegate cannot type in a heading, but can suggest another month in 建�
   await chair.comments.thread('5月').decide('采纳')
   await expectTasks(chair, '3跳绳比赛。 3读书会。 5春游踏青。 5体检。')
   expect(await chair.editor.monthHeadings().allInnerTexts()).toEqual(['三月份：', '五月份：'])
+})
+
+test('[T17] a selection that starts in a heading goes on below it, by keys, Shift and a click, or a drag', async () => {
+  const plan = await mount(PLAN)
+  const { editor, page } = plan
+  const endOf = async (text: string) => {
+    const { x, y, width, height } = await boxOf(editor.block(text))
+    return [x + width - 9, y + height / 2] as const
+  }
+  const undo = async () => {
+    await plan.press('ControlOrMeta+z')
+    await expectTasks(plan, '3跳绳比赛。 3读书会。 4春游踏青。 4体检。')
+  }
+  await editor.pointInHeading('四月份', 0)
+  await plan.press('Shift+ArrowDown', 'Shift+ArrowDown', 'Delete')
+  await expectTasks(plan, '3跳绳比赛。 3读书会。 3体检。')
+  expect((await editor.monthlyItems()).at(-1)?.number).toBe('3、')
+  await undo()
+
+  await editor.pointInHeading('三月份', 0)
+  await page.keyboard.down('Shift')
+  await page.mouse.click(...(await endOf('读书会')))
+  await page.keyboard.up('Shift')
+  await plan.press('Backspace')
+  await expectTasks(plan, '4春游踏青。 4体检。')
+  expect(await editor.content()).toContain('月度安排¶¶春游踏青。')
+  await undo()
+
+  const { x, y, height } = await boxOf(editor.monthHeadings('三月份'))
+  await page.mouse.move(x + 1, y + height / 2)
+  await page.mouse.down()
+  await page.mouse.move(...(await endOf('读书会')), { steps: 8 })
+  await page.mouse.up()
+  await plan.press('ControlOrMeta+x')
+  await editor.clickEnd('体检')
+  await plan.press('ControlOrMeta+v')
+  await expectTasks(plan, '4春游踏青。 4体检。 3跳绳比赛。 3读书会。')
+  expect(await editor.monthHeadings().allInnerTexts()).toEqual(['四月份：', '三月份：'])
+})
+
+test('[T17] Backspace and Delete go on in a heading, and take no words past it', async () => {
+  const plan = await mount(PLAN)
+  await plan.editor.clickStart('春游踏青')
+  await plan.press('Backspace')
+  await expectCursor(plan, '四月份：|')
+  await plan.editor.clickEnd('读书会')
+  await plan.press('Delete')
+  await expectCursor(plan, '|四月份：')
+  await expectTasks(plan, '3跳绳比赛。 3读书会。 4春游踏青。 4体检。')
+})
+
+test('[T2] the screen keeps a number that has become automatic', async () => {
+  const plan = await mount(PLAN)
+  await plan.editor.clickEnd('体检')
+  await plan.type('', '5月', '1、歌咏比赛', '拔河', '')
+  await plan.press('Backspace')
+  await expect.poll(() => plan.editor.listing()).toContain('monthlyItem 1、 歌咏比赛\nmonthlyItem 2、 拔河')
 })

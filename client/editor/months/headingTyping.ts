@@ -7,11 +7,13 @@ import { drawnMonthWith } from '../commands/retypeMonth.ts'
 import { headingTypingKey } from '../readings/monthHeading.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { offsetNear, placeCaret } from './caret.ts'
+import { headingSelection } from './headingSelection.ts'
 import { OpenHeading } from './openHeading.ts'
 
 const FIELD = '.month-heading > div'
 
 const ARROWS = { ArrowUp: 'up', ArrowDown: 'down', ArrowLeft: 'left', ArrowRight: 'right' } as const
+const DELETING: Record<string, string> = { Backspace: 'ArrowLeft', Delete: 'ArrowRight' }
 const isArrow = (key: string): key is keyof typeof ARROWS => key in ARROWS
 
 /** The words of the heading above the top-level block at this position. */
@@ -45,15 +47,37 @@ function headingTyping(editor: Editor): Plugin {
     if (field) placeCaret(field, Infinity)
   }
 
+  const isBelowOpen = (y: number): boolean => y > (opened()?.field.getBoundingClientRect().bottom ?? Infinity)
+
+  /** A drag that starts in a heading would stay in it. Once it has left, the editor follows the mouse instead. */
+  const followDrag = (view: EditorView): void => {
+    const dragging = new AbortController()
+    const { signal } = dragging
+    let hasLeft = false
+    const onMove = ({ clientX: left, clientY: top }: MouseEvent): void => {
+      const { pos } = view.posAtCoords({ left, top }) ?? {}
+      hasLeft ||= isBelowOpen(top) && pos !== undefined && opened()?.selectOn() === true
+      if (hasLeft && pos !== undefined)
+        editor.commands.setTextSelection({ from: view.state.selection.anchor, to: pos })
+    }
+    addEventListener('mousemove', onMove, { signal })
+    addEventListener('pointerup', () => dragging.abort(), { signal })
+    addEventListener('pointercancel', () => dragging.abort(), { signal })
+  }
+
   /** The browser then places the caret, as in any text. */
-  const onPointer = (view: EditorView, { target, shiftKey }: PointerEvent): void => {
+  const onPointer = (view: EditorView, { target, shiftKey, clientY }: PointerEvent): void => {
+    if (shiftKey && isBelowOpen(clientY)) opened()?.selectOn()
     const field = target instanceof Element ? target.closest('.month-heading')?.querySelector(FIELD) : null
     if (field && field !== opened()?.field && view.editable && !shiftKey)
       open(field.parentElement?.nextElementSibling?.getAttribute('data-id'))
+    if (field && field === opened()?.field) followDrag(view)
   }
 
   const onKey = (view: EditorView, event: KeyboardEvent): boolean => {
-    const { key, shiftKey, ctrlKey, metaKey, altKey } = event
+    const { shiftKey, ctrlKey, metaKey, altKey } = event
+    // Deleting goes on in the heading, so that words never pass it.
+    const key = (view.state.selection.$head.parent.content.size > 0 && DELETING[event.key]) || event.key
     if (!isArrow(key) || shiftKey || ctrlKey || metaKey || altKey || isImeKey(event)) return false
     const { doc, selection } = view.state
     const { $head } = selection
@@ -92,6 +116,6 @@ function headingTyping(editor: Editor): Plugin {
 export const HeadingTyping = Extension.create({
   name: 'headingTyping',
   addProseMirrorPlugins() {
-    return [headingTyping(this.editor)]
+    return [headingSelection(this.editor), headingTyping(this.editor)]
   },
 })

@@ -15,6 +15,7 @@ import { messagesNow } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { isShortcut } from '../../lib/shortcuts.ts'
 import { caretRect, isOnLine, placeCaret, selectionIn } from './caret.ts'
+import { selectHeading } from './headingSelection.ts'
 import { headingWords } from './messages.ts'
 
 declare module '@tiptap/core' {
@@ -49,6 +50,7 @@ function keyOf(event: KeyboardEvent): string {
   const { key, ctrlKey, metaKey, altKey, shiftKey } = event
   const shortcut = SHORTCUTS.find((name) => isShortcut(event, name))
   if (shortcut !== undefined) return shortcut
+  if (shiftKey && !ctrlKey && !altKey && !metaKey && key.startsWith('Arrow')) return `Shift+${key}`
   if (altKey || metaKey || (shiftKey && key !== 'Enter')) return ''
   return ctrlKey ? (WITH_CTRL[key] ?? '') : key
 }
@@ -218,6 +220,15 @@ export class OpenHeading {
     return true
   }
 
+  /** Goes on with her selection in the text below. It takes in the whole heading. */
+  selectOn(): true {
+    const [{ id }] = this.month.tasks
+    this.editor.view.focus()
+    this.end()
+    selectHeading(this.editor, id)
+    return true
+  }
+
   private enter(from: number, to: number): true {
     const { editor, words } = this
     const [{ id }] = this.month.tasks
@@ -273,6 +284,10 @@ export class OpenHeading {
         return isOnLine(field, from, 'first') && this.moveOut(-1, caretRect(field, from).left)
       case 'ArrowDown':
         return isOnLine(field, to, 'last') && this.moveOut(1, caretRect(field, to).left)
+      case 'Shift+ArrowDown':
+        return isOnLine(field, to, 'last') && this.selectOn()
+      case 'Shift+ArrowRight':
+        return to === words.length && from < to && this.selectOn()
       case 'undo':
       case 'redo':
         return this.takeBack(key)

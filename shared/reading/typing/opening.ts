@@ -38,8 +38,9 @@ export function openingOf(
   // A few words between two lines of a list are one of them, however much they look like a heading.
   if (opensSection)
     return isNumbered || !next?.text || (below && !below.keepsKind) || !sameRun(block, next) ? line : null
-  const months =
-    monthsAlone(words) ??
-    own.find(({ monthHeading }) => monthHeading && monthHeading !== part.heading)?.months
+  // In 1、3月，开会 without a heading above, the month is only the task's date.
+  const mayHeadTasks = monthHeadingOf(words) !== null && block.months?.length !== 0
+  const opener = own.find(({ monthHeading }) => mayHeadTasks && monthHeading && monthHeading !== part.heading)
+  const months = monthsAlone(words) ?? opener?.months
   return months?.length && months.join() !== block.months?.join() && !part.isClosing ? line : null
 }
