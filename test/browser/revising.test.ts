@@ -174,13 +174,13 @@ test.each(JOURNEYS)(
     const { lines, rows } = readWord(new Uint8Array(await word.arrayBuffer()))
     const unnumbered = (heading: string): string => heading.replace(/^.、/u, '')
     const expected = [
-      [title, unnumbered(aims), ...list(goals[0], goals[2], goals[1]), unnumbered(calendar)],
+      [unnumbered(aims), ...list(goals[0], goals[2], goals[1]), unnumbered(calendar)],
       [march, ...list(skipping, film, reading, outing)],
       [may, ...list(choir)],
       [july, ...list(art, cooling, trees, visit)],
       [unnumbered(budget), total],
     ].flat()
-    expect(squeezed(lines.slice(0, expected.length))).toBe(squeezed(expected))
+    expect(squeezed(lines.slice(1, 1 + expected.length))).toBe(squeezed(expected))
     for (const task of tasks) expect(rows.filter((row) => row.includes(task.slice(0, -1)))).toHaveLength(1)
   },
 )

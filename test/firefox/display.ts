@@ -33,6 +33,8 @@ export type Display = {
   env: Record<string, string>
   /** Presses keys as a keyboard does, so that they pass through the input method. `\n` is Enter. */
   type: (keys: string) => Promise<void>
+  /** Presses one key, such as ctrl+z. */
+  press: (key: string) => Promise<void>
   /** Waits until pinyin is on in the focused field. */
   ready: () => Promise<void>
 }
@@ -83,6 +85,10 @@ export async function startDisplay(): Promise<Display> {
     env,
     type: async (keys) => {
       await run('xdotool', 'type', '--delay', '80', keys.replaceAll('\n', '\r'))
+    },
+    press: async (key) => {
+      // For 100 ms after a composition, an Enter counts as the input method's (client/lib/ime.ts).
+      await run('xdotool', 'sleep', '0.2', 'key', key, 'sleep', '0.1')
     },
     ready: () => expect.poll(() => run('fcitx5-remote', '-n')).toBe('pinyin'),
   }

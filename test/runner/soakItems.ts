@@ -99,7 +99,7 @@ export const ITEMS: readonly Item[] = [
   {
     item: 26,
     what: 'the main job and a cut link in Firefox, and typing with fcitx5 there and in Chromium',
-    files: ['firefox/mainJob', 'firefox/lateChunks', 'firefox/fcitx'],
+    files: ['firefox/mainJob', 'firefox/lateChunks', 'firefox/fcitx', 'firefox/changeList'],
     scenarios: 0,
     weight: 1,
   },

@@ -13,10 +13,15 @@ import { isLocalEdit } from '../yjs/binding.ts'
 /** Its state is the id of the first task under the selected heading. */
 const key = new PluginKey<BlockId | null>('headingSelection')
 
-export function selectHeading(editor: Editor, first: BlockId): void {
-  const [{ tr }, position] = [editor.state, positionOf(editor, first)]
-  if (position !== null)
-    editor.view.dispatch(tr.setSelection(TextSelection.create(tr.doc, position + 1)).setMeta(key, first))
+/** Selects the heading above this task, and the text up to `head`. */
+export function selectHeading(editor: Editor, first: BlockId, head = 0): void {
+  const [{ tr, doc }, position] = [editor.state, positionOf(editor, first)]
+  if (position === null) return
+  const selection = TextSelection.between(
+    doc.resolve(position + 1),
+    doc.resolve(Math.max(position + 1, head)),
+  )
+  editor.view.dispatch(tr.setSelection(selection).setMeta(key, first))
 }
 
 /** Deletes the heading above the cursor's line. What is left of its tasks joins the month directly above. */

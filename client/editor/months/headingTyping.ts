@@ -7,7 +7,7 @@ import { drawnMonthWith } from '../commands/retypeMonth.ts'
 import { headingTypingKey } from '../readings/monthHeading.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { offsetNear, placeCaret } from './caret.ts'
-import { headingSelection } from './headingSelection.ts'
+import { headingSelection, selectHeading } from './headingSelection.ts'
 import { OpenHeading } from './openHeading.ts'
 
 const FIELD = '.month-heading > div'
@@ -53,12 +53,12 @@ function headingTyping(editor: Editor): Plugin {
   const followDrag = (view: EditorView): void => {
     const dragging = new AbortController()
     const { signal } = dragging
-    let hasLeft = false
-    const onMove = ({ clientX: left, clientY: top }: MouseEvent): void => {
-      const { pos } = view.posAtCoords({ left, top }) ?? {}
-      hasLeft ||= isBelowOpen(top) && pos !== undefined && opened()?.selectOn() === true
-      if (hasLeft && pos !== undefined)
-        editor.commands.setTextSelection({ from: view.state.selection.anchor, to: pos })
+    let first: BlockId | undefined
+    const onMove = (event: MouseEvent): void => {
+      if (isBelowOpen(event.clientY)) first = opened()?.selectOn()
+      if (first === undefined) return
+      event.preventDefault()
+      selectHeading(editor, first, view.posAtCoords({ left: event.clientX, top: event.clientY })?.pos)
     }
     addEventListener('mousemove', onMove, { signal })
     addEventListener('pointerup', () => dragging.abort(), { signal })

@@ -220,13 +220,13 @@ export class OpenHeading {
     return true
   }
 
-  /** Goes on with her selection in the text below. It takes in the whole heading. */
-  selectOn(): true {
+  /** Goes on with her selection in the text below. It takes in the whole heading. Returns the first task. */
+  selectOn(): BlockId {
     const [{ id }] = this.month.tasks
     this.editor.view.focus()
     this.end()
     selectHeading(this.editor, id)
-    return true
+    return id
   }
 
   private enter(from: number, to: number): true {
@@ -285,9 +285,9 @@ export class OpenHeading {
       case 'ArrowDown':
         return isOnLine(field, to, 'last') && this.moveOut(1, caretRect(field, to).left)
       case 'Shift+ArrowDown':
-        return isOnLine(field, to, 'last') && this.selectOn()
+        return isOnLine(field, to, 'last') && Boolean(this.selectOn())
       case 'Shift+ArrowRight':
-        return to === words.length && from < to && this.selectOn()
+        return to === words.length && from < to && Boolean(this.selectOn())
       case 'undo':
       case 'redo':
         return this.takeBack(key)

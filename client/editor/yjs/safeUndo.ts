@@ -1,9 +1,10 @@
 /**
  * Private API: replaces the undo manager's `undo`, `redo`, `deleteFilter` and `captureTransaction`, swaps its stacks,
- * and splits items along `redone`.
+ * splits items along `redone`, and sets `prevSel` in y-tiptap's plugin state.
  */
 import { Extension } from '@tiptap/core'
 import { Plugin, PluginKey } from '@tiptap/pm/state'
+import { yUndoPluginKey } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'
 import { FRONT } from '#shared/text/schema.ts'
 import { type ChoiceRecord, CHOSEN } from '../../sync/merge/origins.ts'
@@ -167,6 +168,16 @@ export const SafeUndo = Extension.create({
       (undoRepairKey.get(editor.state)?.spec['repair'] as Repair | undefined)?.(transaction, step) ?? []
     return [
       new Plugin({
+        state: {
+          init: () => null,
+          // y-tiptap notes the cursor before each transaction. Undo needs the one before her edit, not before its renumbering.
+          apply: (tr, _value, before, after) => {
+            const { prevSel } = yUndoPluginKey.getState(before) as { prevSel: unknown }
+            if (tr.getMeta('appendedTransaction'))
+              Object.assign(yUndoPluginKey.getState(after) as object, { prevSel })
+            return null
+          },
+        },
         view: ({ state }) => {
           const manager = undoManagerOf(state)
           if (manager === undefined || Object.hasOwn(manager, 'undo')) return {}

@@ -268,3 +268,26 @@ test('[T4] a colleague’s words stay in their item while the list is renumbered
   text.press('Home', 'Enter')
   expect(text.doc.getXmlFragment('body').toArray().slice(1)).toEqual(elements)
 })
+
+test('[T5] undo puts the cursor back although her edit renumbered the list', () => {
+  const text = new HeadlessEditor(lines('4月¶（1）植树¶（2）棋赛¶5月¶（1）体检'))
+  text.selectAfter('植树')
+  text.press('Enter')
+  text.paste(lines('拔河比赛¶跳绳比赛'))
+  text.editor.commands.undo()
+  type(text, '春游')
+  expect(shown(text)).toBe('4月¶（1）植树¶（2）春游¶（3）棋赛¶5月¶（1）体检')
+})
+
+test('[T11] Enter after a task that starts with its date opens no month', () => {
+  const text = new HeadlessEditor(
+    lines('一、主要工作¶1、3月份开展读书活动。¶2、6月份以年级为单位组织演讲。¶3、9月份，组织体检。'),
+  )
+  const before = text.lines()
+  for (const words of ['演讲。', '体检。']) {
+    text.selectAfter(words)
+    type(text, '¶看望劳模。')
+  }
+  text.leave()
+  expect(text.lines().filter((line) => !line.includes('劳模'))).toEqual(before)
+})
