@@ -9,7 +9,6 @@ import { anchorResolver } from '#shared/text/anchorResolver.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { scenario } from '../harness/cases.ts'
 import { commentOn, placeOn, yDocOf } from '../harness/commentsOn.ts'
-import { cut, paste } from '../harness/merge/cutAndPaste.ts'
 import { HeadlessEditor } from '../harness/merge/headlessEditor.ts'
 import { fork } from '../harness/merge/replicas.ts'
 import { Writer as Random } from '../harness/merge/words.ts'
@@ -111,23 +110,23 @@ const EDITS: Record<string, Edit> = {
   },
   deleteLines(page, random, own) {
     selectLines(page, random, own)
-    cut(page)
+    page.cut()
   },
   deleteTitle(page, random, own) {
     selectTitle(page, random, own)
-    cut(page)
+    page.cut()
   },
   pasteLines(page, random, own) {
     selectLines(page, random, own)
-    const slice = cut(page)
+    const slice = page.cut()
     select(page, random.oneOf(linesOf(page)).from)
-    paste(page, slice)
+    page.paste(slice)
   },
   pasteTitle(page, random, own) {
     selectTitle(page, random, own)
-    const slice = cut(page)
+    const slice = page.cut()
     select(page, random.oneOf(linesOf(page)).to)
-    paste(page, slice)
+    page.paste(slice)
   },
   undo: ({ editor }) => editor.commands.undo(),
   redo: ({ editor }) => editor.commands.redo(),
@@ -194,7 +193,6 @@ scenario({
   soak: 5_000,
   run,
   checkTotals: () => {
-    if (process.env['WHY']) console.log(totals)
     expect(totals.deleted).toBeGreaterThan(0)
     expect(totals.uniqueFollowed / totals.unique).toBeGreaterThan(0.97)
     expect(totals.followed / totals.there).toBeGreaterThan(0.9)

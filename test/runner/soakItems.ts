@@ -148,15 +148,16 @@ export const ITEMS: readonly Item[] = [
   },
   {
     item: 11,
-    what: 'offline merges, changes, submitted drafts and their authors',
+    what: 'offline merges, changes, submitted drafts and their authors, and comments in a revised plan',
     files: [
       'property/merge',
       'property/changes',
       'property/proseChanges',
       'property/suggesting',
       'property/changeAuthors',
+      'property/anchorRevisions',
     ],
-    scenarios: 16,
+    scenarios: 17,
     weight: 14,
   },
   {
