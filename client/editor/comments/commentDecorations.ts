@@ -7,7 +7,7 @@ import { drawnEdits } from '#shared/text/suggestion.ts'
 import { messages, messagesNow } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { keysLabel } from '../../lib/shortcuts.ts'
-import { cardId } from './commenting.ts'
+import { cardId } from './cardId.ts'
 import { keyedInline } from './keyedDecorations.ts'
 import { isNew } from './newComments.ts'
 import { type EditorPassages, positionOfSpot, spanOfPlace } from './passages.ts'
@@ -73,14 +73,14 @@ function redlines(
 type Highlight = { id: string; from: number; to: number }
 
 /** Unmerged, many overlapping comments would cut the text into one element per character. */
-function mergeOverlapping(highlights: readonly Highlight[]): (Highlight & { cards: string[] })[] {
-  const merged: (Highlight & { cards: string[] })[] = []
+function mergeOverlapping(highlights: readonly Highlight[]): (Highlight & { ids: string[] })[] {
+  const merged: (Highlight & { ids: string[] })[] = []
   for (const next of highlights.toSorted((a, b) => a.from - b.from)) {
     const last = merged.at(-1)
     if (last !== undefined && next.from < last.to) {
       last.to = Math.max(last.to, next.to)
-      last.cards.push(cardId(next.id))
-    } else merged.push({ ...next, cards: [cardId(next.id)] })
+      last.ids.push(next.id)
+    } else merged.push({ ...next, ids: [next.id] })
   }
   return merged
 }
@@ -107,6 +107,7 @@ export function commentDecorations(
   active: string | null,
   pointed: string | null,
   isLocked: boolean,
+  linkedCards: string,
 ): Decoration[] {
   const decorations = isLocked ? [] : redlines(text, places, threads, active)
   const singled = { 'comment-active': active, 'comment-pointed': pointed }
@@ -126,8 +127,16 @@ export function commentDecorations(
     role: 'mark',
     'aria-description': messagesNow(markWords).hint(keysLabel('nextCard')),
   }
-  for (const { id, from, to, cards } of mergeOverlapping(highlights))
-    decorations.push(keyedInline(from, to, { ...mark, 'data-thread': id, 'aria-details': cards.join(' ') }))
+  const linked = new Set(linkedCards.split(','))
+  for (const { id, from, to, ids } of mergeOverlapping(highlights)) {
+    const cards = ids
+      .filter((one) => linked.has(one))
+      .map(cardId)
+      .join(' ')
+    decorations.push(
+      keyedInline(from, to, { ...mark, 'data-thread': id, ...(cards && { 'aria-details': cards }) }),
+    )
+  }
   return decorations
 }
 

@@ -12,6 +12,7 @@ import { movedBy } from '#shared/text/merge/applying/patchText.ts'
 import { type DocPassages, passagesOfDoc } from '#shared/text/passages.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { isTitle } from '../commands/title.ts'
+import { linkedCards } from './cardId.ts'
 import { commentDecorations } from './commentDecorations.ts'
 import type { Commenting, TextSelection } from './commenting.ts'
 import { mapByStep, updateDecorations } from './keyedDecorations.ts'
@@ -119,6 +120,7 @@ class CommentView {
   private readonly cache = new PlaceCache()
   /** What the decorations were last built from. */
   private inputs: unknown[] = []
+  private linked = ''
   private readonly stops: (() => void)[]
   private timer: ReturnType<typeof setTimeout> | undefined
 
@@ -133,6 +135,9 @@ class CommentView {
     // At once, so that the form opens in its section.
     this.stops.push(
       commenting.asked.subscribe(() => this.draw()),
+      commenting.shownCards.subscribe(() => {
+        if (linkedCards(commenting) !== this.linked) soon()
+      }),
       offerSelection(view, commenting),
     )
     soon()
@@ -170,12 +175,14 @@ class CommentView {
     }
     noteEditedLines(commenting, places)
     commenting.places.set(places)
+    this.linked = linkedCards(commenting)
     const inputs = [
       commenting.places.get(),
       commenting.journal.threads.get(),
       commenting.active.get(),
       commenting.pointed.get(),
       !mayComment('chair', commenting.journal.state.get().stage),
+      this.linked,
     ] as const
     if ([...inputs, state.doc].every((input, index) => input === this.inputs[index])) return
     this.inputs = [...inputs, state.doc]

@@ -17,9 +17,6 @@ import { newId } from '../../lib/newId.ts'
 import type { AcceptTarget } from './acceptSuggestion.ts'
 import { isBlank, isNew, isSamePassage, newDrafts, type NewKey } from './newComments.ts'
 
-/** The id of a thread's card, to which its marked words point. */
-export const cardId = (thread: string): string => `comment-${thread}`
-
 /** Where the user is in the text. */
 export type TextSelection = {
   /** An anchor on the selected words, if any. */
@@ -44,6 +41,8 @@ export type Commenting = {
   active: WritableObservable<EventId | null>
   /** The active card, or else the new comment that was last asked for. */
   chosen: Observable<EventId | NewKey | null>
+  /** The threads whose cards are in the page. The margin has only those near the screen, and a phone one. */
+  shownCards: WritableObservable<ReadonlySet<string>>
   /** The card under the pointer. */
   pointed: WritableObservable<string | null>
   reveal: WritableObservable<Reveal>
@@ -109,6 +108,7 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
         return () => stops.forEach((stop) => stop())
       },
     },
+    shownCards: createObservable<ReadonlySet<string>>(new Set()),
     pointed: createObservable<string | null>(null),
     reveal,
     isSheetOpen,

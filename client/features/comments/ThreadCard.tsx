@@ -8,7 +8,8 @@ import { quoteOf, type Remark, suggestedText, type Thread } from '#shared/record
 import { audienceOfThread } from '#shared/record/visibility.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { ThreadAnswer } from '../consultation/ThreadAnswer.tsx'
-import { cardId, type Commenting } from '../../editor/comments/commenting.ts'
+import { useCardId } from '../../editor/comments/cardId.ts'
+import type { Commenting } from '../../editor/comments/commenting.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { CommentForm } from './CommentForm.tsx'
@@ -82,6 +83,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const needsAnswer = rights.isConsulted && isOpinion(thread)
   const isSuggestion = suggestedText(thread) !== null
   const closeLabel = !isSuggestion ? words.resolve : rights.edit ? words.decline : words.withdraw
+  const cardId = useCardId(commenting, thread.id)
   useMarkRead(card, commenting, thread, isShort)
   // An empty reply would otherwise take the focus when the card is chosen again.
   if (isShort && reply !== 'closed') setReply('closed')
@@ -211,7 +213,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   return (
     <article
       ref={card}
-      id={cardId(thread.id)}
+      id={cardId}
       role="comment"
       tabIndex={isListed && !isShort ? -1 : 0}
       data-short={isShort}
