@@ -121,7 +121,8 @@ export function renumber(
       const last = numbers.get(above.index) ?? 0
       // A restart goes when its number does, and a skip is used up when the lines above it reach it.
       const isReached = due > 1 && due <= last && last !== old.get(above.id)?.value
-      if (isReached || (sequence.first && unnumbered.has(sequence.first))) due = last + 1
+      const first = old.get(sequence.first)
+      if (isReached || (first && first !== first.list[0] && unnumbered.has(first.id))) due = last + 1
     }
     if (due !== line.value && keeps(line, !sequence.first)) due = line.value
     numbers.set(line.index, due)

@@ -251,6 +251,25 @@ const countsUp = ({ doc }: Layout): boolean =>
     .flatMap((node) => (node.type.name === 'paragraph' ? (/^\d+(?=、)/u.exec(node.textContent) ?? []) : []))
     .every((number, index) => Number(number) === index + 1)
 
+/** The same, except that paragraphs which a merge puts directly below goals or items may count on from those. */
+function countsOn({ doc }: Layout): boolean {
+  let [last, entries, isJoined] = [0, 0, false]
+  return doc.children.every(({ type, attrs, textContent }, index) => {
+    const above = doc.maybeChild(index - 1)
+    const isEntry = type.name === 'goal' || type.name === 'monthlyItem'
+    const run = entries
+    const continues = above?.type === type && above.attrs['months'] === attrs['months']
+    entries = isEntry ? (continues ? run : 0) + 1 : 0
+    const number = type.name === 'paragraph' ? Number(/^\d+(?=、)/u.exec(textContent)?.[0] ?? 0) : 0
+    if (number === 0) return true
+    const isBelowNumber = run > 1 || Boolean(above?.attrs['number'])
+    const isRight = number === last + 1 || (isBelowNumber && number === run + 1) || (isJoined && number === 1)
+    isJoined = number === last + 1 ? isJoined : number > 1
+    last = number
+    return isRight
+  })
+}
+
 /** The silent faults of one merge. `reshaped` are the words of blocks that somebody split or joined. */
 export function mergeFaults(step: Step, authorship: Authorship, reshaped: ReadonlySet<string>): string[] {
   const flagged = wordsIn(step.conflicts.map((conflict) => JSON.stringify(conflict)))
@@ -258,7 +277,7 @@ export function mergeFaults(step: Step, authorship: Authorship, reshaped: Readon
     ...textFaults(step.result, authorship),
     ...presenceFaults(step),
     ...fillerFaults(step, flagged),
-    ...([step.base, step.ours, step.theirs].every(countsUp) && !countsUp(step.result)
+    ...([step.base, step.ours, step.theirs].every(countsUp) && !countsOn(step.result)
       ? ['the typed numbers do not count up']
       : []),
     ...breakFaults(step, flagged, authorship.pasteEdges),
