@@ -122,7 +122,8 @@ export function renumber(
       // A restart goes when its number does, and a skip is used up when the lines above it reach it.
       const isReached = due > 1 && due <= last && last !== old.get(above.id)?.value
       const first = old.get(sequence.first)
-      if (isReached || (first && first !== first.list[0] && unnumbered.has(first.id))) due = last + 1
+      const isLost = first && unnumbered.has(first.id) && (old.get(above.id) ?? first).list === first.list
+      if (isReached || isLost) due = last + 1
     }
     if (due !== line.value && keeps(line, !sequence.first)) due = line.value
     numbers.set(line.index, due)

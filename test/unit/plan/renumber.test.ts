@@ -38,6 +38,7 @@ test.each([
     '1、a b 2、c 3、d',
     '1、a b 1、c 2、d',
   ],
+  ['a new line above one that lost its number', '1、a 2、b', '1、x a 2、b', '1、x a 2、b'],
   ['a repeat that the edit does not reach', '1、a 2、b 2、c', '1、a 2、b 2、c 3、x', '1、a 2、b 2、c 3、x'],
   ['a move to another section', 'A 1、a B 1、b 2、c', 'A 1、a 1、b B 2、c', 'A 1、a 2、b B 1、c'],
   ['a move to an empty section', 'A B 1、b 2、c 5、d', 'A 2、c B 1、b 5、d', 'A 1、c B 1、b 5、d'],
