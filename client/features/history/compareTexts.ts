@@ -20,15 +20,17 @@ export function compareTexts(
   const headings = [before, after].map((blocks) => new Set(blocks.map(headingOf)))
   const shifted = shiftedIds(before, after)
   return difference(before, after, ({ id }) => !rebuilt.has(id)).map((change) => {
-    if (change.kind !== 'changed' || change.moved) return change
+    if (change.kind !== 'changed') return change
+    // A number that only follows from its line's place is no change of that line.
+    const old = shifted.has(change.after.id)
+      ? { ...change.before, number: change.after.number ?? null }
+      : change.before
+    if (change.moved) return { ...change, before: old }
     const own = [change.before, change.after]
     // A month's heading is stored on its first item, so it passes to another when that item moves.
     const isPassed = own.every(
       (block) => !block.monthHeading || headings.every((all) => all.has(headingOf(block))),
     )
-    const old = shifted.has(change.after.id)
-      ? { ...change.before, number: change.after.number ?? null }
-      : change.before
     const isSame = old.text === change.after.text && ownShape(old) === ownShape(change.after)
     return isPassed && isSame
       ? { kind: 'same', before: change.before, after: change.after }

@@ -93,7 +93,7 @@ describe('a split', () => {
     expectConflict(replace('分会', ''), enterBefore('分会'), planWith('健全工会分会制度'))
   })
 
-  test('leaves the month heading, typed number and corrections with the first half', () => {
+  test('leaves the month heading and corrections with the first half, and numbers the second', () => {
     const own = { monthHeading: '3月：', number: '（7）', fixOwners: '{"owners":["王强"]}' }
     const setOwn = Object.entries(own).map(([name, value]) => setAttribute('女职工', name, value))
     const { children } = shown(edited(planDoc(), 2, ...setOwn, enterBefore('经费')))
@@ -101,7 +101,7 @@ describe('a split', () => {
       children.filter(({ textContent }) => /讲座|经费/u.test(textContent)).map(({ attrs }) => attrs),
     ).toMatchObject([
       { months: '3', ...own },
-      { months: '3', monthHeading: null, number: null, fixOwners: null },
+      { months: '3', monthHeading: null, number: '（8）', fixOwners: null },
     ])
   })
 })
