@@ -7,23 +7,23 @@ import { tempFolder } from '../harness/tempFolder.ts'
 import { hasFcitx, startDisplay } from './display.ts'
 import { EDITOR, hasBrowser, HOST, loginLink, startTab } from './driver.ts'
 
-/** The keys for each text of the list. A space takes the first candidate. */
+/** The keys for each text of the list. A space takes the first candidate, and \b deletes the rest of a word that was typed for its first character. */
 const PINYIN: Record<string, string> = {
   公布上年账目: 'gongbu shangnian zhangmu ',
-  '新教工入会率达到100%': 'xin jiaogong ruhui lv dadao 100%',
+  '新教工入会率达到100%': 'xin jiaoshi \bgongzuo \bruhui lv dadao 100%',
   给退休教师: 'gei tuixiu jiaoshi ',
   '，': ',',
-  '5月': '5yue ',
+  '5月': '5yuefen \b',
   '1、青年教师联谊': '1\\qingnian jiaoshi lianyi ',
-  '趣味运动会，孙磊负责，1500元': 'quwei yundonghui ,sunlei fuze ,1500yuan ',
-  '10月': '10yue ',
-  '6月：举行拔河': '6yue :juxing bahe ',
+  '趣味运动会，孙磊负责，1500元': 'quwei yundonghui ,sunzi \bleiluo \bfuze ,1500yuan ',
+  '10月': '10yuefen \b',
+  '6月：举行拔河': '6yuefen \b:juxing badiao \bheliu \b',
   起草明年: 'qicao mingnian ',
   的工作要点: 'de gongzuo yaodian ',
-  周丽: 'zhouli ',
-  '五、保障措施': 'wu \\baozhang cuoshi ',
+  周丽: 'zhouwei \blijiang \b',
+  '五、保障措施': 'wuyue \b\\baozhang cuoshi ',
   '1、每季度检查进度': '1\\meijidu jiancha jindu ',
-  活动经费及时公开: 'huodong jingfei jishi gongkai ',
+  活动经费及时公开: 'huodong jingfei jizao \bshijian \bgongkai ',
 }
 const X_KEYS: Record<string, string> = { Control: 'ctrl', Enter: 'Return', Backspace: 'BackSpace' }
 
