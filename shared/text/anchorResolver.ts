@@ -4,6 +4,7 @@ import { heldSpan, placeOfBlocks, type ResolvedAnchor, resolveAnchor } from './a
 import type { Anchor } from './anchorSchema.ts'
 import { searchTextOf } from './findQuote.ts'
 import { blocksOfDoc } from './fromDoc.ts'
+import { withLaterOthers } from './laterOthers.ts'
 import { findMonth, headingWords, type MonthSection, monthSections } from './monthSections.ts'
 import { bareQuote } from './occurrences.ts'
 import type { DocPassages, Passage } from './passages.ts'
@@ -25,6 +26,7 @@ export function anchorResolver(
   passages: readonly Passage[] = source?.passages ?? [],
 ): (anchor: Anchor) => ResolvedAnchor {
   const search = searchTextOf(passages, source ?? undefined)
+  const completed = withLaterOthers(doc)
   let cached: ReturnType<typeof drawnOf> | undefined
   const drawn = () => (cached ??= drawnOf(doc))
   const placeOfMonth = (month: MonthSection | undefined): ResolvedAnchor | null => {
@@ -55,7 +57,7 @@ export function anchorResolver(
     const orphan = { kind: 'orphan', quote: anchor.quote } as const
     if (anchor.month !== undefined && anchor.from === null)
       return placeOfMonth(findMonth(drawn().months, anchor)) ?? placeOfLine(anchor) ?? orphan
-    const place = resolveAnchor(search, anchor, source && heldSpan(doc, source, anchor))
+    const place = resolveAnchor(search, completed(anchor), source && heldSpan(doc, source, anchor))
     const isLabel = place.kind === 'orphan' && anchor.quote.trim() !== '' && bareQuote(anchor).quote === ''
     return (isLabel ? placeOfLabel(anchor) : null) ?? place
   }

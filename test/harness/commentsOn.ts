@@ -32,19 +32,21 @@ export function commentOn(page: HeadlessEditor, words?: string, prefix = ''): An
 
 const caches = new WeakMap<HeadlessEditor, PlaceCache>()
 
-/** Where a page shows a comment now. */
-export function placeOn(page: HeadlessEditor, anchor: Anchor): ResolvedAnchor | undefined {
+/** Where a page shows a comment now. `isEdited` if that page has made the edits since it last looked. */
+export function placeOn(page: HeadlessEditor, anchor: Anchor, isEdited = false): ResolvedAnchor | undefined {
   const cache = caches.get(page) ?? new PlaceCache()
   caches.set(page, cache)
-  return cache.resolve(yDocOf(page), passagesOfEditor(page.editor.state.doc), [['id', anchor]]).get('id')
+  return cache
+    .resolve(yDocOf(page), passagesOfEditor(page.editor.state.doc), [['id', anchor]], isEdited)
+    .get('id')
 }
 
 /** `words` has a line break between lines. `line` is the whole text of their first line, and `block` its id. */
 export type Commented = { words: string; line: string; block: string; changed: boolean }
 
 /** The words that a page marks for a comment, or null if its card says that they are gone. */
-export function commentedWords(page: HeadlessEditor, anchor: Anchor): Commented | null {
-  const place = placeOn(page, anchor)
+export function commentedWords(page: HeadlessEditor, anchor: Anchor, isEdited = false): Commented | null {
+  const place = placeOn(page, anchor, isEdited)
   if (place?.kind !== 'range') return null
   const { passages } = passagesOfEditor(page.editor.state.doc)
   const line = passages[place.from.passage]?.text ?? ''

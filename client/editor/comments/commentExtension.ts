@@ -28,6 +28,9 @@ const PAUSE_MS = 250
 
 const key = new PluginKey<DecorationSet>('comments')
 
+/** The pages that have edited their text since they last looked their comments up. */
+const edited = new WeakSet<Commenting>()
+
 /** The anchors of all threads and of the comments being written. */
 function anchorsOf({ journal }: Commenting): Anchored[] {
   const anchors = journal.threads
@@ -168,7 +171,7 @@ class CommentView {
     }
     const { state } = this.view
     const text = passagesOfEditor(state.doc)
-    const places = this.cache.resolve(commenting.doc, text, anchorsOf(commenting))
+    const places = this.cache.resolve(commenting.doc, text, anchorsOf(commenting), edited.delete(commenting))
     for (const { id, block } of commenting.journal.conflicts.get()) {
       const place = block === null ? null : placeOfBlocks(text.passages, [block])
       if (place) places.set(id, keptIfSame(commenting.places.get().get(id), place))
@@ -205,6 +208,7 @@ export const commentExtension = (commenting: Commenting): Extension =>
             const drawn: unknown = transaction.getMeta(key)
             if (drawn instanceof DecorationSet) return drawn
             if (!transaction.docChanged) return before
+            if (isLocalEdit(transaction)) edited.add(commenting)
             return isLocalEdit(transaction)
               ? mapByStep(before, transaction)
               : before.map(changeMapping(transaction), transaction.doc)

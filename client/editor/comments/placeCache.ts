@@ -2,6 +2,7 @@ import type * as Y from 'yjs'
 import { anchorResolver } from '#shared/text/anchorResolver.ts'
 import { placeOfBlocks, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { noteLaterOthers } from '#shared/text/laterOthers.ts'
 import type { DocPassages, Passage } from '#shared/text/passages.ts'
 import { type EditorPassages, samePassages } from './passages.ts'
 
@@ -32,7 +33,13 @@ export const keptIfSame = (before: ResolvedAnchor | undefined, found: ResolvedAn
 export class PlaceCache {
   private readonly entries = new WeakMap<Anchor, Entry>()
 
-  resolve(doc: Y.Doc, text: EditorPassages, anchors: readonly Anchored[]): Map<string, ResolvedAnchor> {
+  /** `isEdited` if this page has changed the text since the last call. Only then may it write (RULES T3). */
+  resolve(
+    doc: Y.Doc,
+    text: EditorPassages,
+    anchors: readonly Anchored[],
+    isEdited = false,
+  ): Map<string, ResolvedAnchor> {
     const { passages } = text
     let source: DocPassages | null | undefined
     let resolve: ((anchor: Anchor) => ResolvedAnchor) | undefined
@@ -46,7 +53,14 @@ export class PlaceCache {
         source = samePassages(doc, text)
         resolve = anchorResolver(doc, source, passages)
       }
-      const place = keptIfSame(cached?.place, placeOfBlocks(passages, moved) ?? resolve(anchor))
+      let found = placeOfBlocks(passages, moved) ?? resolve(anchor)
+      const own = isEdited && cached?.place.kind === 'range' ? cached.place.block : undefined
+      const hasLeft = own !== undefined && (found.kind === 'orphan' || found.block !== own)
+      if (hasLeft && moved.length === 0 && noteLaterOthers(doc, anchor, own, cached?.passages ?? [])) {
+        resolve = anchorResolver(doc, source ?? null, passages)
+        found = resolve(anchor)
+      }
+      const place = keptIfSame(cached?.place, found)
       if (source !== null) this.entries.set(anchor, { place, passages })
       return place
     }

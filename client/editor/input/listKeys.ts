@@ -18,6 +18,7 @@ import {
   textMarker,
 } from '../commands/listLines.ts'
 import { newLinesOf, trackLine } from './newLines.ts'
+import { singlesOf } from './tidyLists.ts'
 
 /** Whether the next block is another line of the same list, under the same month heading. */
 const continuesList = (node: Node, next: Node | null): boolean =>
@@ -76,6 +77,8 @@ export function endLine(editor: Editor): boolean {
   const { $from } = tr.deleteSelection().selection
   const { parent, parentOffset, pos } = $from
   const isLast = !continuesList(parent, tr.doc.maybeChild($from.index(0) + 1))
+  if (markerOf(parent) === null && !labelOf(editor.state, parent).marker)
+    singlesOf(schema).add(parent.attrs['id'])
   let line: Node | null = null
   if (isListLine(parent)) line = splitListLine(tr)
   else if (parentOffset > 0 && !isParagraph(parent) && parentOffset < $from.parent.content.size)

@@ -13,8 +13,8 @@ import { inlineText, KEEPS_IDS } from '../commands/replaceText.ts'
 import { type LabelledText, labelledTextOf } from '../readings/typedPlan.ts'
 import { SUPPLIES_NUMBERS } from '../commands/listLines.ts'
 
-/** The entries that this page has shown alone, without an automatic number. Alone again, they lose the 1 that Enter gave them. */
-const singlesOf = memoizeWeak((_schema: Schema) => new Set<unknown>())
+/** The entries that were alone, and so had no automatic number, until Enter gave them a 1. Alone again, they lose it. */
+export const singlesOf = memoizeWeak((_schema: Schema) => new Set<unknown>())
 
 const isAutomatic = (block?: Block): boolean => block?.number === null && block.kind !== 'heading'
 const monthsOf = (block?: Block): string | undefined => block?.months?.join()
@@ -71,7 +71,6 @@ function withNumbers(
     // A numbered line that became a heading with that number was never part of a list.
     if (block.level && was?.marker && was.marker === labels[at]?.number) old.set(block.id, line)
     if (!was || !automatic.has(block.id) || !isAutomatic(block)) return line
-    if (!was.marker) singles.add(block.id)
     // An automatic number is counted like any other, from what it showed.
     return was.marker && (line.marker || !singles.has(block.id)) ? { ...line, marker: was.marker } : line
   })

@@ -3,13 +3,26 @@ import { isFieldLine } from '#shared/plan/fields.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { listKey, listMarker, nextMarker, paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
 import type { NewBlock } from '../reader/items/monthRun.ts'
+import { endsSchedule } from '../reader/lines/scheduleEnds.ts'
 import { isDetailLine } from '../reader/phrases/details.ts'
 import { monthHeadingOf } from '../reader/phrases/monthHeadings.ts'
+import { moneyIn } from '../reader/values/proseSums.ts'
 import { type Part, type ReadPart, readParts } from './parts.ts'
 
+const isSentence = (words: string): boolean => /[。.]$/u.test(words.trim())
+
+/** A remark must not become a row or a cost. But in a list of plain sentences it is one more, and so is a line that she inserts. */
+function closesList({ isClosing, isListed, line, words }: ReadPart, above?: ReadPart): boolean {
+  if (!isClosing || (line?.keepsKind && line.supplied)) return false
+  const isAmongSentences =
+    above?.block.kind === 'paragraph' && isSentence(above.words) && moneyIn(above.words).length === 0
+  return !(isListed && isAmongSentences && isSentence(words)) || endsSchedule(words)
+}
+
 /** Whether a line is a heading, a month or a closing line. */
-export function endsList({ read, heading, words, isClosing }: ReadPart, above?: ReadPart): boolean {
-  if (isClosing || read.some(({ kind }) => kind === 'heading')) return true
+export function endsList(part: ReadPart, above?: ReadPart): boolean {
+  const { read, heading, words } = part
+  if (closesList(part, above) || read.some(({ kind }) => kind === 'heading')) return true
   const month = monthHeadingOf(words.trim())
   if (month?.length === words.trim().length) return true
   const opensMonth = read.some(({ monthHeading }) => monthHeading && monthHeading !== heading)

@@ -62,7 +62,11 @@ export class Script {
   private outline: Outline
   private page: HeadlessEditor
   private readonly words: typeof CHINESE
-  private readonly comments = new Map<Phrase, Anchor>()
+  /** `atDeletion` has the phrases that were left when the commented one was deleted. */
+  readonly comments = new Map<Phrase, { anchor: Anchor; atDeletion?: Set<Phrase> | undefined }>()
+  /** The phrases whose comment said that they were gone, although they were not. */
+  readonly lost = new Set<Phrase>()
+  private readonly written = new Map<string, number>()
   private state: number
   private target = 10
 
@@ -104,6 +108,7 @@ export class Script {
   private line(kind: List['kind']): Line {
     return Array.from({ length: 1 + this.below(2) }, (): Phrase => {
       const text = this.pick(this.words[kind === 'month' ? 'tasks' : kind]) ?? ''
+      this.written.set(text, (this.written.get(text) ?? 0) + 1)
       return text.includes('N')
         ? { text: text.replace('N', `${++this.target}`), target: this.target }
         : { text }
@@ -275,12 +280,14 @@ export class Script {
       const index = this.below(line.length)
       const phrase = line[index] ?? { text: '' }
       this.select(this.position(place, index), this.position(place, index) + phrase.text.length - 1)
-      this.comments.set(phrase, commentOn(this.page))
+      this.comments.set(phrase, { anchor: commentOn(this.page) })
     },
     colleagueInsertsOffline: (place, anchor) => {
       const [base, colleague] = [readTree(this.page.doc), this.page.reopened()]
       // Two members who add the same words are asked whether they mean one line.
-      const added = this.insertAfter(place, colleague, [{ text: this.words.colleague[place.list.kind] }])
+      const text = this.words.colleague[place.list.kind]
+      this.written.set(text, (this.written.get(text) ?? 0) + 1)
+      const added = this.insertAfter(place, colleague, [{ text }])
       // Of two lines at one place, either may come first.
       const own = this.pick(this.places(place.list.kind).filter(({ list, at }) => list.lines[at] !== anchor))
       if (own)
@@ -313,15 +320,24 @@ export class Script {
   /** What the page shows, and what the outline says that it should. */
   compare(): Record<'actual' | 'expected', Record<string, unknown>> {
     const plan = typedPlanOf(this.page.editor.state)?.plan
-    const lines = this.outline.lists.flatMap((list) => list.lines)
-    const comments = [...this.comments].map(([phrase, anchor]) => {
-      const [found, line] = [commentedWords(this.page, anchor), lines.find((one) => one.includes(phrase))]
-      const place = this.places().find(({ list, at }) => list.lines[at] === line)
-      const block = place && this.page.editor.state.doc.resolve(this.position(place)).parent.attrs['id']
-      return {
-        actual: found ? `${found.words}${found.block === block ? '' : ' in another line'}` : 'gone',
-        expected: line ? phrase.text.slice(0, -1) : 'gone',
-      }
+    const blockOf = (place: Place): unknown =>
+      this.page.editor.state.doc.resolve(this.position(place)).parent.attrs['id']
+    const comments = [...this.comments].map(([phrase, comment]) => {
+      const found = commentedWords(this.page, comment.anchor, true)
+      const present = this.outline.lists.flatMap((list) => list.lines.flat())
+      comment.atDeletion = present.includes(phrase) ? undefined : (comment.atDeletion ?? new Set(present))
+      // Words that she deletes, and then types again, have moved.
+      const isOwn = (one: Phrase): boolean =>
+        one === phrase || (one.text === phrase.text && comment.atDeletion?.has(one) === false)
+      const isOnOwn = this.places().some(
+        (place) => place.list.lines[place.at]?.some(isOwn) && blockOf(place) === found?.block,
+      )
+      const words = phrase.text.slice(0, -1)
+      const actual = found ? `${found.words}${isOnOwn ? '' : ' in another line'}` : 'gone'
+      // Of equal words, a comment may say that it cannot tell its own.
+      const mayBeGone = comment.atDeletion !== undefined || (this.written.get(phrase.text) ?? 0) > 1
+      if (!found && !comment.atDeletion) this.lost.add(phrase)
+      return { actual, expected: !found && mayBeGone ? 'gone' : words }
     })
     return {
       actual: {
@@ -346,8 +362,7 @@ export class Script {
 const REVISIONS = 8
 
 /** Null, or the first difference from the outline with the steps that led to it. */
-export function faultOf(seed: number): string | null {
-  const script = new Script(seed)
+export function faultOf(seed: number, script = new Script(seed)): string | null {
   for (let step = 0; ; step++) {
     const { actual, expected } = script.compare()
     const part = Object.keys(expected).find((name) => actual[name] !== expected[name])

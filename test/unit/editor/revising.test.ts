@@ -4,6 +4,7 @@ import { blockLabels } from '#shared/plan/numbering.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { TYPED_PLANS } from '../../fixtures/typedPlans.ts'
+import { commentedWords, commentOn } from '../../harness/commentsOn.ts'
 import { findCommands, toggleList, typedPlanOf } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
 
@@ -290,4 +291,32 @@ test('[T11] Enter after a task that starts with its date opens no month', () => 
   }
   text.leave()
   expect(text.lines().filter((line) => !line.includes('劳模'))).toEqual(before)
+})
+
+test.each([
+  ['Principles¶- We listen.¶- We share.', 'listen.', 'Minutes are public.', '- Minutes are public.'],
+  ['Principles¶- We listen.¶- We share.', 'share.', 'Minutes are public.', '- Minutes are public.'],
+  ['May¶- Fair¶- Quiz', 'Fair', 'The hall is free.', '-The hall is free.'],
+  ['一、要求¶1、加强领导。', '领导。', '以上安排以具体通知为准。', '¶以上安排以具体通知为准。'],
+])(
+  '[T11] in %s, a statement after %s is a line of the list unless it closes the plan',
+  (source, above, line, expected) => {
+    const text = new HeadlessEditor(lines(source))
+    text.selectAfter(above)
+    type(text, `¶${line}`)
+    text.leave()
+    expect(shown(text)).toContain(expected)
+  },
+)
+
+test('[J7] a comment does not move to equal words that were added before its own were deleted', () => {
+  const text = new HeadlessEditor(lines('3月¶1、走访困难职工¶2、植树¶7月¶1、送清凉'))
+  const anchor = commentOn(text, '走访困难职工')
+  text.selectAfter('送清凉')
+  type(text, '¶走访困难职工')
+  text.leave()
+  expect(commentedWords(text, anchor, true)).not.toBeNull()
+  text.selectAfter('', '走访困难职工')
+  text.press('Backspace', 'Backspace')
+  expect([commentedWords(text, anchor, true), commentedWords(text.reopened(), anchor)]).toEqual([null, null])
 })

@@ -3,6 +3,7 @@ import type * as Y from 'yjs'
 import { heldSpan, resolveAnchor } from '../../anchors.ts'
 import type { Anchor } from '../../anchorSchema.ts'
 import { searchTextOf } from '../../findQuote.ts'
+import { withLaterOthers } from '../../laterOthers.ts'
 import { passagesOfDoc } from '../../passages.ts'
 import { type Leaf, leavesOf } from './leaves.ts'
 import { at, type Node, ownText } from '../node.ts'
@@ -37,7 +38,7 @@ export function findWording(
 ): { leaf: Leaf; from: number; to: number; isOwn: boolean; isHeld: boolean } | null {
   const source = passagesOfDoc(doc)
   const held = heldSpan(doc, source, anchor)
-  const place = resolveAnchor(searchTextOf(source.passages), anchor, held)
+  const place = resolveAnchor(searchTextOf(source.passages), withLaterOthers(doc)(anchor), held)
   if (place.kind !== 'range' || place.from.passage !== place.to.passage) return null
   const leaf = leavesOf(body)[place.from.passage]
   const isOwn = place.block === anchor.block || held?.from.passage === place.from.passage
