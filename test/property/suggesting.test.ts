@@ -96,9 +96,9 @@ for (const [name, source, test] of [
   })
 
 property({
-  regressions: [4572],
+  regressions: [4572, 20088, 20722],
   knownFaults: Object.fromEntries(
-    [1174, 1530, 4574, 20088, 20722, 30101].map((seed) => [
+    [1174, 1530, 4574, 30101].map((seed) => [
       seed,
       'an uncontested suggestion of a draft is refused as changed',
     ]),
