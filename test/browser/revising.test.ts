@@ -98,6 +98,8 @@ function readWord(file: Uint8Array): { lines: string[]; rows: string[] } {
 }
 
 const squeezed = (lines: readonly string[]): string => lines.join('¶').replaceAll(' ', '')
+/** Word numbers the headings in its own outline. */
+const unnumbered = (heading: string): string => heading.replace(/^.、/u, '')
 const keys = (...all: string[]): Step[] => all.map((key) => ({ key }))
 
 test.each(JOURNEYS)(
@@ -172,7 +174,6 @@ test.each(JOURNEYS)(
 
     const word = await chair.request('GET', `/plans/${id}/export/docx`)
     const { lines, rows } = readWord(new Uint8Array(await word.arrayBuffer()))
-    const unnumbered = (heading: string): string => heading.replace(/^.、/u, '')
     const expected = [
       [unnumbered(aims), ...list(goals[0], goals[2], goals[1]), unnumbered(calendar)],
       [march, ...list(skipping, film, reading, outing)],

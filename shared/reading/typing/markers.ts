@@ -102,8 +102,9 @@ export function readWithMarkers(parts: readonly Part[]): ReadPart[] {
         ? nextMarker(above)
         : (parts[index]?.marker ?? '')
     if (continues) last = due
-    // 2. and 5公里 must not be read as 2.5公里.
-    const marker = due.endsWith('.') && /^\d/u.test(words) ? `${due} ` : due
+    // 2. and 5公里 must not be read as 2.5公里, and a hyphen alone in a paragraph is no marker.
+    const needsSpace = due === '-' ? block.kind === 'paragraph' : due.endsWith('.') && /^\d/u.test(words)
+    const marker = needsSpace ? `${due} ` : due
     return { ...part, marker, line: { ...line, supplied: marker } }
   })
   return listed.some(({ line }) => line?.supplied) ? readParts(listed) : listed

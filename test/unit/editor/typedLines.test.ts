@@ -73,6 +73,7 @@ test.each([
     '1、抓学习¶每人读书。¶2、办实事¶修好食堂。',
     'paragraph 1、抓学习¶paragraph 每人读书。¶paragraph 2、办实事¶paragraph 修好食堂。',
   ],
+  ['请带好：¶-水杯¶-雨伞¶-帽子', 'paragraph 请带好：¶paragraph -水杯¶paragraph -雨伞¶paragraph -帽子'],
   ['May: Fair¶Summer: Paint the hut', 'May:¶monthlyItem5 Fair¶monthlyItem Summer: Paint the hut'],
   [
     'May: Fair¶Spending will not exceed £900',
