@@ -139,6 +139,7 @@ test('[T13] what each program copies is pasted as it looked, and undone in one s
     await expect(`${await editor.listing()}\n`, name).toMatchFileSnapshot(
       join(PASTE_FIXTURES, `${name}.gold`),
     )
+    if (name === 'tencent') expect(await editor.lines('[data-indent="1"]')).toEqual(['• 每人一份蛋糕券'])
     await plan.press('ControlOrMeta+z')
     await expect.poll(() => editor.content(), { message: name }).toBe('')
     // A paste that leaves anything to decide opens the table.

@@ -21,21 +21,17 @@ test('print is black on white and has no marks or item borders, also in dark mod
       .items()
       .first()
       .evaluate((element) => {
-        const { color, borderLeftWidth } = getComputedStyle(element)
-        return { color, borderLeftWidth }
+        const { color, boxShadow } = getComputedStyle(element)
+        return { color, hasBar: boxShadow !== 'none' }
       })),
     mark: await editor
       .markedWords()
       .first()
       .evaluate((mark) => getComputedStyle(mark).textDecorationLine),
   })
-  await expect
-    .poll(styles)
-    .toEqual({ color: 'rgb(233, 234, 236)', borderLeftWidth: '2px', mark: 'underline' })
+  await expect.poll(styles).toEqual({ color: 'rgb(233, 234, 236)', hasBar: true, mark: 'underline' })
   await page.emulateMedia({ media: 'print' })
-  await expect
-    .poll(() => styles())
-    .toEqual({ color: 'rgb(31, 35, 41)', borderLeftWidth: '0px', mark: 'none' })
+  await expect.poll(() => styles()).toEqual({ color: 'rgb(31, 35, 41)', hasBar: false, mark: 'none' })
 })
 
 const TASKS = Array.from({ length: 30 }, (_, index) => `任务${index + 1}号`)

@@ -40,9 +40,9 @@ test.each(['desktop', 'phone'])(
     await expect.poll(() => editor.goals().count()).toBe(1)
     await expect.poll(() => editor.hasFocus()).toBe(true)
     await use('项目列表')
-    await count(plan, 'ul p:not([data-block=goal])').toBe(1)
+    await expect.poll(() => editor.goals().getAttribute('data-number')).toBe('•')
     await use('编号列表')
-    await count(plan, 'ol li').toBe(1)
+    await expect.poll(() => editor.goals().getAttribute('data-number')).toMatch(/^\d/u)
 
     await editor.clickEnd('办好食堂')
     await plan.press('Shift+Home')

@@ -45,7 +45,6 @@ test.each([
 // Known faults of the merge of words. Each is in a conflict's choice, not in the merged text.
 test.fails.each([
   ['choosing a paragraph that a range deletion cut into repeats its figure', 1306],
-  ['a choice over items that were joined, cut and moved is refused as changed', 1538],
   ['a choice of a figure in an item that was lifted out of its list is refused as changed', 2824],
 ])('%s', (_, seed) => {
   expect(runHistory(seed, threeWay, true).failure).toBeNull()
@@ -53,7 +52,8 @@ test.fails.each([
 
 // Coincidental matches across blocks, a split inside deleted text, and month changes against joins and splits.
 test.each([
-  209, 452, 590, 695, 761, 872, 1236, 2189, 2232, 3832, 4324, 100325, 100958, 101450, 103792, 104417, 104657,
+  209, 452, 590, 695, 761, 872, 1236, 1538, 2189, 2232, 3832, 4324, 100325, 100958, 101450, 103792, 104417,
+  104657,
 ])('the hard history %i merges correctly', (seed) => {
   expect(runHistory(seed, threeWay).failure).toBeNull()
 })

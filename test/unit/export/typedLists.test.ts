@@ -31,9 +31,17 @@ describe.each([
     expect(types.slice(-3)).toEqual(['goal', 'goal', 'paragraph'])
     const xml = zipEntry((await exportDoc(doc, 'docx')).bytes, 'word/document.xml')
     const html = new TextDecoder().decode((await exportDoc(doc, 'html')).bytes)
-    expect([...looksIn(xml.split('</w:p>'), /<w:pPr>.*?<\/w:pPr>/u)]).toEqual([
-      expect.stringContaining('BodyText'),
-    ])
+    // A Chinese list keeps Word's numbers, whose level has the indent of the paragraph's style.
+    const [numbered, indents] = [/<w:numPr>.*?<\/w:numPr>/gu, /<w:ind [^>]*>/gu]
+    const partOf = async (name: string) => zipEntry((await exportDoc(doc, 'docx')).bytes, `word/${name}.xml`)
+    const [list = ''] =
+      /<w:abstractNum [^>]*>(?:(?!<w:abstractNum ).)*?"%1、".*?<\/w:lvl>/u.exec(
+        (await partOf('numbering')).split('"Heading4"').at(-1) ?? '',
+      ) ?? []
+    const [style = ''] = /w:styleId="BodyText".*?<\/w:style>/u.exec(await partOf('styles')) ?? []
+    expect(list.match(indents)).toEqual(lines === CHINESE ? style.match(indents) : null)
+    const paragraphs = (lines === CHINESE ? xml.replace(numbered, '') : xml).split('</w:p>')
+    expect([...looksIn(paragraphs, /<w:pPr>.*?<\/w:pPr>/u)]).toEqual([expect.stringContaining('BodyText')])
     expect([...looksIn(html.split('\n'), /^<p[^>]*>/u)]).toEqual([expect.stringContaining('<p')])
   })
 

@@ -151,7 +151,8 @@ function writeList({ ordered, start, items }: List, parent: BodyContext): (Parag
 }
 
 export function writeBody(blocks: readonly LaidOut[], parent: BodyContext): (Paragraph | Table)[] {
-  const context = { ...parent, typed: typedLines(blocks) }
+  // Without a hanging indent, as in Chinese, Word's numbers stand where typed ones do.
+  const context = parent.typography.hanging > 0 ? { ...parent, typed: typedLines(blocks) } : parent
   return blocks.flatMap((block, index) => {
     const below = blocks[index + 1]
     const next = below?.type
