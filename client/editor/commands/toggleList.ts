@@ -14,7 +14,6 @@ type ListName = typeof NODES.bulletList | typeof NODES.orderedList
 const listOf = (marker: string): ListName | null =>
   marker === '' ? null : typedNumber(marker) ? NODES.orderedList : NODES.bulletList
 
-/** This runs for the toolbar on each key, so it looks only an automatic number up. */
 const markerIn = (state: EditorState, node: Node | null): string =>
   node && isListLine(node) ? (markerOf(node) ?? labelOf(state, node).marker) : ''
 

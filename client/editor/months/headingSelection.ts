@@ -51,6 +51,7 @@ export function headingSelection(editor: Editor): Plugin {
     state: {
       init: () => null,
       apply: (tr, first, before) => {
+        if (first === null) return (tr.getMeta(key) as BlockId | undefined) ?? null
         const { $anchor, anchor, head } = tr.selection
         const isHeld = $anchor.parentOffset === 0 && $anchor.parent.attrs['id'] === first
         const isKept =

@@ -5,7 +5,7 @@ import { ReplaceStep } from '@tiptap/pm/transform'
 import type { EditorView } from '@tiptap/pm/view'
 import type { Block, Front } from '#shared/plan/block.ts'
 import { type BlockLabel, memoizedBlockLabels } from '#shared/plan/numbering.ts'
-import { listLineOf } from '#shared/plan/renumber.ts'
+import { listMarker } from '#shared/plan/paragraphNumbers.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import { FRONT } from '#shared/text/schema.ts'
 import { isLong } from '../layout/longText.ts'
@@ -56,10 +56,11 @@ export function labelledTextOf(state: EditorState): LabelledText | undefined {
 
 /** The month heading and the number or dash that the page shows for a top-level line. */
 export function labelOf(state: EditorState, node: Node): { marker: string; monthHeading: string } {
-  const { blocks = [], labels = [] } = labelledTextOf(state) ?? {}
+  // Typing changes no label, so this needs no new reading.
+  const { blocks = [], labels = [] } = shownPlanOf(state) ?? {}
   const at = blocks.findIndex(({ id }) => id === node.attrs['id'])
-  const [block, label] = [blocks[at], labels[at]]
-  return { marker: block ? listLineOf(block, label).marker : '', monthHeading: label?.monthHeading ?? '' }
+  const { number = '', monthHeading = '' } = labels[at] ?? {}
+  return { marker: 'level' in node.attrs ? '' : number || listMarker(node.textContent), monthHeading }
 }
 
 /** The typed plan of exactly this state, once the reader has loaded. */
