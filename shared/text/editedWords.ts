@@ -106,6 +106,8 @@ function halvesOf(text: SearchText, anchor: Anchor): { head?: SpotSpan; whole?: 
     end !== null &&
     passageAt(end - 1) > passageAt(start) &&
     head + tail >= (lines.length > 1 ? quote.length / 2 : quote.length) &&
+    // A line that has the whole quote is no second half.
+    !passages[passageAt(end - 1)]?.text.includes(quote) &&
     // Any line may end in a full stop.
     (/\p{L}.*\p{L}/u.test(flat.slice(end - tail, end)) || starts.includes(end - tail))
   // A whole quote that was not followed is one of the others.

@@ -17,6 +17,9 @@ const HELD = 0.5
 const bestOf = <T>(items: Iterable<T>, score: (item: T) => number): T | undefined =>
   [...items].sort((a, b) => score(b) - score(a))[0]
 
+const isAsBefore = (sides: Other, found: Occurrence): boolean =>
+  likeness(sides, found) === sides.before.length + sides.after.length
+
 /** The commented occurrence. Null if there is none, or if it may as well be one of the `others`. */
 export function followQuote(
   text: SearchText,
@@ -46,15 +49,21 @@ export function followQuote(
     if (found !== undefined) taken.set(other, found)
     return found !== undefined && free.delete(found)
   }
+  // If the comment's line has lost one of its equal quotes, and its positions hold none, the lost one is the comment's.
+  const inLine = [...free].filter(isOwn)
+  const hasLeft = inLine.length <= others.filter(isOwn).length && !inLine.some(isHeld)
   const missing = others
-    .filter((other) => isOwn(other) || !takes(other, ({ block }) => block === other.block))
+    .filter((other) => (isOwn(other) && !hasLeft) || !takes(other, ({ block }) => block === other.block))
     .filter((other) => !takes(other, (found) => lead(other, found) < 0))
 
   // 2. A paste at the start of a line can give that line's id to the pasted words, so the sides overrule the blocks.
   const bySides = (found: Occurrence): Occurrence => {
     const gain = ([other, its]: [Other, Occurrence]): number =>
       likeness(own, its) + likeness(other, found) - likeness(own, found) - likeness(other, its)
-    const swap = bestOf(taken, gain)
+    const swap = bestOf(
+      [...taken].filter(([other, its]) => !isAsBefore(other, its)),
+      gain,
+    )
     return swap && gain(swap) > 1 && !isHeld(found) ? swap[1] : found
   }
 
@@ -66,8 +75,7 @@ export function followQuote(
     return isOwn(found) ? isOwn(last) && isAsLike : isOwn(last) || isAsLike || !hasOldSides(anchor, found)
   }
   const isCommented = (found: Occurrence): boolean => {
-    const isExact = likeness(own, found) === own.before.length + own.after.length
-    const needed = isOwn(found) || isExact ? HELD : CLEAR
+    const needed = isOwn(found) || isAsBefore(own, found) ? HELD : CLEAR
     if (missing.some((other) => lead(other, found) < needed) || mayBeUnlisted(found)) return false
     const fitsAnother = others.some((other) => likeness(other, found) > likeness(own, found) + 1)
     return isOwn(found) || (!fitsAnother && hasMoved(text, anchor, found))

@@ -1,6 +1,6 @@
 /**
  * Equal words that were written after a comment was made, and so are not among its anchor's `others`. Yjs does not
- * record whether they came before or after the commented words were deleted, so the page that deletes those notes them.
+ * record whether they came before or after the commented words were deleted, so the page that edits notes them.
  */
 import type * as Y from 'yjs'
 import { hashOf } from '#shared/plan/hash.ts'
@@ -8,7 +8,6 @@ import { BlockId } from '#shared/plan/ids.ts'
 import { blockOfKey } from '#shared/plan/verdicts.ts'
 import type { Anchor } from './anchorSchema.ts'
 import { bareQuote, nearSides } from './occurrences.ts'
-import type { Passage } from './passages.ts'
 import { readVerdicts, writeVerdicts } from './verdicts.ts'
 
 const NOT_COMMENTED = ' notCommented_'
@@ -18,7 +17,7 @@ const suffixOf = ({ from, to }: Anchor): string => NOT_COMMENTED + hashOf(`${fro
 /** Returns a function that adds the noted blocks to an anchor's `others`. Their sides are unknown, so they count as alike. */
 export function withLaterOthers(doc: Y.Doc): (anchor: Anchor) => Anchor {
   const keys = Object.keys(readVerdicts(doc) ?? {}).filter((key) => key.includes(NOT_COMMENTED))
-  const noted = Map.groupBy(keys, (key) => key.slice(key.indexOf(' ')))
+  const noted = Map.groupBy(keys, (key) => key.slice(key.indexOf(' '), key.lastIndexOf('_')))
   return (anchor) => {
     const blocks = noted.size === 0 ? undefined : noted.get(suffixOf(anchor))
     if (blocks === undefined) return anchor
@@ -28,21 +27,12 @@ export function withLaterOthers(doc: Y.Doc): (anchor: Anchor) => Anchor {
   }
 }
 
-/** Notes the blocks that had the quote while its own words were still in the block `own`. Returns whether any is new. */
-export function noteLaterOthers(
-  doc: Y.Doc,
-  anchor: Anchor,
-  own: BlockId,
-  passages: readonly Passage[],
-): boolean {
-  const { quote } = bareQuote(anchor)
-  const equal =
-    quote === '' ? [] : passages.filter(({ block, text }) => block !== own && text.includes(quote))
-  if (equal.length === 0) return false
-  const known = new Set(withLaterOthers(doc)(anchor).others?.map(({ block }) => block))
-  const later = equal.filter(({ block }) => !known.has(block))
-  doc.transact(() =>
-    writeVerdicts(doc, Object.fromEntries(later.map(({ block }) => [block + suffixOf(anchor), 'right']))),
+/** Notes that the quote in these blocks is not the commented one. A block that has it twice is given twice. */
+export function noteLaterOthers(doc: Y.Doc, anchor: Anchor, blocks: readonly BlockId[]): boolean {
+  const known = Map.groupBy(withLaterOthers(doc)(anchor).others ?? [], ({ block }) => block)
+  const keys = [...Map.groupBy(blocks, (block) => block)].flatMap(([block, all]) =>
+    all.map((_, at) => `${block}${suffixOf(anchor)}_${at}`).slice(known.get(block)?.length),
   )
-  return later.length > 0
+  doc.transact(() => writeVerdicts(doc, Object.fromEntries(keys.map((key) => [key, 'right']))))
+  return keys.length > 0
 }

@@ -1,7 +1,7 @@
 /** Comments on the text of a `HeadlessEditor`, made and found by the code of the page. */
 import type * as Y from 'yjs'
 import { passagesOfEditor, samePassages, spanBetween } from '../../client/editor/comments/passages.ts'
-import { PlaceCache } from '../../client/editor/comments/placeCache.ts'
+import { type Edit, PlaceCache } from '../../client/editor/comments/placeCache.ts'
 import { bindingOf } from '../../client/editor/yjs/binding.ts'
 import { anchorOn, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import { Anchor } from '#shared/text/anchorSchema.ts'
@@ -32,12 +32,12 @@ export function commentOn(page: HeadlessEditor, words?: string, prefix = ''): An
 
 const caches = new WeakMap<HeadlessEditor, PlaceCache>()
 
-/** Where a page shows a comment now. `isEdited` if that page has made the edits since it last looked. */
-export function placeOn(page: HeadlessEditor, anchor: Anchor, isEdited = false): ResolvedAnchor | undefined {
+/** Where a page shows a comment now. `edit` is given if that page has edited since it last looked. */
+export function placeOn(page: HeadlessEditor, anchor: Anchor, edit?: Edit): ResolvedAnchor | undefined {
   const cache = caches.get(page) ?? new PlaceCache()
   caches.set(page, cache)
   return cache
-    .resolve(yDocOf(page), passagesOfEditor(page.editor.state.doc), [['id', anchor]], isEdited)
+    .resolve(yDocOf(page), passagesOfEditor(page.editor.state.doc), [['id', anchor]], edit)
     .get('id')
 }
 
@@ -45,8 +45,8 @@ export function placeOn(page: HeadlessEditor, anchor: Anchor, isEdited = false):
 export type Commented = { words: string; line: string; block: string; changed: boolean }
 
 /** The words that a page marks for a comment, or null if its card says that they are gone. */
-export function commentedWords(page: HeadlessEditor, anchor: Anchor, isEdited = false): Commented | null {
-  const place = placeOn(page, anchor, isEdited)
+export function commentedWords(page: HeadlessEditor, anchor: Anchor, edit?: Edit): Commented | null {
+  const place = placeOn(page, anchor, edit)
   if (place?.kind !== 'range') return null
   const { passages } = passagesOfEditor(page.editor.state.doc)
   const line = passages[place.from.passage]?.text ?? ''

@@ -5,6 +5,7 @@
 import { Extension } from '@tiptap/core'
 import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
 import { DecorationSet, type EditorView } from '@tiptap/pm/view'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { mayComment } from '#shared/record/permissions.ts'
 import { anchorOn, isLineEdited, placeOfBlocks, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
@@ -20,7 +21,7 @@ import { newDrafts } from './newComments.ts'
 import { passagesOfEditor, samePassages, spanBetween } from './passages.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
 import { changeMapping } from '../yjs/changeMapping.ts'
-import { type Anchored, keptIfSame, PlaceCache } from './placeCache.ts'
+import { type Anchored, type Edit, keptIfSame, PlaceCache } from './placeCache.ts'
 import { openOnClick } from './pointing.ts'
 
 /** Typing that has paused so long is over for now, milliseconds: re-reading a long plan takes about a frame. */
@@ -28,8 +29,15 @@ const PAUSE_MS = 250
 
 const key = new PluginKey<DecorationSet>('comments')
 
-/** The pages that have edited their text since they last looked their comments up. */
-const edited = new WeakSet<Commenting>()
+/** What has changed each page's text since it last looked its comments up. */
+const changesOf = memoizeWeak((_commenting: Commenting) => new Set<'own' | 'paste' | 'yjs'>())
+
+function takeEdit(commenting: Commenting): Edit | undefined {
+  const changes = changesOf(commenting)
+  const edit = !changes.has('own') ? undefined : changes.size === 1 ? 'keys' : 'any'
+  changes.clear()
+  return edit
+}
 
 /** The anchors of all threads and of the comments being written. */
 function anchorsOf({ journal }: Commenting): Anchored[] {
@@ -171,7 +179,7 @@ class CommentView {
     }
     const { state } = this.view
     const text = passagesOfEditor(state.doc)
-    const places = this.cache.resolve(commenting.doc, text, anchorsOf(commenting), edited.delete(commenting))
+    const places = this.cache.resolve(commenting.doc, text, anchorsOf(commenting), takeEdit(commenting))
     for (const { id, block } of commenting.journal.conflicts.get()) {
       const place = block === null ? null : placeOfBlocks(text.passages, [block])
       if (place) places.set(id, keptIfSame(commenting.places.get().get(id), place))
@@ -208,7 +216,7 @@ export const commentExtension = (commenting: Commenting): Extension =>
             const drawn: unknown = transaction.getMeta(key)
             if (drawn instanceof DecorationSet) return drawn
             if (!transaction.docChanged) return before
-            if (isLocalEdit(transaction)) edited.add(commenting)
+            changesOf(commenting).add(isLocalEdit(transaction) ? 'own' : 'yjs')
             return isLocalEdit(transaction)
               ? mapByStep(before, transaction)
               : before.map(changeMapping(transaction), transaction.doc)
@@ -218,6 +226,10 @@ export const commentExtension = (commenting: Commenting): Extension =>
         props: {
           decorations: (state) => key.getState(state),
           handleDOMEvents: openOnClick(commenting),
+          transformPasted: (slice) => {
+            changesOf(commenting).add('paste')
+            return slice
+          },
         },
       }),
     ],

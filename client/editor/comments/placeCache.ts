@@ -1,8 +1,11 @@
 import type * as Y from 'yjs'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { anchorResolver } from '#shared/text/anchorResolver.ts'
 import { placeOfBlocks, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { noteLaterOthers } from '#shared/text/laterOthers.ts'
+import { unlabelled } from '#shared/text/lineLabel.ts'
+import { bareQuote } from '#shared/text/occurrences.ts'
 import type { DocPassages, Passage } from '#shared/text/passages.ts'
 import { type EditorPassages, samePassages } from './passages.ts'
 
@@ -25,6 +28,38 @@ function isCurrent({ place, passages }: Entry, { block, quote }: Anchor, now: re
     .every((one, index) => one.block === now[first + index]?.block && one.text === now[first + index]?.text)
 }
 
+/** How this page has changed the text since it last looked: only by keys, or also by a paste or an undo. */
+export type Edit = 'keys' | 'any'
+
+/** The blocks whose equal words cannot be the comment's own, given where it was before her edit. */
+function notOwn(
+  anchor: Anchor,
+  before: Entry,
+  found: ResolvedAnchor,
+  now: readonly Passage[],
+  edit: Edit,
+): BlockId[] {
+  const { place, passages } = before
+  const taken = found.kind === 'range' && found.block !== anchor.block ? [found.block] : []
+  // Words that are gone come back by a paste or an undo, and not by typing elsewhere.
+  if (place.kind !== 'range') return place.kind === 'orphan' && edit === 'keys' ? taken : []
+  if (found.kind !== 'orphan' && found.block === place.block) return []
+  const { quote } = bareQuote(anchor)
+  const blocksWith = (all: readonly Passage[]): BlockId[] =>
+    all.flatMap(({ block, text }) =>
+      quote === '' || block === place.block
+        ? []
+        : text
+            .split(quote)
+            .slice(1)
+            .map(() => block),
+    )
+  // If its line is as it was, all equal words are others, and else those that were there before.
+  const line = unlabelled(passages[place.from.passage]?.text ?? '')
+  const isInPlace = now.some(({ block, text }) => block === place.block && unlabelled(text) === line)
+  return blocksWith(isInPlace ? now : passages)
+}
+
 /** An unmoved place keeps its identity, so that its card is not drawn again. */
 export const keptIfSame = (before: ResolvedAnchor | undefined, found: ResolvedAnchor): ResolvedAnchor =>
   before && JSON.stringify(before) === JSON.stringify(found) ? before : found
@@ -33,12 +68,12 @@ export const keptIfSame = (before: ResolvedAnchor | undefined, found: ResolvedAn
 export class PlaceCache {
   private readonly entries = new WeakMap<Anchor, Entry>()
 
-  /** `isEdited` if this page has changed the text since the last call. Only then may it write (RULES T3). */
+  /** Without `edit`, this writes nothing (RULES T3). */
   resolve(
     doc: Y.Doc,
     text: EditorPassages,
     anchors: readonly Anchored[],
-    isEdited = false,
+    edit?: Edit,
   ): Map<string, ResolvedAnchor> {
     const { passages } = text
     let source: DocPassages | null | undefined
@@ -54,9 +89,8 @@ export class PlaceCache {
         resolve = anchorResolver(doc, source, passages)
       }
       let found = placeOfBlocks(passages, moved) ?? resolve(anchor)
-      const own = isEdited && cached?.place.kind === 'range' ? cached.place.block : undefined
-      const hasLeft = own !== undefined && (found.kind === 'orphan' || found.block !== own)
-      if (hasLeft && moved.length === 0 && noteLaterOthers(doc, anchor, own, cached?.passages ?? [])) {
+      const others = edit && cached && moved.length === 0 ? notOwn(anchor, cached, found, passages, edit) : []
+      if (others.length > 0 && noteLaterOthers(doc, anchor, others)) {
         resolve = anchorResolver(doc, source ?? null, passages)
         found = resolve(anchor)
       }

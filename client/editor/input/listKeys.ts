@@ -17,7 +17,7 @@ import {
   markerOf,
   textMarker,
 } from '../commands/listLines.ts'
-import { newLinesOf, trackLine } from './newLines.ts'
+import { forgetReadLines, newLinesOf, trackLine } from './newLines.ts'
 import { singlesOf } from './tidyLists.ts'
 
 /** Whether the next block is another line of the same list, under the same month heading. */
@@ -89,11 +89,15 @@ export function endLine(editor: Editor): boolean {
   const node = editor.state.doc.children.find(({ attrs }) => attrs['id'] === id) ?? parent
   const isEmpty = node.content.size === textMarker(node).length
   const keepsKind = line !== null && !(isLast && isEmpty && node === editor.state.selection.$from.parent)
-  const lines = newLinesOf(editor)
-  // She no longer types from top to bottom, so what comes next says nothing about the lines that were read.
-  if (keepsKind) for (const [key, { state }] of lines) if (state === 'read') lines.delete(key)
+  if (keepsKind) forgetReadLines(editor)
   const supplied = labelOf(editor.state, node).marker
-  lines.set(id, { node, state: isEmpty ? 'empty' : 'typed', supplied, endsList: !line && isEmpty, keepsKind })
+  newLinesOf(editor).set(id, {
+    node,
+    state: isEmpty ? 'empty' : 'typed',
+    supplied,
+    endsList: !line && isEmpty,
+    keepsKind,
+  })
   return true
 }
 

@@ -5,7 +5,7 @@ import type { Transaction } from '@tiptap/pm/state'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { NewLine } from '#shared/reading/typing/parts.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
-import { isParagraph } from '../commands/listLines.ts'
+import { isParagraph, SUPPLIES_NUMBERS } from '../commands/listLines.ts'
 
 /**
  * `node` is the line as it was when it got its state:
@@ -27,11 +27,18 @@ export const READS_LINES = 'readsLines'
 export const hasNoWords = (node: Node, line?: NewLine): boolean =>
   node.content.size === (isParagraph(node) ? (line?.supplied.length ?? 0) : 0)
 
+/** Once she no longer types from top to bottom, what comes next says nothing about the lines that were read. */
+export function forgetReadLines(editor: Editor): void {
+  const lines = newLinesOf(editor)
+  for (const [id, { state }] of lines) if (state === 'read') lines.delete(id)
+}
+
 /** Follows her edits of the line at the cursor. */
 export function trackLine(editor: Editor, transaction: Transaction): void {
   const { before, doc, selection } = transaction
   const { depth, parent } = selection.$from
   if (!isLocalEdit(transaction) || transaction.getMeta(READS_LINES) || depth !== 1) return
+  if (transaction.getMeta(SUPPLIES_NUMBERS)) forgetReadLines(editor)
   const [node, lines, id] = [
     before.maybeChild(selection.$from.index(0)),
     newLinesOf(editor),

@@ -31,10 +31,13 @@ export function linesOf(nodes: readonly Node[], isInList = false): Line[] {
   })
 }
 
-/** Sections, months, tables and pictures bring their own structure. Levels 3 and 4 are numbered like a list. */
+/**
+ * Sections, months, tables and pictures bring their own structure.
+ * Levels 3 and 4 are numbered like a list, and any first line may look like a title.
+ */
 const isStructure = ({ type, attrs }: Node): boolean =>
   type.name === NODES.heading
-    ? Number(attrs['level']) < 3
+    ? attrs['level'] === 1 || attrs['level'] === 2
     : [NODES.table, NODES.monthlyItem, NODES.image].some((name) => name === type.name)
 
 /** Whether these nodes would continue the list at the cursor. */

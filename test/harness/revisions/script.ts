@@ -1,5 +1,6 @@
 /** A seeded script of revisions. Each is made with keys in the editor, and by hand in the outline. */
 import * as Y from 'yjs'
+import type { Edit } from '../../../client/editor/comments/placeCache.ts'
 import { undoManagerOf } from '../../../client/editor/yjs/binding.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
@@ -69,6 +70,7 @@ export class Script {
   private readonly written = new Map<string, number>()
   private state: number
   private target = 10
+  private edit: Edit = 'keys'
 
   constructor(seed: number) {
     this.state = (Math.imul(seed, 2_654_435_761) >>> 1) % 2_147_483_646 || 1
@@ -152,6 +154,15 @@ export class Script {
     this.page.editor.commands.setTextSelection({ from, to })
   }
 
+  /** The new page looks its comments up, and she clicks where she was. */
+  private reload(): void {
+    const { from } = this.page.editor.state.selection
+    for (const { anchor } of this.comments.values()) commentedWords(this.page, anchor, 'keys')
+    this.page = this.page.reopened()
+    for (const { anchor } of this.comments.values()) commentedWords(this.page, anchor)
+    this.select(from, from)
+  }
+
   /** From the end of the line above, or else to the start of the one below. */
   private selectLines({ list, at }: Place, count: number): void {
     const start = (index: number): number =>
@@ -183,9 +194,7 @@ export class Script {
       const line = this.line(place.list.kind)
       this.click(place)
       this.page.type('', wordsOf(line).slice(0, 3))
-      const { from } = this.page.editor.state.selection
-      this.page = this.page.reopened()
-      this.select(from, from)
+      this.reload()
       this.page.type(wordsOf(line).slice(3))
       return void place.list.lines.splice(place.at + 1, 0, line)
     },
@@ -256,9 +265,7 @@ export class Script {
       this.click({ list, at })
       this.page.type('', heading)
       if (this.below(2) === 0) {
-        const { from } = this.page.editor.state.selection
-        this.page = this.page.reopened()
-        this.select(from, from)
+        this.reload()
       }
       this.page.type('', (isLast ? markerOf(style, 0) : '') + wordsOf(line))
       const lines = [line, ...list.lines.splice(at + 1)]
@@ -275,7 +282,7 @@ export class Script {
       if (isRedone) for (; steps > 0; steps--) this.page.editor.commands.redo()
       else this.outline = before
     },
-    reload: () => void (this.page = this.page.reopened()),
+    reload: () => this.reload(),
     comment: (place, line) => {
       const index = this.below(line.length)
       const phrase = line[index] ?? { text: '' }
@@ -311,7 +318,10 @@ export class Script {
       const [name = '', place] = [this.pick(names), this.pick(this.places())]
       if (!place) return
       this.log.push(`${name} at line ${place.at + 1} of ${place.list.lead.at(-1)}`)
-      if (this.revisions[name]?.(place, place.list.lines[place.at] ?? []) !== false) break
+      if (this.revisions[name]?.(place, place.list.lines[place.at] ?? []) !== false) {
+        this.edit = /paste|undo|colleague/iu.test(name) ? 'any' : 'keys'
+        break
+      }
       this.log.pop()
     }
     this.page.leave()
@@ -323,10 +333,10 @@ export class Script {
     const blockOf = (place: Place): unknown =>
       this.page.editor.state.doc.resolve(this.position(place)).parent.attrs['id']
     const comments = [...this.comments].map(([phrase, comment]) => {
-      const found = commentedWords(this.page, comment.anchor, true)
+      const found = commentedWords(this.page, comment.anchor, this.edit)
       const present = this.outline.lists.flatMap((list) => list.lines.flat())
       comment.atDeletion = present.includes(phrase) ? undefined : (comment.atDeletion ?? new Set(present))
-      // Words that she deletes, and then types again, have moved.
+      // Words that she deletes, and then pastes from elsewhere, have moved.
       const isOwn = (one: Phrase): boolean =>
         one === phrase || (one.text === phrase.text && comment.atDeletion?.has(one) === false)
       const isOnOwn = this.places().some(

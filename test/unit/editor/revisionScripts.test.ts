@@ -1,5 +1,5 @@
 /** Random revisions of typed and imported plans, against a plain model of the outline. */
-import { expect } from 'vitest'
+import { expect, test } from 'vitest'
 import { scenario } from '../../harness/cases.ts'
 import { faultOf } from '../../harness/revisions/script.ts'
 
@@ -9,3 +9,8 @@ scenario({
   soak: 5000,
   run: (seed) => expect(faultOf(seed)).toBeNull(),
 })
+
+// Lines that a later revision robbed of their numbers, and comments among equal words.
+test.each([
+  1000299, 1000429, 1000712, 1000761, 1001191, 1001976, 1003047, 1003050, 1004112, 1004783, 1004990,
+])('script %i ends as its outline does', (seed) => expect(faultOf(seed)).toBeNull())

@@ -144,6 +144,8 @@ export function continuesTask(lines: readonly Line[], index: number, numberOf: N
   if (text === UNFINISHED) return false
   if (isDetailLine(text) || givesOnlyValues(text) || completesLastTask(lines, index, numberOf)) return true
   if (isDetailOfNumbered(lines, index, numberOf)) return true
+  // Enter gave this line its own marker, so it is no wrapped line.
+  if (lines[index]?.isListed) return false
   // 2、组织献血的人 / 员一日游 / 3、…: between two consecutive entries of a list.
   const nearestNumber = (step: 1 | -1): TypedNumber | null => {
     for (let distance = 1; distance <= MAX_CONTINUATION_LINES; distance++) {
