@@ -85,5 +85,7 @@ export function followQuote(
   const [best, second] = [...new Set([...free].map(bySides))]
     .filter(isCommented)
     .sort((a, b) => score(b) - score(a))
+  // Enter between two equal quotes leaves the first in its positions, wherever the second goes.
+  if (best && !isOwn(best) && inLine.some(isHeld)) return held
   return best && (!second || score(best) > score(second) || isOwn(best)) ? best : null
 }

@@ -89,8 +89,11 @@ export function readWithMarkers(parts: readonly Part[]): ReadPart[] {
     if (!line || !(line.supplied || isFresh)) return { ...part, line }
     // The editor numbers a line that she put into a list.
     const isInserted = line.keepsKind === true && line.supplied !== ''
+    // It has become its list's first line since, as when she deleted the one above.
+    const marked = parts[index - 1]
+    const isFirst = !line.isUnfinished && (!marked || !markerOf({ ...marked.block, number: marked.marker }))
     const continues =
-      (above !== '' || isInserted) &&
+      (above !== '' || isInserted || isFirst) &&
       !(typedNumber(words) ?? listMarker(words)) &&
       !isDetailLine(words) &&
       !isFieldLine(words) &&

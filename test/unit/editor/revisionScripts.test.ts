@@ -12,5 +12,6 @@ scenario({
 
 // Lines that a later revision robbed of their numbers, and comments among equal words.
 test.each([
-  1000299, 1000429, 1000712, 1000761, 1001191, 1001976, 1003047, 1003050, 1004112, 1004783, 1004990,
+  1000299, 1000429, 1000712, 1000761, 1001191, 1001976, 1003047, 1003050, 1004112, 1004783, 1004990, 1002665,
+  2003227,
 ])('script %i ends as its outline does', (seed) => expect(faultOf(seed)).toBeNull())
