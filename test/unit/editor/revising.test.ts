@@ -318,5 +318,8 @@ test('[J7] a comment does not move to equal words that were added before its own
   expect(commentedWords(text, anchor, 'keys')).not.toBeNull()
   text.selectAfter('', '走访困难职工')
   text.press('Backspace', 'Backspace')
-  expect([commentedWords(text, anchor, 'keys'), commentedWords(text.reopened(), anchor)]).toEqual([null, null])
+  expect([commentedWords(text, anchor, 'keys'), commentedWords(text.reopened(), anchor)]).toEqual([
+    null,
+    null,
+  ])
 })
