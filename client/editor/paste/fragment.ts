@@ -46,7 +46,7 @@ function isCutMonth(doc: Node, first: Node, start: Node | undefined): boolean {
   )
 }
 
-/** Lines of one list that were copied in this editor join the list at the cursor. Whole months stay months. */
+/** Lines of one list that were copied in this editor join the list at the cursor. Whole months of several tasks stay months. */
 function pasteOwnLines(editor: Editor, nodes: readonly Node[]): boolean {
   const { doc, selection } = editor.state
   const { parent, depth } = selection.$from
@@ -58,7 +58,7 @@ function pasteOwnLines(editor: Editor, nodes: readonly Node[]): boolean {
   if (depth !== 1 || first === undefined || !isListLine(parent)) return false
   const isWhole = copied.length < nodes.length
   const hasMonths = new Set(copied.filter(isItem).map(({ attrs }) => attrs['months'] as unknown)).size > 1
-  if (isItem(parent) && ((isWhole && hasMonths) || isCutMonth(doc, first, nodes[0])))
+  if (isItem(parent) && ((isWhole && hasMonths) || (copied.length > 1 && isCutMonth(doc, first, nodes[0]))))
     return dispatch(editor, (tr) => insertNodes(tr, copied))
   const isLine = (node: Node): boolean =>
     isParagraph(node) || (isListEntry(node) && (!isItem(node) || isListEntry(parent)))
