@@ -1,10 +1,10 @@
 import type * as Y from 'yjs'
 import { typedNumber, blockLabels } from '#shared/plan/numbering.ts'
+import { corrected, correctionsOf } from './anchorCorrections.ts'
 import { heldSpan, placeOfBlocks, type ResolvedAnchor, resolveAnchor } from './anchors.ts'
 import type { Anchor } from './anchorSchema.ts'
 import { searchTextOf } from './findQuote.ts'
 import { blocksOfDoc } from './fromDoc.ts'
-import { withLaterOthers } from './laterOthers.ts'
 import { findMonth, headingWords, type MonthSection, monthSections } from './monthSections.ts'
 import { bareQuote } from './occurrences.ts'
 import type { DocPassages, Passage } from './passages.ts'
@@ -26,7 +26,7 @@ export function anchorResolver(
   passages: readonly Passage[] = source?.passages ?? [],
 ): (anchor: Anchor) => ResolvedAnchor {
   const search = searchTextOf(passages, source ?? undefined)
-  const completed = withLaterOthers(doc)
+  const corrections = correctionsOf(doc)
   let cached: ReturnType<typeof drawnOf> | undefined
   const drawn = () => (cached ??= drawnOf(doc))
   const placeOfMonth = (month: MonthSection | undefined): ResolvedAnchor | null => {
@@ -57,7 +57,8 @@ export function anchorResolver(
     const orphan = { kind: 'orphan', quote: anchor.quote } as const
     if (anchor.month !== undefined && anchor.from === null)
       return placeOfMonth(findMonth(drawn().months, anchor)) ?? placeOfLine(anchor) ?? orphan
-    const place = resolveAnchor(search, completed(anchor), source && heldSpan(doc, source, anchor))
+    const found = resolveAnchor(search, anchor, source && heldSpan(doc, source, anchor))
+    const place = corrected(search, anchor, corrections, found)
     const isLabel = place.kind === 'orphan' && anchor.quote.trim() !== '' && bareQuote(anchor).quote === ''
     return (isLabel ? placeOfLabel(anchor) : null) ?? place
   }

@@ -11,7 +11,7 @@
  *    even if the old wording also occurs elsewhere (editedWords.ts).
  * 5. Everything else is an orphan, with its quote. Nothing here throws, whatever an anchor holds: anchors
  *    come from other people.
- * 6. The place depends only on the anchor and the text, so every page finds the same one.
+ * 6. The place depends only on the anchor and the document, so every page finds the same one.
  */
 import { fromBase64, toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'

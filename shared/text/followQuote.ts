@@ -5,7 +5,7 @@
 import { type Anchor, MAX_OTHERS } from './anchorSchema.ts'
 import { CLEAR, type SearchText } from './findQuote.ts'
 import { hasMoved, hasOldSides } from './movedWords.ts'
-import { bareQuote, likeness, nearSides, type Occurrence, occurrencesOf } from './occurrences.ts'
+import { bareQuote, endsWith, likeness, nearSides, type Occurrence, occurrencesOf } from './occurrences.ts'
 import type { SpotSpan } from './passages.ts'
 
 type Other = NonNullable<Anchor['others']>[number]
@@ -30,8 +30,7 @@ export function followQuote(
   const old = bareQuote(anchor)
   const own = { block: anchor.block, ...nearSides(old) }
   const isOwn = ({ block }: Pick<Other, 'block'>): boolean => block === own.block
-  const isHeld = (found: Occurrence): boolean =>
-    isOwn(found) && found.to.passage === held?.to.passage && found.to.offset === held.to.offset
+  const isHeld = (found: Occurrence): boolean => isOwn(found) && held !== null && endsWith(found, held)
   const fit = (one: Other, found: Occurrence): number =>
     likeness(one, found) + (found.block === one.block ? CLEAR : 0)
   /** How much better an occurrence fits the comment than it fits one of the others. */
@@ -43,10 +42,8 @@ export function followQuote(
 
   // 1. Each of the others takes an occurrence in its block, or else one that fits it better than the comment.
   const free = new Set(occurrencesOf(text, anchor).filter((found) => !isChance(found)))
-  const taken = new Map<Other, Occurrence>()
   const takes = (other: Other, may: (found: Occurrence) => boolean): boolean => {
     const found = bestOf([...free].filter(may), (one) => fit(other, one) - lead(other, one))
-    if (found !== undefined) taken.set(other, found)
     return found !== undefined && free.delete(found)
   }
   // If the comment's line has lost one of its equal quotes, and its positions hold none, the lost one is the comment's.
@@ -56,18 +53,7 @@ export function followQuote(
     .filter((other) => (isOwn(other) && !hasLeft) || !takes(other, ({ block }) => block === other.block))
     .filter((other) => !takes(other, (found) => lead(other, found) < 0))
 
-  // 2. A paste at the start of a line can give that line's id to the pasted words, so the sides overrule the blocks.
-  const bySides = (found: Occurrence): Occurrence => {
-    const gain = ([other, its]: [Other, Occurrence]): number =>
-      likeness(own, its) + likeness(other, found) - likeness(own, found) - likeness(other, its)
-    const swap = bestOf(
-      [...taken].filter(([other, its]) => !isAsBefore(other, its)),
-      gain,
-    )
-    return swap && gain(swap) > 1 && !isHeld(found) ? swap[1] : found
-  }
-
-  // 3. What remains counts only if it is clearly none of the others, those beyond the end of a full list included.
+  // 2. What remains counts only if it is clearly none of the others, those beyond the end of a full list included.
   const last = others[MAX_OTHERS - 1]
   const mayBeUnlisted = (found: Occurrence): boolean => {
     if (last === undefined || isHeld(found)) return false
@@ -82,10 +68,6 @@ export function followQuote(
   }
   const score = (found: Occurrence): number =>
     likeness(old, found) + (isOwn(found) ? 2 * CLEAR : 0) + (isHeld(found) ? HELD : 0)
-  const [best, second] = [...new Set([...free].map(bySides))]
-    .filter(isCommented)
-    .sort((a, b) => score(b) - score(a))
-  // Enter between two equal quotes leaves the first in its positions, wherever the second goes.
-  if (best && !isOwn(best) && inLine.some(isHeld)) return held
+  const [best, second] = [...free].filter(isCommented).sort((a, b) => score(b) - score(a))
   return best && (!second || score(best) > score(second) || isOwn(best)) ? best : null
 }

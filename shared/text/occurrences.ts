@@ -64,6 +64,10 @@ function spansIn(text: SearchText, quote: string, block: string): SpotSpan[] {
     .map((hit) => spanOfHit(text, hit, quote))
 }
 
+export const endsWith = ({ to }: SpotSpan, other: SpotSpan): boolean =>
+  to.passage === other.to.passage && to.offset === other.to.offset
+
+/** In the order of the text. */
 export function occurrencesOf(text: SearchText, anchor: Anchor): Occurrence[] {
   const bare = spansIn(bareText(text), unbroken(bareQuote(anchor).quote), anchor.block)
   const spans = [
@@ -72,7 +76,10 @@ export function occurrencesOf(text: SearchText, anchor: Anchor): Occurrence[] {
   ]
   // Of two with the same end, the one with the label counts.
   const distinct = new Map(spans.map((span) => [`${span.to.passage} ${span.to.offset}`, span]))
-  return [...distinct.values()].flatMap((span) => {
+  const inOrder = [...distinct.values()].sort(
+    ({ to: a }, { to: b }) => a.passage - b.passage || a.offset - b.offset,
+  )
+  return inOrder.flatMap((span) => {
     const block = text.passages[span.from.passage]?.block
     return block === undefined ? [] : { ...span, ...sidesOf(text, span), block }
   })
@@ -90,10 +97,10 @@ export const nearSides = ({ before, after }: Sides): Sides => ({
 })
 
 /** The `others` of an anchor that is made on `span`. Those that are easiest to take for it come first. */
-export function othersOf(text: SearchText, anchor: Anchor, { to }: SpotSpan): NonNullable<Anchor['others']> {
+export function othersOf(text: SearchText, anchor: Anchor, span: SpotSpan): NonNullable<Anchor['others']> {
   const sides = nearSides(bareQuote(anchor))
   return occurrencesOf(text, anchor)
-    .filter((one) => one.to.passage !== to.passage || one.to.offset !== to.offset)
+    .filter((one) => !endsWith(one, span))
     .map((one) => ({ one, isOwn: Number(one.block === anchor.block), score: likeness(sides, one) }))
     .sort((a, b) => b.isOwn - a.isOwn || b.score - a.score)
     .slice(0, MAX_OTHERS)

@@ -1,6 +1,6 @@
 /** Each verdict is a key of the `front` map, so that answers given at the same time all survive a merge. */
 import type * as Y from 'yjs'
-import { isRenamedKey, isSumKey, Verdicts } from '#shared/plan/verdicts.ts'
+import { isSumKey, Verdicts } from '#shared/plan/verdicts.ts'
 import { FRONT } from './roots.ts'
 
 /** Includes the format's version. */
@@ -10,9 +10,8 @@ export const isVerdictKey = (key: string): boolean => key.startsWith(PREFIX)
 
 export const isSumVerdictKey = (key: string): boolean => isVerdictKey(key) && isSumKey(key)
 
-/** Such a verdict only accompanies an edit of words, so it is not listed as one. */
-export const isRenamedVerdictKey = (key: string): boolean =>
-  isVerdictKey(key) && isRenamedKey(key.slice(PREFIX.length))
+/** A verdict's own key, given its key in the `front` map. */
+export const verdictOfKey = (key: string): string => (isVerdictKey(key) ? key.slice(PREFIX.length) : '')
 
 type Values = Readonly<Record<string, unknown>>
 
@@ -24,6 +23,10 @@ export const withVerdicts = (front: Values, verdicts: Verdicts): Values => ({
 
 export function writeVerdicts(doc: Y.Doc, verdicts: Verdicts): void {
   for (const [key, verdict] of Object.entries(verdicts)) doc.getMap(FRONT).set(PREFIX + key, verdict)
+}
+
+export function removeVerdicts(doc: Y.Doc, keys: readonly string[]): void {
+  for (const key of keys) doc.getMap(FRONT).delete(PREFIX + key)
 }
 
 /** Skips unreadable ones. Undefined if there are none. */

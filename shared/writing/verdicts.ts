@@ -1,5 +1,6 @@
 /** The verdicts that a change stores beside its steps. */
 import { FIELD_NAMES, withoutLabelled } from '#shared/plan/fields.ts'
+import { renamedKey } from '#shared/plan/renames.ts'
 import {
   asReadKey,
   droppedKey,
@@ -7,7 +8,6 @@ import {
   givenName,
   judgedBlocks,
   nameKey,
-  renamedKey,
   verdictKey,
   type Verdicts,
 } from '#shared/plan/verdicts.ts'

@@ -102,6 +102,29 @@ test('[J7] a comment leaves equal words alone, follows a real paste, and its wor
     .toEqual(['走访困难职工'])
 })
 
+const markedTasks = ({ editor }: MountedPlan) =>
+  editor.items().evaluateAll((all) => all.map((one) => one.querySelectorAll('.comment-mark').length))
+
+test('[J7] of two equal lines, a comment goes with the one that is cut and pasted, also for a colleague', async () => {
+  const plan = await mount(
+    '工会工作计划\n一、月度安排\n三月份\n1、植树。\n2、读书会。\n七月份\n1、高温慰问。',
+  )
+  const { editor } = plan
+  await commentOn(plan.id, '读书会', '读什么书')
+  const colleague = await plan.openAs('member')
+  await expect.poll(() => markedTasks(plan)).toEqual([0, 1, 0])
+  await editor.clickEnd('高温慰问')
+  await plan.type('', '读书会。')
+  await plan.comments.marks.click()
+  await editor.clickEnd('植树')
+  await pressSlowly(plan, 'Shift+ArrowDown', 'Shift+End')
+  const clipboard = await editor.copy('ControlOrMeta+x')
+  await expect.poll(() => markedTasks(colleague)).toEqual([0, 0, 0])
+  await editor.clickEnd('高温慰问')
+  await editor.pasteWithKeys(clipboard)
+  for (const page of [plan, colleague]) await expect.poll(() => markedTasks(page)).toEqual([0, 0, 1, 0])
+})
+
 test('[soak][J7] a comment on a section moves when the section is cut and pasted', async () => {
   const plan = await mount(`${PLAN}\n二、保障措施\n加强组织领导。\n未尽事宜另行通知。`)
   const { comments, editor } = plan

@@ -59,6 +59,15 @@ test('[T15] on Android, typed numbers and months start sections and items, and B
   await expect.poll(() => plan.editor.listing()).toContain('附则\np （一）解释\n')
 })
 
+test('[T15] a Backspace that cannot be cancelled takes a typed number whole', async () => {
+  const { plan, keys } = await Typist.at('android')
+  await plan.editor.selectAfter('按时报送材料。')
+  await keys.press('Enter', 'command')
+  await expect.poll(() => plan.editor.content()).toContain('材料。¶2、¶')
+  await keys.press('Backspace', 'text')
+  await expect.poll(() => plan.editor.content()).toContain('材料。¶核对名册')
+})
+
 test('[T15] a Backspace that cannot be cancelled selects a table without deleting it', async () => {
   const { plan, keys } = await Typist.at('android')
   await plan.editor.selectAfter('', BLOCKS.signature)

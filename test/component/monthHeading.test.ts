@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
+import { PlanId } from '#shared/plan/ids.ts'
+import { openBallot } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { boxOf } from '../pages/controls.ts'
 import { Keyboard, ROUTES } from '../pages/keyboard.ts'
-import { mount, type MountedPlan, PHONE } from './harness/mount.ts'
+import { backend, mount, type MountedPlan, PHONE } from './harness/mount.ts'
 import { startConsultation, storedText } from './harness/setup.ts'
 
 const PLAN =
@@ -109,6 +111,28 @@ test('[soak] her words stay in the text if a colleague removes the heading meanw
   await colleague.editor.block('四月下旬份：').waitFor()
   await expectTasks(plan, '3跳绳比赛。 3读书会。 3春游踏青。 3体检。')
 })
+
+test.each(['a vote', 'a restore'])(
+  '[T17] her unfinished words in a heading are offered after %s',
+  async (event) => {
+    const plan = await mount(PLAN, { role: 'member' })
+    const backup = backend().app.snapshot()
+    await plan.editor.clickEnd('体检')
+    await plan.type('全员')
+    await expect.poll(() => storedText(plan.id)).toContain('全员')
+    await plan.editor.pointInHeading('四月份', 2)
+    await plan.type('下旬')
+    if (event === 'a vote')
+      await openBallot(await backend().user('chair'), PlanId.parse(plan.id), [await backend().user('member')])
+    else {
+      await plan.tab.setOffline(true)
+      await backend().restore(backup)
+      await plan.tab.setOffline(false)
+    }
+    const note = plan.page.getByRole('region', { name: '有填写的内容还没有保存' })
+    await expect.poll(() => note.allInnerTexts()).toEqual([expect.stringContaining('月份标题 四月下旬份：')])
+  },
+)
 
 test.each(ROUTES)(
   '[variant %$][T15] on Android a tap edits a heading, with keys sent as %s',

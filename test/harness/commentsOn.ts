@@ -1,8 +1,10 @@
 /** Comments on the text of a `HeadlessEditor`, made and found by the code of the page. */
 import type * as Y from 'yjs'
 import { passagesOfEditor, samePassages, spanBetween } from '../../client/editor/comments/passages.ts'
-import { type Edit, PlaceCache } from '../../client/editor/comments/placeCache.ts'
+import { type Anchored, PlaceCache } from '../../client/editor/comments/placeCache.ts'
+import { WordTracker } from '../../client/editor/comments/wordTracker.ts'
 import { bindingOf } from '../../client/editor/yjs/binding.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { anchorOn, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import { Anchor } from '#shared/text/anchorSchema.ts'
 import { wordsOfSpan } from '#shared/text/passages.ts'
@@ -30,23 +32,27 @@ export function commentOn(page: HeadlessEditor, words?: string, prefix = ''): An
   return Anchor.parse(source && span && anchorOn(source, span))
 }
 
-const caches = new WeakMap<HeadlessEditor, PlaceCache>()
+const lookups = memoizeWeak((page: HeadlessEditor) => {
+  const tracker = new WordTracker(page.editor, yDocOf(page))
+  return { cache: new PlaceCache(), tracker, anchors: new Set<Anchor>() }
+})
 
-/** Where a page shows a comment now. `edit` is given if that page has edited since it last looked. */
-export function placeOn(page: HeadlessEditor, anchor: Anchor, edit?: Edit): ResolvedAnchor | undefined {
-  const cache = caches.get(page) ?? new PlaceCache()
-  caches.set(page, cache)
-  return cache
-    .resolve(yDocOf(page), passagesOfEditor(page.editor.state.doc), [['id', anchor]], edit)
-    .get('id')
+/** Where a page shows a comment now. From then on it tracks that comment, as it does after each pause in typing. */
+export function placeOn(page: HeadlessEditor, anchor: Anchor): ResolvedAnchor | undefined {
+  const { cache, tracker, anchors } = lookups(page)
+  const all = [...anchors.add(anchor)].map((one, at): Anchored => [String(at), one])
+  const text = passagesOfEditor(page.editor.state.doc)
+  return tracker
+    .look(all, () => cache.resolve(yDocOf(page), text, all))
+    .get(String([...anchors].indexOf(anchor)))
 }
 
 /** `words` has a line break between lines. `line` is the whole text of their first line, and `block` its id. */
 export type Commented = { words: string; line: string; block: string; changed: boolean }
 
 /** The words that a page marks for a comment, or null if its card says that they are gone. */
-export function commentedWords(page: HeadlessEditor, anchor: Anchor, edit?: Edit): Commented | null {
-  const place = placeOn(page, anchor, edit)
+export function commentedWords(page: HeadlessEditor, anchor: Anchor): Commented | null {
+  const place = placeOn(page, anchor)
   if (place?.kind !== 'range') return null
   const { passages } = passagesOfEditor(page.editor.state.doc)
   const line = passages[place.from.passage]?.text ?? ''

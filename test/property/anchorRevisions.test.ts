@@ -52,7 +52,8 @@ function boldIn({ editor }: HeadlessEditor): { from: number; to: number; words: 
   return bold
 }
 
-type Edit = (page: HeadlessEditor, random: Random, own: { from: number; to: number } | null) => void
+/** It returns its second half, if a person would pause before that. */
+type Edit = (page: HeadlessEditor, random: Random, own: { from: number; to: number } | null) => unknown
 
 const select = ({ editor }: HeadlessEditor, from: number, to = from): void => {
   editor.commands.setTextSelection({ from, to })
@@ -120,22 +121,30 @@ const EDITS: Record<string, Edit> = {
     selectLines(page, random, own)
     const slice = page.cut()
     select(page, random.oneOf(linesOf(page)).from)
-    page.paste(slice)
+    return () => page.paste(slice)
   },
   pasteTitle(page, random, own) {
     selectTitle(page, random, own)
     const slice = page.cut()
     select(page, random.oneOf(linesOf(page)).to)
-    page.paste(slice)
+    return () => page.paste(slice)
   },
   undo: ({ editor }) => editor.commands.undo(),
   redo: ({ editor }) => editor.commands.redo(),
 }
 
 /** Counted after each edit. `unique` quotes stood nowhere else. `swapped` is on the wrong one of two `tangled` quotes. */
-const totals = { there: 0, followed: 0, unique: 0, uniqueFollowed: 0, deleted: 0, tangled: 0, swapped: 0 }
+const noTotals = () => ({
+  there: 0,
+  followed: 0,
+  unique: 0,
+  uniqueFollowed: 0,
+  deleted: 0,
+  tangled: 0,
+  swapped: 0,
+})
 
-function run(seed: number): void {
+function run(seed: number, isTracked: boolean, totals: ReturnType<typeof noTotals>): void {
   const random = new Random(seed)
   const source = planOf(random)
   const [page, shadow] = [new HeadlessEditor(source), new HeadlessEditor(source)]
@@ -144,6 +153,9 @@ function run(seed: number): void {
   const start = line.from + line.text.indexOf(quote)
   for (const one of [page, shadow]) select(one, start, start + quote.length)
   const anchor = commentOn(page)
+  const look = () =>
+    isTracked ? placeOn(page, anchor) : anchorResolver(page.doc, passagesOfDoc(page.doc))(anchor)
+  look()
   shadow.editor.commands.setMark('bold')
   undoManagerOf(shadow.editor.state)?.clear()
 
@@ -155,20 +167,27 @@ function run(seed: number): void {
     const own = boldIn(shadow)
     for (const one of [page, shadow]) {
       undoManagerOf(one.editor.state)?.stopCapturing()
-      edit(one, new Random(seed * STEPS + step), own)
+      const rest = edit(one, new Random(seed * STEPS + step), own)
+      if (typeof rest !== 'function') continue
+      look()
+      rest()
     }
     // Bold can change what is one undo step, and then the second editor tells nothing more.
     if (shadow.lines().join('\n') !== page.lines().join('\n')) return
     story.push(`${name}: ${JSON.stringify(page.lines())}`)
-    const [bold, place] = [boldIn(shadow), placeOn(page, anchor)]
+    const [bold, place] = [boldIn(shadow), look()]
     const text = passagesOfEditor(page.editor.state.doc)
     const reloaded = fork(1, yDocOf(page))
     const because = `${story.join('\n')}\nbold ${JSON.stringify(bold)} ${JSON.stringify(place)}`
     expect(anchorResolver(reloaded, passagesOfDoc(reloaded))(anchor), because).toEqual(place)
     const isWhole = bold?.words === quote && page.lines().join('').includes(quote)
     // The text cannot always tell equal words apart once they have shared a line, or equal lines after a paste.
-    isTangled ||= hasEqualLine && name === 'pasteLines'
-    isTangled ||= page.lines().some((one) => one.split(quote.replace(/。$/u, '')).length > 2)
+    const hasSharedLine =
+      page.lines().some((one) => one.split(quote.replace(/。$/u, '')).length > 2) ||
+      (name === 'join' && bold === null)
+    isTangled ||= !isTracked && (hasSharedLine || (hasEqualLine && name === 'pasteLines'))
+    // One line's end and the next one's start may spell the quote.
+    isTangled ||= place?.kind === 'range' && place.from.passage < place.to.passage && !place.changed
     if (isTangled) totals.tangled++
     if (bold === null) totals.deleted++
     if (isWhole) totals.there++
@@ -187,15 +206,21 @@ function run(seed: number): void {
   }
 }
 
-scenario({
-  title: '[J7] a comment is on its own words or says that they are gone, whatever equal words the plan has',
-  test: 40,
-  soak: 5_000,
-  run,
-  checkTotals: () => {
-    expect(totals.deleted).toBeGreaterThan(0)
-    expect(totals.uniqueFollowed / totals.unique).toBeGreaterThan(0.97)
-    expect(totals.followed / totals.there).toBeGreaterThan(0.9)
-    expect(totals.swapped / totals.tangled).toBeLessThan(0.1)
-  },
-})
+for (const [edits, isTracked, followed, swapped] of [
+  ['her page tracks the edits', true, 0.98, 0.01],
+  ['a program or an earlier release edits', false, 0.9, 0.1],
+] as const) {
+  const totals = noTotals()
+  scenario({
+    title: `[J7] among equal words, a comment is on its own or says that they are gone, if ${edits}`,
+    test: 20,
+    soak: 2_500,
+    run: (seed) => run(seed, isTracked, totals),
+    checkTotals: () => {
+      expect(totals.deleted).toBeGreaterThan(0)
+      expect(totals.uniqueFollowed / totals.unique).toBeGreaterThan(0.97)
+      expect(totals.followed / totals.there).toBeGreaterThan(followed)
+      expect(totals.swapped / totals.tangled).toBeLessThan(swapped)
+    },
+  })
+}

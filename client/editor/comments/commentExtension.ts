@@ -2,15 +2,16 @@
  * Draws comments over the text, as decorations and never as marks in it: the highlights move with the
  * typing, and are looked up again from their anchors when the typing pauses.
  */
-import { Extension } from '@tiptap/core'
+import { type Editor, Extension } from '@tiptap/core'
 import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
 import { DecorationSet, type EditorView } from '@tiptap/pm/view'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import { mayComment } from '#shared/record/permissions.ts'
 import { anchorOn, isLineEdited, placeOfBlocks, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { movedBy } from '#shared/text/merge/applying/patchText.ts'
 import { type DocPassages, passagesOfDoc } from '#shared/text/passages.ts'
+import { FRONT } from '#shared/text/roots.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { isTitle } from '../commands/title.ts'
 import { linkedCards } from './cardId.ts'
@@ -21,23 +22,14 @@ import { newDrafts } from './newComments.ts'
 import { passagesOfEditor, samePassages, spanBetween } from './passages.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
 import { changeMapping } from '../yjs/changeMapping.ts'
-import { type Anchored, type Edit, keptIfSame, PlaceCache } from './placeCache.ts'
+import { type Anchored, keptIfSame, PlaceCache } from './placeCache.ts'
 import { openOnClick } from './pointing.ts'
+import { WordTracker } from './wordTracker.ts'
 
 /** Typing that has paused so long is over for now, milliseconds: re-reading a long plan takes about a frame. */
 const PAUSE_MS = 250
 
 const key = new PluginKey<DecorationSet>('comments')
-
-/** What has changed each page's text since it last looked its comments up. */
-const changesOf = memoizeWeak((_commenting: Commenting) => new Set<'own' | 'paste' | 'yjs'>())
-
-function takeEdit(commenting: Commenting): Edit | undefined {
-  const changes = changesOf(commenting)
-  const edit = !changes.has('own') ? undefined : changes.size === 1 ? 'keys' : 'any'
-  changes.clear()
-  return edit
-}
 
 /** The anchors of all threads and of the comments being written. */
 function anchorsOf({ journal }: Commenting): Anchored[] {
@@ -129,17 +121,21 @@ class CommentView {
   private readonly view: EditorView
   private readonly commenting: Commenting
   private readonly cache = new PlaceCache()
+  private readonly tracker: WordTracker
   /** What the decorations were last built from. */
   private inputs: unknown[] = []
   private linked = ''
   private readonly stops: (() => void)[]
   private timer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(view: EditorView, commenting: Commenting) {
+  constructor(editor: Editor, view: EditorView, commenting: Commenting) {
+    this.tracker = new WordTracker(editor, commenting.doc)
     this.view = view
     this.commenting = commenting
     const soon = (): void => this.later(0)
     const { journal, active, pointed } = commenting
+    // A colleague's correction arrives after her edit.
+    const front = commenting.doc.getMap(FRONT)
     this.stops = [journal.state, journal.conflicts, journal.drafts, active, pointed].map((source) =>
       source.subscribe(soon),
     )
@@ -150,13 +146,19 @@ class CommentView {
         if (linkedCards(commenting) !== this.linked) soon()
       }),
       offerSelection(view, commenting),
+      () => front.unobserve(soon),
+      () => this.tracker.destroy(),
     )
+    front.observe(soon)
     soon()
   }
 
   update(view: EditorView, before: EditorState): void {
     // Without places there is nothing to look up again.
-    if (view.state.doc !== before.doc && this.commenting.places.get().size > 0) this.later(PAUSE_MS)
+    if (view.state.doc === before.doc || this.commenting.places.get().size === 0) return
+    // A colleague's typing must not put off the look at her edits, or the tracker would take two of them for one.
+    const isFromYjs = (ySyncPluginKey.getState(view.state) as { isChangeOrigin: boolean }).isChangeOrigin
+    if (!isFromYjs || !this.tracker.hasHerEdits) this.later(PAUSE_MS)
   }
 
   destroy(): void {
@@ -179,7 +181,8 @@ class CommentView {
     }
     const { state } = this.view
     const text = passagesOfEditor(state.doc)
-    const places = this.cache.resolve(commenting.doc, text, anchorsOf(commenting), takeEdit(commenting))
+    const anchors = anchorsOf(commenting)
+    const places = this.tracker.look(anchors, () => this.cache.resolve(commenting.doc, text, anchors))
     for (const { id, block } of commenting.journal.conflicts.get()) {
       const place = block === null ? null : placeOfBlocks(text.passages, [block])
       if (place) places.set(id, keptIfSame(commenting.places.get().get(id), place))
@@ -207,30 +210,28 @@ class CommentView {
 export const commentExtension = (commenting: Commenting): Extension =>
   Extension.create({
     name: 'comments',
-    addProseMirrorPlugins: () => [
-      new Plugin<DecorationSet>({
-        key,
-        state: {
-          init: () => DecorationSet.empty,
-          apply: (transaction, before) => {
-            const drawn: unknown = transaction.getMeta(key)
-            if (drawn instanceof DecorationSet) return drawn
-            if (!transaction.docChanged) return before
-            changesOf(commenting).add(isLocalEdit(transaction) ? 'own' : 'yjs')
-            return isLocalEdit(transaction)
-              ? mapByStep(before, transaction)
-              : before.map(changeMapping(transaction), transaction.doc)
+    addProseMirrorPlugins() {
+      const { editor } = this
+      return [
+        new Plugin<DecorationSet>({
+          key,
+          state: {
+            init: () => DecorationSet.empty,
+            apply: (transaction, before) => {
+              const drawn: unknown = transaction.getMeta(key)
+              if (drawn instanceof DecorationSet) return drawn
+              if (!transaction.docChanged) return before
+              return isLocalEdit(transaction)
+                ? mapByStep(before, transaction)
+                : before.map(changeMapping(transaction), transaction.doc)
+            },
           },
-        },
-        view: (view) => new CommentView(view, commenting),
-        props: {
-          decorations: (state) => key.getState(state),
-          handleDOMEvents: openOnClick(commenting),
-          transformPasted: (slice) => {
-            changesOf(commenting).add('paste')
-            return slice
+          view: (view) => new CommentView(editor, view, commenting),
+          props: {
+            decorations: (state) => key.getState(state),
+            handleDOMEvents: openOnClick(commenting),
           },
-        },
-      }),
-    ],
+        }),
+      ]
+    },
   })

@@ -1,6 +1,7 @@
 import { Extension, isiOS } from '@tiptap/core'
 import { Plugin } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
+import { textMarker } from '../commands/listLines.ts'
 import { keepDomSelection } from '../yjs/keepDomSelection.ts'
 
 const KEY_CODES = { Enter: 13, Backspace: 8, Delete: 46 }
@@ -35,7 +36,7 @@ function deleteBackward(view: EditorView): boolean {
     anchorNode === focusNode &&
     focusNode instanceof Text &&
     focusNode.parentElement?.isContentEditable === true
-  if (isKeyboardRange && isInText) return false
+  if (isKeyboardRange && isInText && $from.parentOffset !== textMarker($from.parent).length) return false
   if (!press(view, 'Backspace')) {
     if (isInText && focusOffset > 0) return false
     // Behind a chip or a colleague's caret, the browser would delete that instead.

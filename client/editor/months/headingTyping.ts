@@ -5,9 +5,13 @@ import type { EditorView } from '@tiptap/pm/view'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { drawnMonthWith } from '../commands/retypeMonth.ts'
 import { headingTypingKey } from '../readings/monthHeading.ts'
+import { messagesNow } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
+import { newId } from '../../lib/newId.ts'
+import type { FormDrafts } from '../../sync/record/drafts.ts'
 import { offsetNear, placeCaret } from './caret.ts'
 import { headingSelection, selectHeading } from './headingSelection.ts'
+import { headingWords } from './messages.ts'
 import { OpenHeading } from './openHeading.ts'
 
 const FIELD = '.month-heading > div'
@@ -23,7 +27,14 @@ function fieldAbove(view: EditorView, position: number): HTMLElement | null {
   return above?.matches('.month-heading') ? above.querySelector(FIELD) : null
 }
 
-function headingTyping(editor: Editor): Plugin {
+function headingPlugin(editor: Editor, drafts: FormDrafts): Plugin {
+  const putAside = (text: string): void =>
+    drafts.keep({
+      key: `form ${newId()}`,
+      text,
+      anchor: null,
+      form: { label: messagesNow(headingWords).heading },
+    })
   let current: OpenHeading | undefined
   const opened = (): OpenHeading | undefined => (current?.isOpen ? current : undefined)
 
@@ -38,7 +49,7 @@ function headingTyping(editor: Editor): Plugin {
     view.dispatch(
       view.state.tr.setSelection(TextSelection.create(view.state.doc, month.tasks[0].position + 1)),
     )
-    current = new OpenHeading(editor, field, month, reopen)
+    current = new OpenHeading(editor, field, month, { reopen, putAside })
     return field
   }
 
@@ -109,13 +120,16 @@ function headingTyping(editor: Editor): Plugin {
       update: (view, before) => {
         if (view.state.doc !== before.doc || !view.editable) opened()?.follow()
       },
+      destroy: () => queueMicrotask(() => editor.isDestroyed && opened()?.end()),
     }),
   })
 }
 
-export const HeadingTyping = Extension.create({
-  name: 'headingTyping',
-  addProseMirrorPlugins() {
-    return [headingSelection(this.editor), headingTyping(this.editor)]
-  },
-})
+/** Words that cannot be written to the text are kept among her `drafts`. */
+export const headingTyping = (drafts: FormDrafts): Extension =>
+  Extension.create({
+    name: 'headingTyping',
+    addProseMirrorPlugins() {
+      return [headingSelection(this.editor), headingPlugin(this.editor, drafts)]
+    },
+  })

@@ -55,21 +55,27 @@ function keyOf(event: KeyboardEvent): string {
   return ctrlKey ? (WITH_CTRL[key] ?? '') : key
 }
 
+type Around = {
+  /** Puts the cursor into the heading above this item. */
+  reopen: (first: BlockId) => void
+  /** Takes her words if the text no longer can: it has become read-only, or was replaced. */
+  putAside: (words: string) => void
+}
+
 /** A month's heading while the cursor is in it. Her words stay in the DOM, and `end` writes them to the plan. */
 export class OpenHeading {
   readonly field: HTMLElement
   private readonly editor: Editor
   private readonly listening = new AbortController()
-  /** Puts the cursor into the heading above this item. */
-  private readonly reopen: (first: BlockId) => void
+  private readonly around: Around
   private month: DrawnMonth
   private caret = 0
 
-  constructor(editor: Editor, field: HTMLElement, month: DrawnMonth, reopen: (first: BlockId) => void) {
+  constructor(editor: Editor, field: HTMLElement, month: DrawnMonth, around: Around) {
     this.editor = editor
     this.field = field
     this.month = month
-    this.reopen = reopen
+    this.around = around
     // Firefox 115 has no `plaintext-only`.
     field.contentEditable = 'true'
     field.setAttribute('role', 'textbox')
@@ -179,7 +185,11 @@ export class OpenHeading {
     const { editor, isChanged } = this
     const words = this.words.trim()
     this.close()
-    if (!isChanged || editor.isDestroyed || !editor.isEditable) return
+    if (!isChanged) return
+    if (editor.isDestroyed || !editor.isEditable) {
+      this.around.putAside(words)
+      return
+    }
     const month = this.find()
     if (month !== undefined) {
       if (!retypeMonth(editor, month, words)) editor.emit('headingKept', { words, reason: 'noMonth' })
@@ -253,7 +263,7 @@ export class OpenHeading {
     const [{ id }] = this.month.tasks
     this.leave()
     editor.commands[command]()
-    if (isChanged) this.reopen(id)
+    if (isChanged) this.around.reopen(id)
     return true
   }
 

@@ -4,7 +4,7 @@ import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { CopyAsShown } from '../../editor/clipboard/copy.ts'
 import { MoveBlock } from '../../editor/commands/move.ts'
 import { draftRedline } from '../../editor/draftRedline.ts'
-import { HeadingTyping } from '../../editor/months/headingTyping.ts'
+import { headingTyping } from '../../editor/months/headingTyping.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { Outline } from '../../editor/navigation/Outline.tsx'
 import { PlanPaste } from '../../editor/paste/planPaste.ts'
@@ -59,7 +59,7 @@ function CopyEditor({
   const extensions = useMemo(
     () => [
       Reader,
-      HeadingTyping,
+      headingTyping(session.journal.drafts),
       LineReading,
       CopyAsShown,
       MoveBlock,
@@ -67,7 +67,7 @@ function CopyEditor({
       draftRedline(leavesOf(copy.base).map(({ text }) => text)),
       PlanPaste,
     ],
-    [copy],
+    [copy, session],
   )
   const review = (): void => void copy.catchUp().then(() => setReviewing(true))
   const warning = !maySuggest ? words.closed : isVolatile ? words.volatile : null

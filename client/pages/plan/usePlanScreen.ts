@@ -19,7 +19,7 @@ import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { ListShortcuts } from '../../editor/commands/toggleList.ts'
 import { LineReading } from '../../editor/input/lineReading.ts'
 import { Reader } from '../../editor/readings/reader.ts'
-import { HeadingTyping } from '../../editor/months/headingTyping.ts'
+import { headingTyping } from '../../editor/months/headingTyping.ts'
 import { SlashMenu } from '../../editor/slash/slashMenu.ts'
 import { type TableTarget, tableTarget } from '../../features/check/tableTarget.ts'
 import { usePasteNote } from '../../features/import/usePasteNote.ts'
@@ -141,7 +141,7 @@ export function usePlanScreen(
   const extensions = useMemo(
     () => [
       Reader,
-      HeadingTyping,
+      headingTyping(commenting.journal.drafts),
       LineReading,
       CopyAsShown,
       MoveBlock,

@@ -3,11 +3,11 @@
  * longer find its row, so the merge stores each verdict again under the merged words.
  */
 import type { Sum } from '#shared/plan/plan.ts'
+import { startsFrom } from '#shared/plan/renames.ts'
 import {
   decidedRole,
   droppedKey,
   isRejectable,
-  startsFrom,
   sumVerdicts,
   type Verdict,
   verdictKey,

@@ -5,7 +5,7 @@
 import { withoutLabelled } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords } from '#shared/plan/similarity.ts'
-import { endsAt, isRenamedKey, leadsTo, startsFrom } from '#shared/plan/verdicts.ts'
+import { endsAt, isRenamedKey, leadsTo, startsFrom } from '#shared/plan/renames.ts'
 import { quoteSpan } from '#shared/reading/reader/fields/spans.ts'
 import { type Evidence, matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'

@@ -7,7 +7,9 @@ import { changedKeys } from '#shared/text/merge/node.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import type { ReadText } from '../workingCopy.ts'
-import { isRenamedVerdictKey } from '#shared/text/verdicts.ts'
+import { isRenamedKey } from '#shared/plan/renames.ts'
+import { isCorrection } from '#shared/text/anchorCorrections.ts'
+import { verdictOfKey } from '#shared/text/verdicts.ts'
 import { mergePlans } from './mergePlans.ts'
 
 type Shown = Pick<Conflict, 'kind' | 'ours' | 'theirs'> & Partial<Conflict>
@@ -49,7 +51,8 @@ export function listChanges(
   const fronts = { base: current.front, ours: tree.front, theirs: current.front }
   return [
     ...changedKeys(current.front, tree.front)
-      .filter((field) => !isRenamedVerdictKey(field))
+      // These verdicts only accompany an edit of words.
+      .filter((field) => !isRenamedKey(verdictOfKey(field)) && !isCorrection(verdictOfKey(field)))
       .map((field) => frontConflict(field, fronts)),
     ...changesBetween(current.body, tree.body)
       .map((change) => toConflict(change, current.body))

@@ -2,7 +2,8 @@
  * Lets a stored change follow a task into another table cell. For example, a budget is suggested for the picnic in
  * May's cell, and a colleague moves the picnic to June's cell before the suggestion is accepted.
  */
-import { isRenamedKey, leadsTo, renamedKey, type Verdicts } from '#shared/plan/verdicts.ts'
+import { isRenamedKey, leadsTo, renamedKey } from '#shared/plan/renames.ts'
+import type { Verdicts } from '#shared/plan/verdicts.ts'
 import { matchRows, matchRowsWithEvidence, type Row } from '#shared/reading/table/matchRows.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { monthCellsOf } from '../monthRows.ts'

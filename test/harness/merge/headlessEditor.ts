@@ -68,7 +68,9 @@ export class HeadlessEditor {
         return unmounted.state
       },
       editable: true,
-      dom: { ownerDocument: Object.assign(new EventTarget(), { getSelection: () => null }) },
+      dom: Object.assign(new EventTarget(), {
+        ownerDocument: Object.assign(new EventTarget(), { getSelection: () => null }),
+      }),
       dispatch: unmounted.dispatch.bind(null),
       updateState: (state: EditorState) => {
         const before = view.state
@@ -129,6 +131,7 @@ export class HeadlessEditor {
   /** Deletes the selection, and returns it without its ids, as the clipboard does. */
   cut(): Slice {
     const { content, openStart, openEnd } = this.view.state.selection.content()
+    this.view.dom.dispatchEvent(new Event('cut'))
     this.view.dispatch(this.view.state.tr.deleteSelection())
     const nodes = content.content.map((node) => node.type.create({ ...node.attrs, id: null }, node.content))
     return new Slice(Fragment.from(nodes), openStart, openEnd)
@@ -141,6 +144,7 @@ export class HeadlessEditor {
     const slice =
       typeof pasted === 'string' ? new Slice(Fragment.from(pasted.split('\n').map(line)), 1, 1) : pasted
     undoManagerOf(view.state)?.stopCapturing()
+    view.dom.dispatchEvent(new Event('paste'))
     const read =
       typeof pasted === 'string'
         ? readPasted(editor, { text: pasted, html: '' }, slice)

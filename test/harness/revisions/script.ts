@@ -1,6 +1,5 @@
 /** A seeded script of revisions. Each is made with keys in the editor, and by hand in the outline. */
 import * as Y from 'yjs'
-import type { Edit } from '../../../client/editor/comments/placeCache.ts'
 import { undoManagerOf } from '../../../client/editor/yjs/binding.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
@@ -70,7 +69,6 @@ export class Script {
   private readonly written = new Map<string, number>()
   private state: number
   private target = 10
-  private edit: Edit = 'keys'
 
   constructor(seed: number) {
     this.state = (Math.imul(seed, 2_654_435_761) >>> 1) % 2_147_483_646 || 1
@@ -154,12 +152,17 @@ export class Script {
     this.page.editor.commands.setTextSelection({ from, to })
   }
 
-  /** The new page looks its comments up, and she clicks where she was. */
+  /** A quarter of a second without a key, after which the page looks its comments up. */
+  private pause(): void {
+    for (const { anchor } of this.comments.values()) commentedWords(this.page, anchor)
+  }
+
+  /** She clicks where she was. */
   private reload(): void {
     const { from } = this.page.editor.state.selection
-    for (const { anchor } of this.comments.values()) commentedWords(this.page, anchor, 'keys')
+    this.pause()
     this.page = this.page.reopened()
-    for (const { anchor } of this.comments.values()) commentedWords(this.page, anchor)
+    this.pause()
     this.select(from, from)
   }
 
@@ -241,6 +244,7 @@ export class Script {
       if (place.at + count > place.list.lines.length || count === place.list.lines.length) return false
       this.selectLines(place, count)
       const slice = this.page.cut()
+      this.pause()
       const moved = place.list.lines.splice(place.at, count)
       const target = this.pick(this.places(place.list.kind)) ?? place
       const isBefore = this.below(2) === 0
@@ -275,10 +279,12 @@ export class Script {
       const before = copyOf(this.outline)
       const depth = undoManagerOf(this.page.editor.state)?.undoStack.length ?? 0
       this.revise(['deleteLines', 'split', 'join', 'move', 'cutAndPaste', 'pasteFromElsewhere'])
+      this.pause()
       const isRedone = this.below(3) === 0
       let steps = 0
       for (; (undoManagerOf(this.page.editor.state)?.undoStack.length ?? 0) > depth; steps++)
         this.page.editor.commands.undo()
+      this.pause()
       if (isRedone) for (; steps > 0; steps--) this.page.editor.commands.redo()
       else this.outline = before
     },
@@ -303,6 +309,7 @@ export class Script {
           own.list.lines[own.at] ?? [],
         )
       this.page.leave()
+      this.pause()
       const { tree, conflicts } = mergePlans(base, readTree(colleague.doc), readTree(this.page.doc))
       if (conflicts.length > 0)
         throw new Error(`a needless conflict: ${JSON.stringify(conflicts[0]).slice(0, 300)}`)
@@ -318,10 +325,7 @@ export class Script {
       const [name = '', place] = [this.pick(names), this.pick(this.places())]
       if (!place) return
       this.log.push(`${name} at line ${place.at + 1} of ${place.list.lead.at(-1)}`)
-      if (this.revisions[name]?.(place, place.list.lines[place.at] ?? []) !== false) {
-        this.edit = /paste|undo|colleague/iu.test(name) ? 'any' : 'keys'
-        break
-      }
+      if (this.revisions[name]?.(place, place.list.lines[place.at] ?? []) !== false) break
       this.log.pop()
     }
     this.page.leave()
@@ -333,7 +337,7 @@ export class Script {
     const blockOf = (place: Place): unknown =>
       this.page.editor.state.doc.resolve(this.position(place)).parent.attrs['id']
     const comments = [...this.comments].map(([phrase, comment]) => {
-      const found = commentedWords(this.page, comment.anchor, this.edit)
+      const found = commentedWords(this.page, comment.anchor)
       const present = this.outline.lists.flatMap((list) => list.lines.flat())
       comment.atDeletion = present.includes(phrase) ? undefined : (comment.atDeletion ?? new Set(present))
       // Words that she deletes, and then pastes from elsewhere, have moved.

@@ -1,6 +1,6 @@
 /** The writer's operations on costs, sums and the total budget. */
 import { describe, expect, test } from 'vitest'
-import { renamedKey } from '#shared/plan/verdicts.ts'
+import { renamedKey } from '#shared/plan/renames.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { undecidedSums } from '#shared/reading/table/table.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'

@@ -1,9 +1,9 @@
 /** A suggested wording replaces a quote. Its base is the block around the quote, as its author saw it. */
 import type * as Y from 'yjs'
+import { corrected, correctionsOf } from '../../anchorCorrections.ts'
 import { heldSpan, resolveAnchor } from '../../anchors.ts'
 import type { Anchor } from '../../anchorSchema.ts'
 import { searchTextOf } from '../../findQuote.ts'
-import { withLaterOthers } from '../../laterOthers.ts'
 import { passagesOfDoc } from '../../passages.ts'
 import { type Leaf, leavesOf } from './leaves.ts'
 import { at, type Node, ownText } from '../node.ts'
@@ -38,7 +38,8 @@ export function findWording(
 ): { leaf: Leaf; from: number; to: number; isOwn: boolean; isHeld: boolean } | null {
   const source = passagesOfDoc(doc)
   const held = heldSpan(doc, source, anchor)
-  const place = resolveAnchor(searchTextOf(source.passages), withLaterOthers(doc)(anchor), held)
+  const text = searchTextOf(source.passages)
+  const place = corrected(text, anchor, correctionsOf(doc), resolveAnchor(text, anchor, held))
   if (place.kind !== 'range' || place.from.passage !== place.to.passage) return null
   const leaf = leavesOf(body)[place.from.passage]
   const isOwn = place.block === anchor.block || held?.from.passage === place.from.passage
