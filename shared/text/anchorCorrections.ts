@@ -4,10 +4,11 @@
  */
 import type * as Y from 'yjs'
 import { hashOf } from '#shared/plan/hash.ts'
-import type { ResolvedAnchor } from './anchors.ts'
+import { type ResolvedAnchor, resolveAnchor } from './anchors.ts'
 import type { Anchor } from './anchorSchema.ts'
 import type { SearchText } from './findQuote.ts'
 import { endsWith, type Occurrence, occurrencesOf } from './occurrences.ts'
+import type { SpotSpan } from './passages.ts'
 import { readVerdicts } from './verdicts.ts'
 
 const COMMENTED = 'commented '
@@ -32,22 +33,21 @@ export function correctionKey(
   return `${correctionPrefix(anchor)}${hashOf(one.block).toString(36)}_${index}_${isOwn ? 'own' : 'other'}`
 }
 
-/** The place that the search `found`, after the anchor's corrections. */
-export function corrected(
+/** `resolveAnchor`, with the anchor's corrections applied. */
+export function resolveCorrected(
   text: SearchText,
   anchor: Anchor,
+  held: SpotSpan | null,
   corrections: readonly string[],
-  found: ResolvedAnchor,
 ): ResolvedAnchor {
   const prefix = correctionPrefix(anchor)
   const keys = corrections.filter((key) => key.startsWith(prefix))
-  if (keys.length === 0) return found
-  const all = occurrencesOf(text, anchor)
+  const all = keys.length === 0 ? [] : occurrencesOf(text, anchor)
   const named = (isOwn: boolean): Occurrence[] =>
     all.filter((one) => keys.includes(correctionKey(anchor, all, one, isOwn)))
   // Two members who worked apart may each have named one.
   const [own, second] = named(true)
   if (own && !second) return { kind: 'range', block: own.block, from: own.from, to: own.to, changed: false }
-  const isOther = found.kind === 'range' && named(false).some((one) => endsWith(one, found))
-  return isOther ? { kind: 'orphan', quote: anchor.quote } : found
+  const others = named(false)
+  return resolveAnchor(text, anchor, held, (span) => others.some((one) => endsWith(one, span)))
 }

@@ -1,7 +1,7 @@
 import type * as Y from 'yjs'
 import { typedNumber, blockLabels } from '#shared/plan/numbering.ts'
-import { corrected, correctionsOf } from './anchorCorrections.ts'
-import { heldSpan, placeOfBlocks, type ResolvedAnchor, resolveAnchor } from './anchors.ts'
+import { correctionsOf, resolveCorrected } from './anchorCorrections.ts'
+import { heldSpan, placeOfBlocks, type ResolvedAnchor } from './anchors.ts'
 import type { Anchor } from './anchorSchema.ts'
 import { searchTextOf } from './findQuote.ts'
 import { blocksOfDoc } from './fromDoc.ts'
@@ -57,8 +57,7 @@ export function anchorResolver(
     const orphan = { kind: 'orphan', quote: anchor.quote } as const
     if (anchor.month !== undefined && anchor.from === null)
       return placeOfMonth(findMonth(drawn().months, anchor)) ?? placeOfLine(anchor) ?? orphan
-    const found = resolveAnchor(search, anchor, source && heldSpan(doc, source, anchor))
-    const place = corrected(search, anchor, corrections, found)
+    const place = resolveCorrected(search, anchor, source && heldSpan(doc, source, anchor), corrections)
     const isLabel = place.kind === 'orphan' && anchor.quote.trim() !== '' && bareQuote(anchor).quote === ''
     return (isLabel ? placeOfLabel(anchor) : null) ?? place
   }

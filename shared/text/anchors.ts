@@ -175,8 +175,13 @@ export function placeOfBlocks(passages: readonly Passage[], ids: readonly string
   return { kind: 'range', block, from: { passage: first, offset: 0 }, to, changed: false }
 }
 
-/** Where an anchor stands now. `held` is what `heldSpan` gave, or null. */
-export function resolveAnchor(text: SearchText, anchor: Anchor, held: SpotSpan | null): ResolvedAnchor {
+/** Where an anchor stands now. `held` is what `heldSpan` gave, or null. `isOther` tells the words that are known not to be its own. */
+export function resolveAnchor(
+  text: SearchText,
+  anchor: Anchor,
+  held: SpotSpan | null,
+  isOther: (span: SpotSpan) => boolean = () => false,
+): ResolvedAnchor {
   const { passages } = text
   if (anchor.from === null || anchor.to === null) return resolveSection(passages, anchor)
   const quote = unbroken(anchor.quote)
@@ -184,7 +189,9 @@ export function resolveAnchor(text: SearchText, anchor: Anchor, held: SpotSpan |
   if (quote === '') return orphan
   const range = ({ from, to }: SpotSpan, changed: boolean): ResolvedAnchor => {
     const passage = passages[from.passage]
-    return passage === undefined ? orphan : { kind: 'range', block: passage.block, from, to, changed }
+    return passage === undefined || isOther({ from, to })
+      ? orphan
+      : { kind: 'range', block: passage.block, from, to, changed }
   }
   const { block, others } = anchor
   // The editor's binding may write a neighbour into a deleted block's element, and keep the letters that both share.
@@ -195,7 +202,7 @@ export function resolveAnchor(text: SearchText, anchor: Anchor, held: SpotSpan |
   const found = others ? followQuote(text, anchor, others, held) : hit && spanOfHit(text, hit, quote)
   const edited = editedWords(text, anchor, isHeld ? null : own)
   if (edited === null) return found === null ? orphan : range(found, false)
-  if (found !== null && isBetter(text, anchor, found, edited)) return range(found, false)
+  if (found !== null && !isOther(found) && isBetter(text, anchor, found, edited)) return range(found, false)
   return range(edited, unbroken(wordsOfSpan(passages, edited)) !== quote)
 }
 

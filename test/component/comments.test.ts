@@ -125,6 +125,21 @@ test('[J7] of two equal lines, a comment goes with the one that is cut and paste
   for (const page of [plan, colleague]) await expect.poll(() => markedTasks(page)).toEqual([0, 0, 1, 0])
 })
 
+test('[J7] a comment on a name goes with it when it is cut and pasted into another sentence', async () => {
+  const plan = await mount('工会工作计划\n一、月度安排\n三月份\n1、植树，王丽带队。\n2、读书会。\n3、体检。')
+  const { editor } = plan
+  await commentOn(plan.id, '王丽', '她那周出差')
+  await expect.poll(() => markedTasks(plan)).toEqual([1, 0, 0])
+  await editor.selectAfter('植树，', '王丽带队。')
+  const clipboard = await editor.copy('ControlOrMeta+x')
+  await plan.comments.open()
+  await plan.comments.shows('已不在正文里')
+  await editor.clickEnd('读书会')
+  await plan.type('由')
+  await editor.pasteWithKeys(clipboard)
+  await expect.poll(() => markedTasks(plan)).toEqual([0, 1, 0])
+})
+
 test('[soak][J7] a comment on a section moves when the section is cut and pasted', async () => {
   const plan = await mount(`${PLAN}\n二、保障措施\n加强组织领导。\n未尽事宜另行通知。`)
   const { comments, editor } = plan

@@ -18,11 +18,11 @@ import type { Anchored } from './placeCache.ts'
 
 type Places = Map<string, ResolvedAnchor>
 
-/** What has changed the text since the last look. */
-type Changes = { mapping: Mapping; isHers: boolean; isCut: boolean; isPaste: boolean; isUndo: boolean }
+/** What has changed the text since the last look. `cut` and `pasted` are the clipboard's words. */
+type Changes = { mapping: Mapping; isHers: boolean; isUndo: boolean; cut?: string; pasted?: string }
 
-/** A comment's words were the `index`th of `count` equal ones that left the text together, for the clipboard or not. */
-type Removal = { index: number; count: number; sides: string; isCut: boolean }
+/** A comment's words were the `index`th of `count` equal ones that left the text together. */
+type Removal = { index: number; count: number; sides: string; cut: string | undefined }
 
 /** So many looks are remembered for undo. */
 const MAX_LOOKS = 50
@@ -31,13 +31,10 @@ const isSameText = (a: EditorPassages, b: EditorPassages): boolean =>
   a.passages.length === b.passages.length &&
   a.passages.every(({ block, text }, at) => block === b.passages[at]?.block && text === b.passages[at].text)
 
-const noChanges = (): Changes => ({
-  mapping: new Mapping(),
-  isHers: false,
-  isCut: false,
-  isPaste: false,
-  isUndo: false,
-})
+const noChanges = (): Changes => ({ mapping: new Mapping(), isHers: false, isUndo: false })
+/** Without white space, since Windows changes the line breaks. */
+const wordsOf = ({ clipboardData }: ClipboardEvent): string =>
+  clipboardData?.getData('text/plain').replace(/\s/gu, '') ?? ''
 const searchOf = memoizeWeak((passages: EditorPassages['passages']) => searchTextOf(passages))
 const sidesOf = (one: Occurrence): string => JSON.stringify(nearSides(one))
 
@@ -66,9 +63,14 @@ export class WordTracker {
     this.doc = doc
     this.text = passagesOfEditor(editor.state.doc)
     editor.on('transaction', this.record)
-    const options = { capture: true, signal: this.listening.signal }
-    editor.view.dom.addEventListener('cut', () => (this.changes.isCut = true), options)
-    editor.view.dom.addEventListener('paste', () => (this.changes.isPaste = true), options)
+    const { dom } = editor.view
+    const { signal } = this.listening
+    // The editor's own listener has filled the clipboard by then.
+    dom.addEventListener('cut', (event) => (this.changes.cut = wordsOf(event)), { signal })
+    dom.addEventListener('paste', (event) => (this.changes.pasted = wordsOf(event)), {
+      signal,
+      capture: true,
+    })
   }
 
   /** Whether she has edited since the last look. */
@@ -170,28 +172,28 @@ export class WordTracker {
     const kept = this.follow(old, now, text)
     const removed = old.filter((_, at) => !kept[at])
     const added = now.filter((one) => !kept.includes(one))
-    const { isCut, isPaste, isUndo } = this.changes
-    const isPut = isPaste || isUndo
+    const { cut, pasted, isUndo } = this.changes
     const hasJustLeft = own !== undefined && removed.includes(own)
     if (hasJustLeft)
-      this.removals.set(id, {
-        index: removed.indexOf(own),
-        count: removed.length,
-        sides: sidesOf(own),
-        isCut,
-      })
-    else if (was.kind === 'range') this.removals.delete(id)
+      this.removals.set(id, { index: removed.indexOf(own), count: removed.length, sides: sidesOf(own), cut })
+    else if (own) this.removals.delete(id)
     else if (removed.length > 0) this.removals.set(id, null)
 
     const removal = this.removals.get(id)
     const put = removal && added.length === removal.count ? added[removal.index] : undefined
-    // If she has not cut the words, a paste may come from elsewhere, and must have their old sides.
-    const isBack = put && (hasJustLeft || (isPut && (removal?.isCut || sidesOf(put) === removal?.sides)))
+    const isPut = pasted !== undefined || isUndo
+    // Words that she has not cut may have been copied, and then have their old sides.
+    const isBack =
+      put &&
+      (hasJustLeft ||
+        (isPut && sidesOf(put) === removal?.sides) ||
+        (pasted !== undefined && pasted === removal?.cut))
     const right = isBack ? put : own && kept[old.indexOf(own)]
     if (right) return right === hit ? null : correctionKey(anchor, now, right, true)
     if (!hit) return null
-    // Words that are gone do not come back by typing in another line.
-    const isNew = was.kind === 'orphan' && (isPut ? removal === null : hit.block !== anchor.block)
+    // Words that are gone or reworded do not come back by typing in another line.
+    const isNew =
+      !own && (isPut ? removal === null : hit.block !== (was.kind === 'range' ? was : anchor).block)
     const isOther = isNew || kept.includes(hit) || (put !== undefined && put !== hit)
     return isOther ? correctionKey(anchor, now, hit, false) : null
   }

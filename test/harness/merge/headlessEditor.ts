@@ -128,10 +128,15 @@ export class HeadlessEditor {
     undoManagerOf(this.view.state)?.stopCapturing()
   }
 
+  private announce(type: 'cut' | 'paste', { content }: Slice): void {
+    const clipboardData = { getData: () => content.textBetween(0, content.size, '\n') }
+    this.view.dom.dispatchEvent(Object.assign(new Event(type), { clipboardData }))
+  }
+
   /** Deletes the selection, and returns it without its ids, as the clipboard does. */
   cut(): Slice {
     const { content, openStart, openEnd } = this.view.state.selection.content()
-    this.view.dom.dispatchEvent(new Event('cut'))
+    this.announce('cut', this.view.state.selection.content())
     this.view.dispatch(this.view.state.tr.deleteSelection())
     const nodes = content.content.map((node) => node.type.create({ ...node.attrs, id: null }, node.content))
     return new Slice(Fragment.from(nodes), openStart, openEnd)
@@ -144,7 +149,7 @@ export class HeadlessEditor {
     const slice =
       typeof pasted === 'string' ? new Slice(Fragment.from(pasted.split('\n').map(line)), 1, 1) : pasted
     undoManagerOf(view.state)?.stopCapturing()
-    view.dom.dispatchEvent(new Event('paste'))
+    this.announce('paste', slice)
     const read =
       typeof pasted === 'string'
         ? readPasted(editor, { text: pasted, html: '' }, slice)

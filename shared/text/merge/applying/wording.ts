@@ -1,7 +1,7 @@
 /** A suggested wording replaces a quote. Its base is the block around the quote, as its author saw it. */
 import type * as Y from 'yjs'
-import { corrected, correctionsOf } from '../../anchorCorrections.ts'
-import { heldSpan, resolveAnchor } from '../../anchors.ts'
+import { correctionsOf, resolveCorrected } from '../../anchorCorrections.ts'
+import { heldSpan } from '../../anchors.ts'
 import type { Anchor } from '../../anchorSchema.ts'
 import { searchTextOf } from '../../findQuote.ts'
 import { passagesOfDoc } from '../../passages.ts'
@@ -38,8 +38,7 @@ export function findWording(
 ): { leaf: Leaf; from: number; to: number; isOwn: boolean; isHeld: boolean } | null {
   const source = passagesOfDoc(doc)
   const held = heldSpan(doc, source, anchor)
-  const text = searchTextOf(source.passages)
-  const place = corrected(text, anchor, correctionsOf(doc), resolveAnchor(text, anchor, held))
+  const place = resolveCorrected(searchTextOf(source.passages), anchor, held, correctionsOf(doc))
   if (place.kind !== 'range' || place.from.passage !== place.to.passage) return null
   const leaf = leavesOf(body)[place.from.passage]
   const isOwn = place.block === anchor.block || held?.from.passage === place.from.passage
