@@ -1,6 +1,6 @@
 /**
- * Among equal words, the text alone may not show which are a comment's own. The page that edits knows, and where the
- * search would go wrong, it stores a correction among the plan's verdicts. A correction holds no words.
+ * Among equal words, the text alone may not show which are a comment's own. The page that edits knows, and stores it
+ * among the plan's verdicts, where the search goes wrong or a later copy could mislead it. A correction holds no words.
  */
 import type * as Y from 'yjs'
 import { hashOf } from '#shared/plan/hash.ts'
@@ -15,23 +15,27 @@ const COMMENTED = 'commented '
 
 export const isCorrection = (key: string): boolean => key.startsWith(COMMENTED)
 
+/** The keys of all corrections. */
 export const correctionsOf = (doc: Y.Doc): string[] =>
   Object.keys(readVerdicts(doc) ?? {}).filter(isCorrection)
 
-/** The start of the keys of one anchor's corrections. */
-export const correctionPrefix = ({ from, to }: Anchor): string =>
-  `${COMMENTED}${hashOf(`${from} ${to}`).toString(36)}_`
+const prefixOf = ({ from, to }: Anchor): string => `${COMMENTED}${hashOf(`${from} ${to}`).toString(36)}_`
 
-/** The key which says that `one` of `all` occurrences is, or is not, the comment's own. */
-export function correctionKey(
-  anchor: Anchor,
-  all: readonly Occurrence[],
-  one: Occurrence,
-  isOwn: boolean,
-): string {
-  const index = all.filter(({ block }) => block === one.block).indexOf(one)
-  return `${correctionPrefix(anchor)}${hashOf(one.block).toString(36)}_${index}_${isOwn ? 'own' : 'other'}`
+export function correctionsFor(anchor: Anchor, corrections: readonly string[]): string[] {
+  const prefix = corrections.length === 0 ? '' : prefixOf(anchor)
+  return corrections.filter((key) => key.startsWith(prefix))
 }
+
+const nameOf = (all: readonly Occurrence[], one: Occurrence): string =>
+  `${hashOf(one.block).toString(36)}_${all.filter(({ block }) => block === one.block).indexOf(one)}`
+
+/** The comment is on this one of `all` occurrences. */
+export const ownKey = (anchor: Anchor, all: readonly Occurrence[], one: Occurrence): string =>
+  `${prefixOf(anchor)}own_${nameOf(all, one)}`
+
+/** The comment's words are gone. They can come back in their own block, as by a restore, but are not `other`. */
+export const goneKey = (anchor: Anchor, all: readonly Occurrence[] = [], other?: Occurrence): string =>
+  `${prefixOf(anchor)}gone${other ? `_${nameOf(all, other)}` : ''}`
 
 /** `resolveAnchor`, with the anchor's corrections applied. */
 export function resolveCorrected(
@@ -40,14 +44,13 @@ export function resolveCorrected(
   held: SpotSpan | null,
   corrections: readonly string[],
 ): ResolvedAnchor {
-  const prefix = correctionPrefix(anchor)
-  const keys = corrections.filter((key) => key.startsWith(prefix))
+  const keys = correctionsFor(anchor, corrections)
   const all = keys.length === 0 ? [] : occurrencesOf(text, anchor)
-  const named = (isOwn: boolean): Occurrence[] =>
-    all.filter((one) => keys.includes(correctionKey(anchor, all, one, isOwn)))
   // Two members who worked apart may each have named one.
-  const [own, second] = named(true)
+  const [own, second] = all.filter((one) => keys.includes(ownKey(anchor, all, one)))
   if (own && !second) return { kind: 'range', block: own.block, from: own.from, to: own.to, changed: false }
-  const others = named(false)
+  const others = keys.some((key) => key.startsWith(goneKey(anchor)))
+    ? all.filter((one) => one.block !== anchor.block || keys.includes(goneKey(anchor, all, one)))
+    : []
   return resolveAnchor(text, anchor, held, (span) => others.some((one) => endsWith(one, span)))
 }

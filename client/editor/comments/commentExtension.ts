@@ -147,7 +147,7 @@ class CommentView {
       }),
       offerSelection(view, commenting),
       () => front.unobserve(soon),
-      () => this.tracker.destroy(),
+      () => this.tracker.log.destroy(),
     )
     front.observe(soon)
     soon()
@@ -158,7 +158,7 @@ class CommentView {
     if (view.state.doc === before.doc || this.commenting.places.get().size === 0) return
     // A colleague's typing must not put off the look at her edits, or the tracker would take two of them for one.
     const isFromYjs = (ySyncPluginKey.getState(view.state) as { isChangeOrigin: boolean }).isChangeOrigin
-    if (!isFromYjs || !this.tracker.hasHerEdits) this.later(PAUSE_MS)
+    if (!isFromYjs || !this.tracker.log.hasHerEdits) this.later(PAUSE_MS)
   }
 
   destroy(): void {

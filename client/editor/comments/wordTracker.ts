@@ -1,25 +1,24 @@
-/** Follows commented words through her edits, and corrects the search where it goes wrong (anchorCorrections.ts). */
-import type { Editor, EditorEvents } from '@tiptap/core'
+/** Follows commented words through her edits, and stores what the search needs to know of them (anchorCorrections.ts). */
+import type { Editor } from '@tiptap/core'
 import { Mapping } from '@tiptap/pm/transform'
-import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import type * as Y from 'yjs'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { correctionKey, correctionPrefix, correctionsOf } from '#shared/text/anchorCorrections.ts'
-import type { ResolvedAnchor } from '#shared/text/anchors.ts'
+import { correctionsFor, correctionsOf, goneKey, ownKey } from '#shared/text/anchorCorrections.ts'
+import { heldSpan, resolveAnchor, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { searchTextOf } from '#shared/text/findQuote.ts'
 import { unlabelled } from '#shared/text/lineLabel.ts'
 import { endsWith, nearSides, type Occurrence, occurrencesOf } from '#shared/text/occurrences.ts'
+import { type DocPassages, passagesOfDoc, type SpotSpan } from '#shared/text/passages.ts'
 import { removeVerdicts, writeVerdicts } from '#shared/text/verdicts.ts'
-import { isLocalEdit } from '../yjs/binding.ts'
-import { changeMapping } from '../yjs/changeMapping.ts'
+import { EditLog, type Edits } from './editLog.ts'
 import { type EditorPassages, passagesOfEditor, positionOfSpot } from './passages.ts'
 import type { Anchored } from './placeCache.ts'
 
 type Places = Map<string, ResolvedAnchor>
-
-/** What has changed the text since the last look. `cut` and `pasted` are the clipboard's words. */
-type Changes = { mapping: Mapping; isHers: boolean; isUndo: boolean; cut?: string; pasted?: string }
+type Look = { text: EditorPassages; places: Places }
+/** Her edits, with the text before and after them. */
+type Revision = Edits & { before: EditorPassages; after: EditorPassages }
 
 /** A comment's words were the `index`th of `count` equal ones that left the text together. */
 type Removal = { index: number; count: number; sides: string; cut: string | undefined }
@@ -27,19 +26,28 @@ type Removal = { index: number; count: number; sides: string; cut: string | unde
 /** So many looks are remembered for undo. */
 const MAX_LOOKS = 50
 
+const searchOf = memoizeWeak(({ passages }: EditorPassages) => searchTextOf(passages))
+const searchWithSource = memoizeWeak((source: DocPassages) => searchTextOf(source.passages, source))
+const sidesOf = (one: Occurrence): string => JSON.stringify(nearSides(one))
+
 const isSameText = (a: EditorPassages, b: EditorPassages): boolean =>
   a.passages.length === b.passages.length &&
   a.passages.every(({ block, text }, at) => block === b.passages[at]?.block && text === b.passages[at].text)
 
-const noChanges = (): Changes => ({ mapping: new Mapping(), isHers: false, isUndo: false })
-/** Without white space, since Windows changes the line breaks. */
-const wordsOf = ({ clipboardData }: ClipboardEvent): string =>
-  clipboardData?.getData('text/plain').replace(/\s/gu, '') ?? ''
-const searchOf = memoizeWeak((passages: EditorPassages['passages']) => searchTextOf(passages))
-const sidesOf = (one: Occurrence): string => JSON.stringify(nearSides(one))
-
 const wholeAt = (all: readonly Occurrence[], place: ResolvedAnchor): Occurrence | undefined =>
   place.kind === 'range' && !place.changed ? all.find((one) => endsWith(one, place)) : undefined
+
+/** The position after a span's last character, if that character has stayed in the text. */
+function mappedEnd({ mapping, before }: Revision, { to }: SpotSpan): number | null {
+  const { pos, deleted } = mapping.mapResult(positionOfSpot(before, to), -1)
+  return deleted ? null : pos
+}
+
+const hasStayed = (revision: Revision, was: ResolvedAnchor, found: ResolvedAnchor): boolean =>
+  was.kind === 'range' &&
+  found.kind === 'range' &&
+  was.block === found.block &&
+  mappedEnd(revision, was) === positionOfSpot(revision.after, found.to)
 
 /** An occurrence by its line's id and words. */
 function nameIn({ passages }: EditorPassages, { block, to }: Occurrence): string {
@@ -47,154 +55,136 @@ function nameIn({ passages }: EditorPassages, { block, to }: Occurrence): string
   return `${block} ${line.length - to.offset} ${unlabelled(line)}`
 }
 
+/** What has become of each old occurrence. A line that was moved, or redrawn by Yjs, is known by its id and words. */
+function follow(
+  revision: Revision,
+  old: readonly Occurrence[],
+  now: readonly Occurrence[],
+): (Occurrence | undefined)[] {
+  const { before, after } = revision
+  const byEnd = new Map<number | null, Occurrence>(now.map((one) => [positionOfSpot(after, one.to), one]))
+  const mapped = old.map((one) => byEnd.get(mappedEnd(revision, one)))
+  const rest = new Map(now.filter((one) => !mapped.includes(one)).map((one) => [nameIn(after, one), one]))
+  return old.map((one, at) => mapped[at] ?? rest.get(nameIn(before, one)))
+}
+
+const isHerWork = (
+  { herBlocks }: Revision,
+  { passages }: EditorPassages,
+  all: readonly SpotSpan[],
+): boolean =>
+  herBlocks === null ||
+  all.some(({ from, to }) =>
+    passages.slice(from.passage, to.passage + 1).some(({ block }) => herBlocks.has(block)),
+  )
+
 export class WordTracker {
+  readonly log: EditLog
   private readonly editor: Editor
   private readonly doc: Y.Doc
-  private readonly listening = new AbortController()
-  private text: EditorPassages
-  private places: Places = new Map()
-  private changes = noChanges()
-  private readonly earlier: { text: EditorPassages; places: Places }[] = []
+  private readonly looks: Look[] = []
   /** By comment, while its words are gone. Null if equal words left after them: a paste then brings those. */
   private readonly removals = new Map<string, Removal | null>()
 
   constructor(editor: Editor, doc: Y.Doc) {
     this.editor = editor
     this.doc = doc
-    this.text = passagesOfEditor(editor.state.doc)
-    editor.on('transaction', this.record)
-    const { dom } = editor.view
-    const { signal } = this.listening
-    // The editor's own listener has filled the clipboard by then.
-    dom.addEventListener('cut', (event) => (this.changes.cut = wordsOf(event)), { signal })
-    dom.addEventListener('paste', (event) => (this.changes.pasted = wordsOf(event)), {
-      signal,
-      capture: true,
-    })
-  }
-
-  /** Whether she has edited since the last look. */
-  get hasHerEdits(): boolean {
-    return this.changes.isHers
-  }
-
-  destroy(): void {
-    this.editor.off('transaction', this.record)
-    this.listening.abort()
+    this.log = new EditLog(editor)
   }
 
   /** Returns the places that `resolve` gives once the corrections are stored. It writes only after her edit (RULES T3). */
   look(anchors: readonly Anchored[], resolve: () => Places): Places {
     const text = passagesOfEditor(this.editor.state.doc)
-    if (text !== this.text) this.rewind(text)
+    const edits = this.log.take()
+    this.log.isOn = anchors.length > 0
+    // Yjs redraws what an undo restores, so the steps tell little. But the text may be one that was looked at before.
+    const same = edits?.isUndo ? this.looks.findLast((look) => isSameText(look.text, text)) : undefined
+    const last = same ?? this.looks.at(-1)
     let places = resolve()
-    const keys = anchors.flatMap(([id, anchor, moved = []]) => {
-      const [was, found] = [this.places.get(id), places.get(id)]
-      if (text === this.text || !was || !found || anchor.to === null || moved.length > 0) return []
-      const key = this.isMapped(was, found, text) ? null : this.correction(id, anchor, was, found, text)
-      return key === null ? [] : [{ key, prefix: correctionPrefix(anchor) }]
-    })
-    if (keys.length > 0 && this.changes.isHers && this.editor.isEditable) {
-      const outdated = correctionsOf(this.doc).filter((old) =>
-        keys.some(({ prefix }) => old.startsWith(prefix)),
-      )
-      this.doc.transact(() => {
-        removeVerdicts(this.doc, outdated)
-        writeVerdicts(this.doc, Object.fromEntries(keys.map(({ key }) => [key, 'right'])))
-      })
-      places = resolve()
+    if (edits && last && this.editor.isEditable) {
+      const revision = { ...edits, before: last.text, after: text, ...(same && { mapping: new Mapping() }) }
+      if (this.correct(revision, anchors, last.places, places)) places = resolve()
     }
-    this.text = text
-    this.places = new Map(places)
-    this.changes = noChanges()
+    if (this.looks.at(-1)?.text === text) this.looks.pop()
+    if (this.looks.push({ text, places: new Map(places) }) > MAX_LOOKS) this.looks.shift()
     return places
   }
 
-  private readonly record = ({ transaction, appendedTransactions }: EditorEvents['transaction']): void => {
-    // Without comments nothing looks, and the mapping would only grow.
-    if (this.places.size === 0) return
-    for (const one of [transaction, ...appendedTransactions].filter(({ docChanged }) => docChanged)) {
-      const isUndo =
-        (one.getMeta(ySyncPluginKey) as { isUndoRedoOperation?: boolean } | undefined)
-          ?.isUndoRedoOperation === true
-      this.changes.mapping.appendMapping(changeMapping(one))
-      this.changes.isHers ||= isUndo || isLocalEdit(one)
-      this.changes.isUndo ||= isUndo
-    }
+  /** Brings the stored corrections up to date. False if it wrote nothing. */
+  private correct(revision: Revision, anchors: readonly Anchored[], before: Places, after: Places): boolean {
+    const all = correctionsOf(this.doc)
+    let source: DocPassages | undefined
+    const updates = anchors.flatMap(([id, anchor, moved = []]) => {
+      const [was, found] = [before.get(id), after.get(id)]
+      if (!was || !found || anchor.to === null || moved.length > 0) return []
+      const stored = correctionsFor(anchor, all)
+      if (stored.length === 0 && hasStayed(revision, was, found)) return []
+      const [old, now] = [
+        occurrencesOf(searchOf(revision.before), anchor),
+        occurrencesOf(searchOf(revision.after), anchor),
+      ]
+      // What a colleague has done to these words meanwhile, his own page knows better.
+      const isHers = isHerWork(revision, revision.before, old) || isHerWork(revision, revision.after, now)
+      if (!isHers) return []
+      source ??= passagesOfDoc(this.doc)
+      const guess = resolveAnchor(searchWithSource(source), anchor, heldSpan(this.doc, source, anchor))
+      const hit = wholeAt(now, guess)
+      const own = this.ownAmong(now, { id, anchor, was, old, hit }, revision)
+      const isLost = guess.kind === 'orphan' && (was.kind === 'range' || stored.length > 0)
+      const isGone = !own && (hit !== undefined || isLost)
+      const isFound = own === hit && own?.block === anchor.block
+      const wanted = own && !isFound ? [ownKey(anchor, now, own)] : isGone ? [goneKey(anchor, now, hit)] : []
+      return wanted.join() === stored.join() ? [] : [{ stored, wanted }]
+    })
+    this.doc.transact(() => {
+      for (const { stored, wanted } of updates) {
+        removeVerdicts(this.doc, stored)
+        writeVerdicts(this.doc, Object.fromEntries(wanted.map((key) => [key, 'right'])))
+      }
+    })
+    return updates.length > 0
   }
 
-  /** Yjs redraws what an undo restores, so the steps tell little. But the text may be one that was looked at before. */
-  private rewind(text: EditorPassages): void {
-    const same = this.changes.isUndo && this.earlier.findLast((look) => isSameText(look.text, text))
-    if (this.earlier.push({ text: this.text, places: this.places }) > MAX_LOOKS) this.earlier.shift()
-    if (!same) return
-    this.text = same.text
-    this.places = same.places
-    this.changes.mapping = new Mapping()
-  }
-
-  /** The position after a span's last character, if that character has stayed in the text. */
-  private mappedEnd({ to }: Pick<Occurrence, 'to'>): number | null {
-    const { pos, deleted } = this.changes.mapping.mapResult(positionOfSpot(this.text, to), -1)
-    return deleted ? null : pos
-  }
-
-  private isMapped(was: ResolvedAnchor, found: ResolvedAnchor, text: EditorPassages): boolean {
-    return (
-      was.kind === 'range' && found.kind === 'range' && this.mappedEnd(was) === positionOfSpot(text, found.to)
-    )
-  }
-
-  /** What has become of each old occurrence. A line that was moved, or redrawn by Yjs, is known by its id and words. */
-  private follow(
-    old: readonly Occurrence[],
+  /** Which of the occurrences is a comment's own, given where it `was` among the `old` ones, and the search's `hit`. */
+  private ownAmong(
     now: readonly Occurrence[],
-    text: EditorPassages,
-  ): (Occurrence | undefined)[] {
-    const byEnd = new Map<number | null, Occurrence>(now.map((one) => [positionOfSpot(text, one.to), one]))
-    const mapped = old.map((one) => byEnd.get(this.mappedEnd(one)))
-    const rest = new Map(now.filter((one) => !mapped.includes(one)).map((one) => [nameIn(text, one), one]))
-    return old.map((one, at) => mapped[at] ?? rest.get(nameIn(this.text, one)))
-  }
-
-  /** The key of the correction that the place `found` needs, or null. */
-  private correction(
-    id: string,
-    anchor: Anchor,
-    was: ResolvedAnchor,
-    found: ResolvedAnchor,
-    text: EditorPassages,
-  ): string | null {
-    const [old = [], now = []] = [this.text, text].map(({ passages }) =>
-      occurrencesOf(searchOf(passages), anchor),
-    )
-    const [own, hit] = [wholeAt(old, was), wholeAt(now, found)]
-    const kept = this.follow(old, now, text)
+    {
+      id,
+      anchor,
+      was,
+      old,
+      hit,
+    }: {
+      id: string
+      anchor: Anchor
+      was: ResolvedAnchor
+      old: readonly Occurrence[]
+      hit: Occurrence | undefined
+    },
+    revision: Revision,
+  ): Occurrence | undefined {
+    const { cut, pasted, isUndo } = revision
+    const own = wholeAt(old, was)
+    const kept = follow(revision, old, now)
     const removed = old.filter((_, at) => !kept[at])
     const added = now.filter((one) => !kept.includes(one))
-    const { cut, pasted, isUndo } = this.changes
-    const hasJustLeft = own !== undefined && removed.includes(own)
-    if (hasJustLeft)
+    if (own && !removed.includes(own)) {
+      this.removals.delete(id)
+      return kept[old.indexOf(own)]
+    }
+    if (own)
       this.removals.set(id, { index: removed.indexOf(own), count: removed.length, sides: sidesOf(own), cut })
-    else if (own) this.removals.delete(id)
     else if (removed.length > 0) this.removals.set(id, null)
 
     const removal = this.removals.get(id)
-    const put = removal && added.length === removal.count ? added[removal.index] : undefined
     const isPut = pasted !== undefined || isUndo
+    const put = removal && added.length === removal.count ? added[removal.index] : undefined
+    const isHerCut = pasted !== undefined && pasted === removal?.cut
     // Words that she has not cut may have been copied, and then have their old sides.
-    const isBack =
-      put &&
-      (hasJustLeft ||
-        (isPut && sidesOf(put) === removal?.sides) ||
-        (pasted !== undefined && pasted === removal?.cut))
-    const right = isBack ? put : own && kept[old.indexOf(own)]
-    if (right) return right === hit ? null : correctionKey(anchor, now, right, true)
-    if (!hit) return null
+    if (put && (own || isHerCut || (isPut && sidesOf(put) === removal?.sides))) return put
+    if (!hit || !added.includes(hit) || (put && put !== hit)) return undefined
     // Words that are gone or reworded do not come back by typing in another line.
-    const isNew =
-      !own && (isPut ? removal === null : hit.block !== (was.kind === 'range' ? was : anchor).block)
-    const isOther = isNew || kept.includes(hit) || (put !== undefined && put !== hit)
-    return isOther ? correctionKey(anchor, now, hit, false) : null
+    const mayBeOwn = isPut ? removal !== null : hit.block === (was.kind === 'range' ? was : anchor).block
+    return own || mayBeOwn ? hit : undefined
   }
 }

@@ -1,4 +1,5 @@
 /** Random revisions of typed and imported plans, against a plain model of the outline. */
+import { setTimeout } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { scenario } from '../../harness/cases.ts'
 import { faultOf } from '../../harness/revisions/script.ts'
@@ -7,11 +8,15 @@ scenario({
   title: '[T2][T11] a revised plan has the numbers, months, rows and comments of its outline',
   test: 24,
   soak: 5000,
-  run: (seed) => expect(faultOf(seed)).toBeNull(),
+  run: async (seed) => {
+    expect(faultOf(seed)).toBeNull()
+    // Pending timers hold on to the editors.
+    await setTimeout()
+  },
 })
 
 // Lines that a later revision robbed of their numbers, and comments among equal words.
 test.each([
   1000299, 1000429, 1000712, 1000761, 1001191, 1001976, 1003047, 1003050, 1004112, 1004783, 1004990, 1002665,
-  2003227, 3002062, 3004360, 3004887,
+  2003227, 3002062, 3004360, 3004887, 6000919, 6004514,
 ])('script %i ends as its outline does', (seed) => expect(faultOf(seed)).toBeNull())
