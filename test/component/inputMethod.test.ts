@@ -220,7 +220,8 @@ let typists: Promise<[Typist, Typist]> | undefined
 scenario({
   title: '[T6][T15] the same keys give the same text at a desk and on Android, and undo restores no letters',
   test: 2,
-  soak: 500,
+  // Each case makes two plans, and the server refuses a person more than 500.
+  soak: 240,
   limit: 120_000,
   run: async (seed) => {
     const [desk, android] = await (typists ??= Promise.all([Typist.at('desk'), Typist.at('android')]))
