@@ -160,7 +160,12 @@ const headingRule = (editor: Editor): InputRule =>
 /** In a new line, a number or dash that she types replaces the one that Enter supplied. */
 const markerRule = (editor: Editor): InputRule =>
   new InputRule({
-    find: /^.{1,40}$/u,
+    // A match is costly, since the editor then prepares all its commands.
+    find: (text) =>
+      /^.{1,40}$/u.test(text) &&
+      newLinesOf(editor).get(editor.state.selection.$from.parent.attrs['id'])?.supplied
+        ? { index: 0, text }
+        : null,
     handler: ({ state, range, match: [text] }) => {
       const $from = state.doc.resolve(range.from)
       const line = newLinesOf(editor).get($from.parent.attrs['id'])
