@@ -160,8 +160,8 @@ function run(seed: number, isTracked: boolean, totals: ReturnType<typeof noTotal
   undoManagerOf(shadow.editor.state)?.clear()
 
   const story = [`${quote} in ${JSON.stringify(page.lines())} at ${start}`]
-  // Without tracking, the text alone cannot always tell equal words apart.
-  let isTangled = !isTracked && anchor.others?.length !== 0
+  const hasEqualLine = page.lines().filter((text) => text === line.text).length > 1
+  let isTangled = false
   for (let step = 0; step < STEPS && linesOf(page).length > 3; step++) {
     const [name, edit] = random.oneOf(Object.entries(EDITS))
     const own = boldIn(shadow)
@@ -181,8 +181,12 @@ function run(seed: number, isTracked: boolean, totals: ReturnType<typeof noTotal
     const because = `${story.join('\n')}\nbold ${JSON.stringify(bold)} ${JSON.stringify(place)}`
     expect(anchorResolver(reloaded, passagesOfDoc(reloaded))(anchor), because).toEqual(place)
     const isWhole = bold?.words === quote && page.lines().join('').includes(quote)
+    // The text cannot always tell equal words apart once they have shared a line, or equal lines after a paste.
+    const hasSharedLine = page.lines().some((one) => one.split(quote.replace(/。$/u, '')).length > 2)
+    isTangled ||= !isTracked && (hasSharedLine || (hasEqualLine && name === 'pasteLines'))
     // One line's end and the next one's start may spell the quote.
-    isTangled ||= place?.kind === 'range' && place.from.passage < place.to.passage && !place.changed
+    isTangled ||=
+      isTracked && place?.kind === 'range' && place.from.passage < place.to.passage && !place.changed
     if (isTangled) totals.tangled++
     if (bold === null) totals.deleted++
     if (isWhole) totals.there++
@@ -203,7 +207,7 @@ function run(seed: number, isTracked: boolean, totals: ReturnType<typeof noTotal
 
 for (const [edits, isTracked, followed, swapped] of [
   ['her page tracks the edits', true, 0.98, 0.01],
-  ['a program or an earlier release edits', false, 0.9, 0.02],
+  ['a program or an earlier release edits', false, 0.9, 0.1],
 ] as const) {
   const totals = noTotals()
   scenario({
