@@ -175,6 +175,24 @@ export function placeOfBlocks(passages: readonly Passage[], ids: readonly string
   return { kind: 'range', block, from: { passage: first, offset: 0 }, to, changed: false }
 }
 
+const holdsQuote = (passages: readonly Passage[], { quote }: Anchor, span: SpotSpan): boolean =>
+  unbroken(wordsOfSpan(passages, span)) === unbroken(quote)
+
+/** The editor's binding may write a neighbour into a deleted block's element, and keep the letters that both share. */
+const inOwnBlock = (passages: readonly Passage[], anchor: Anchor, held: SpotSpan | null): SpotSpan | null =>
+  held && (anchor.others === undefined || passages[held.from.passage]?.block === anchor.block) ? held : null
+
+/** The anchor's words, if its positions leave no doubt. Of equal words in one line, Yjs may have kept the wrong ones. */
+export function certainSpan(
+  passages: readonly Passage[],
+  anchor: Anchor,
+  held: SpotSpan | null,
+): SpotSpan | null {
+  const own = inOwnBlock(passages, anchor, held)
+  const hadEqualWords = anchor.others?.some(({ block }) => block === anchor.block)
+  return own && !hadEqualWords && holdsQuote(passages, anchor, own) ? own : null
+}
+
 /** Where an anchor stands now. `held` is what `heldSpan` gave, or null. `isOther` tells the words that are known not to be its own. */
 export function resolveAnchor(
   text: SearchText,
@@ -193,17 +211,16 @@ export function resolveAnchor(
       ? orphan
       : { kind: 'range', block: passage.block, from, to, changed }
   }
-  const { block, others } = anchor
-  // The editor's binding may write a neighbour into a deleted block's element, and keep the letters that both share.
-  const own = held && (others === undefined || passages[held.from.passage]?.block === block) ? held : null
-  const isHeld = own !== null && unbroken(wordsOfSpan(passages, own)) === quote
-  if (isHeld && !others?.some((other) => other.block === block)) return range(own, false)
+  const certain = certainSpan(passages, anchor, held)
+  if (certain) return range(certain, false)
+  const { others } = anchor
+  const own = inOwnBlock(passages, anchor, held)
   const hit = others ? null : findQuote(text, anchor, quote)
   const found = others ? followQuote(text, anchor, others, held) : hit && spanOfHit(text, hit, quote)
-  const edited = editedWords(text, anchor, isHeld ? null : own)
+  const edited = editedWords(text, anchor, own && holdsQuote(passages, anchor, own) ? null : own)
   if (edited === null) return found === null ? orphan : range(found, false)
   if (found !== null && !isOther(found) && isBetter(text, anchor, found, edited)) return range(found, false)
-  return range(edited, unbroken(wordsOfSpan(passages, edited)) !== quote)
+  return range(edited, !holdsQuote(passages, anchor, edited))
 }
 
 /**

@@ -4,7 +4,7 @@ import { Mapping } from '@tiptap/pm/transform'
 import type * as Y from 'yjs'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { correctionsFor, correctionsOf, goneKey, ownKey } from '#shared/text/anchorCorrections.ts'
-import { heldSpan, resolveAnchor, type ResolvedAnchor } from '#shared/text/anchors.ts'
+import { certainSpan, heldSpan, resolveAnchor, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { searchTextOf } from '#shared/text/findQuote.ts'
 import { unlabelled } from '#shared/text/lineLabel.ts'
@@ -43,10 +43,11 @@ function mappedEnd({ mapping, before }: Revision, { to }: SpotSpan): number | nu
   return deleted ? null : pos
 }
 
-const hasStayed = (revision: Revision, was: ResolvedAnchor, found: ResolvedAnchor): boolean =>
+const isUntouched = (revision: Revision, was: ResolvedAnchor, found: ResolvedAnchor): boolean =>
   was.kind === 'range' &&
   found.kind === 'range' &&
   was.block === found.block &&
+  revision.before.passages[was.to.passage]?.text === revision.after.passages[found.to.passage]?.text &&
   mappedEnd(revision, was) === positionOfSpot(revision.after, found.to)
 
 /** An occurrence by its line's id and words. */
@@ -118,7 +119,7 @@ export class WordTracker {
       const [was, found] = [before.get(id), after.get(id)]
       if (!was || !found || anchor.to === null || moved.length > 0) return []
       const stored = correctionsFor(anchor, all)
-      if (stored.length === 0 && hasStayed(revision, was, found)) return []
+      if (stored.length === 0 && isUntouched(revision, was, found)) return []
       const [old, now] = [
         occurrencesOf(searchOf(revision.before), anchor),
         occurrencesOf(searchOf(revision.after), anchor),
@@ -127,13 +128,16 @@ export class WordTracker {
       const isHers = isHerWork(revision, revision.before, old) || isHerWork(revision, revision.after, now)
       if (!isHers) return []
       source ??= passagesOfDoc(this.doc)
-      const guess = resolveAnchor(searchWithSource(source), anchor, heldSpan(this.doc, source, anchor))
+      const held = heldSpan(this.doc, source, anchor)
+      const guess = resolveAnchor(searchWithSource(source), anchor, held)
       const hit = wholeAt(now, guess)
       const own = this.ownAmong(now, { id, anchor, was, old, hit }, revision)
       const isLost = guess.kind === 'orphan' && (was.kind === 'range' || stored.length > 0)
       const isGone = !own && (hit !== undefined || isLost)
-      const isFound = own === hit && own?.block === anchor.block
-      const wanted = own && !isFound ? [ownKey(anchor, now, own)] : isGone ? [goneKey(anchor, now, hit)] : []
+      // A search that is right now may be misled by a colleague's merge.
+      const isCertain = own === hit && certainSpan(source.passages, anchor, held) !== null
+      const wanted =
+        own && !isCertain ? [ownKey(anchor, now, own)] : isGone ? [goneKey(anchor, now, hit)] : []
       return wanted.join() === stored.join() ? [] : [{ stored, wanted }]
     })
     this.doc.transact(() => {

@@ -18,5 +18,5 @@ scenario({
 // Lines that a later revision robbed of their numbers, and comments among equal words.
 test.each([
   1000299, 1000429, 1000712, 1000761, 1001191, 1001976, 1003047, 1003050, 1004112, 1004783, 1004990, 1002665,
-  2003227, 3002062, 3004360, 3004887, 6000919, 6004514,
+  2003227, 3002062, 3004360, 3004887, 6000919, 6004514, 8000077,
 ])('script %i ends as its outline does', (seed) => expect(faultOf(seed)).toBeNull())
