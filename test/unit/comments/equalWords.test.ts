@@ -1,16 +1,20 @@
 /**
- * Revisions among equal words. A model wrote them, with what it expects, without sight of the code. Four have `instead`:
+ * Revisions among equal words. A model wrote them, with what it expects, without sight of the code. Five have `instead`:
  * words that are typed over stay marked as changed, and a cut is forgotten by a reload, so the comment says `gone`.
  */
 import type { Slice } from '@tiptap/pm/model'
 import { expect, test } from 'vitest'
+import * as Y from 'yjs'
 import { passagesOfEditor, positionOfSpot } from '../../../client/editor/comments/passages.ts'
 import { undoManagerOf } from '../../../client/editor/yjs/binding.ts'
+import { mergeBacklog } from '../../../client/sync/merge/backlog.ts'
 import CASES from '../../fixtures/commentRevisions.json' with { type: 'json' }
 import { commentOn, placeOn } from '../../harness/commentsOn.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
 
-type Step = Partial<Record<'after' | 'before' | 'select' | 'key' | 'type' | 'pasteText' | 'do', string>> & {
+type Step = Partial<
+  Record<'after' | 'before' | 'select' | 'key' | 'type' | 'pasteText' | 'do' | 'by', string>
+> & {
   nth?: number
 }
 
@@ -30,20 +34,36 @@ function select(page: HeadlessEditor, { before, after, select: whole, nth = 1 }:
   page.editor.commands.setTextSelection({ from: after ? end : start, to: before ? start : end })
 }
 
+/** The colleague comes back, and his browser merges what she has done since `base`. */
+function merge(base: HeadlessEditor, his: HeadlessEditor, hers: HeadlessEditor): void {
+  const update = Y.encodeStateAsUpdate(hers.doc)
+  const { repair, conflicts } = mergeBacklog(base.doc, his.doc, [update], 9)
+  expect(conflicts).toEqual([])
+  Y.applyUpdate(
+    hers.doc,
+    Y.mergeUpdates([Y.encodeStateAsUpdate(his.doc), ...(repair ? [repair] : [])]),
+    'remote',
+  )
+}
+
 test.each(CASES)('[J7] $name', ({ plan, comment, steps, ...one }) => {
   const wanted = one.instead ?? one.expect
-  let page = new HeadlessEditor(plan.join('\n'))
-  select(page, { select: comment.words, nth: comment.nth })
-  const anchor = commentOn(page)
+  let hers = new HeadlessEditor(plan.join('\n'))
+  select(hers, { select: comment.words, nth: comment.nth })
+  const anchor = commentOn(hers)
+  let [base, his] = [hers, hers]
   let clipboard: Slice | string = ''
   for (const step of steps as Step[]) {
-    placeOn(page, anchor)
+    for (const open of [hers, his]) placeOn(open, anchor)
+    const page = step.by ? his : hers
     undoManagerOf(page.editor.state)?.stopCapturing()
     if (step.key) page.press(step.key)
     else if (step.type) page.type(step.type)
     else if (step.pasteText || step.do === 'paste') page.paste(step.pasteText ?? clipboard)
     else if (step.do === 'cut') clipboard = page.cut()
-    else if (step.do === 'reload') page = page.reopened()
+    else if (step.do === 'reload') hers = page.reopened()
+    else if (step.do === 'part') [base, his] = [page.reopened(), page.reopened()]
+    else if (step.do === 'merge') merge(base, his, hers)
     else if (step.do === 'undo' || step.do === 'redo') page.editor.commands[step.do]()
     else select(page, step)
   }
@@ -54,5 +74,5 @@ test.each(CASES)('[J7] $name', ({ plan, comment, steps, ...one }) => {
     const from = positionOfSpot(passagesOfEditor(open.editor.state.doc), place.from)
     return { nth: positionsOf(open, comment.words).indexOf(from) + 1 }
   }
-  expect([shownOn(page), shownOn(page.reopened())], page.lines().join('¶')).toEqual([wanted, wanted])
+  expect([shownOn(hers), shownOn(hers.reopened())], hers.lines().join('¶')).toEqual([wanted, wanted])
 })
