@@ -15,7 +15,6 @@ import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import type { Me } from '#shared/wire/api.ts'
-import type { TypedPlanState } from '../editor/readings/typedPlan.ts'
 import type { Imported } from '../features/import/readImport.ts'
 import type { ReuseProps } from '../features/reuse/props.ts'
 import type { PlanSession } from '../sync/planSession.ts'
@@ -37,8 +36,6 @@ export type ClientPlugin = {
     summary: SummaryRef,
     onChange: (sources: Sources | null) => void,
   ) => Promise<() => void>
-  /** Resolves to a function that lists the draft's work which only 执行 would track, and which has no owner. */
-  measures?: () => Promise<(typed: TypedPlanState) => readonly DraftMeasure[]>
   /** Without it, 文件 lists no binder. */
   binder?: () => Promise<BinderWriter>
 }
@@ -52,9 +49,6 @@ export type PluginFile = {
   request: DownloadRequest
   write: () => Promise<ExportedFile>
 }
-
-/** The span is in the block's text without struck words. A tail at its end gives the work its fields. */
-export type DraftMeasure = { block: BlockId; start: number; end: number; title: string }
 
 export type PageProps = {
   /** The path's `:id`, if it has one. */

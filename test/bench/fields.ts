@@ -3,7 +3,6 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type FieldName, isBlank, withoutLabelled } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { measureFinder } from '#shared/plugins/year/progress/draftMeasures.ts'
 import { isSameBudget } from '#shared/reading/reader/sums/entryCost.ts'
 import { hasField, kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import { FIELDS_OF, hasValues, parseField, valuesIn } from '#shared/reading/reader/fields/values.ts'
@@ -18,6 +17,7 @@ import { readText, write } from '#shared/writing/write.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { testId } from '../harness/ids.ts'
 import { rowsIn } from '../harness/operations.ts'
+import { measuresIn } from '../harness/progress.ts'
 
 type Outcome =
   | 'holds'
@@ -128,13 +128,7 @@ function renaming(
 function trialsIn(source: string): Trial[] {
   const text = readText(readSource(source, testId))
   const reread = makeReader()
-  const measures = measureFinder()(text).map(({ block, start, end }) => ({
-    block,
-    kind: 'monthlyItem' as const,
-    index: 0,
-    span: { start, end },
-  }))
-  const refs: (EntryRef & { entry?: Reading })[] = [...rowsIn(text), ...measures]
+  const refs: (EntryRef & { entry?: Reading })[] = [...rowsIn(text), ...measuresIn(text)]
   const titles = rowsIn(text).map((row) => renaming(text, row, reread))
   const values = refs.flatMap((ref) =>
     FIELDS_OF[ref.kind].flatMap((name) =>

@@ -64,8 +64,7 @@ test('Delete, the bar and the menu delete rows without a question, and one undo 
     await expect.poll(() => table.rows.count()).toBe(7)
   }
   await plan.press('ControlOrMeta+a', 'Delete')
-  // A heading with nothing below it is offered as a measure.
-  await expect.poll(() => table.groupNames()).toEqual(['未写时间和负责人'])
+  await expect.poll(() => table.rows.count()).toBe(0)
   await plan.press('ControlOrMeta+z')
   await expect.poll(() => editor.lines()).toEqual(before)
 })

@@ -1,16 +1,20 @@
 import * as Y from 'yjs'
+import { endOfWords } from '#shared/plan/fields.ts'
 import { BlockId, EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts'
+import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { freeze } from '#shared/record/adoption/freeze.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 import { type AdoptedVersion, buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
+import { namingSentence } from '#shared/plugins/year/progress/baseline/names.ts'
 import type { ProgressEvent, ReportContent } from '#shared/record/progress/events.ts'
 import type { RosterEntry } from '#shared/plugins/year/progress/owners.ts'
 import { type Progress, rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import type { Text } from '#shared/writing/change.ts'
+import type { EntryRef } from '#shared/writing/operations.ts'
 
 export const YEAR_PLAN = `2026年工会工作计划
 一、工作目标
@@ -49,6 +53,19 @@ export function versionOf(text: string | Text, adoptedOn = '2026-01-08'): Adopte
 
 export const baselineOf = (text: string, ...amendments: string[]): Baseline =>
   buildBaseline(versionOf(text), ...amendments.map((one) => versionOf(one)))
+
+/** The prose of a text that names work and no owner, as a program refers to it: the sentence that names each measure. */
+export function measuresIn(text: Text): (EntryRef & { title: string })[] {
+  const texts = new Map(withoutStruck(text.blocks).map(({ id, text: words }) => [id, words]))
+  const { items, measures } = buildBaseline(versionOf(text))
+  return measures.flatMap(({ block, title, quote, owners, proposed, into }) => {
+    const sentence = namingSentence(title, quote).trim()
+    const start = texts.get(block)?.indexOf(sentence) ?? -1
+    const isItem = items.some((item) => item.block === block && sentence.includes(item.quote))
+    if (!proposed || into !== undefined || owners.length > 0 || start < 0 || isItem) return []
+    return { block, kind: 'monthlyItem', index: 0, span: { start, end: start + endOfWords(sentence) }, title }
+  })
+}
 
 /** The keys of the occurrences of the items that contain `words`. */
 export const workKeys = ({ items }: Baseline, words: string): string[] =>

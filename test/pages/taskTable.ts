@@ -312,7 +312,7 @@ export class TaskTable extends Screen {
   }
 
   countWithoutOwner(): Promise<number> {
-    return this.root.locator('[data-group]:not([data-group=measures]) [data-cell=owners][data-empty]').count()
+    return this.root.locator('[data-group] [data-cell=owners][data-empty]').count()
   }
 
   /** Scrolls the tab so that an element is `top` pixels below the top of the screen. */

@@ -20,8 +20,6 @@ import {
   withoutMonth,
 } from '#shared/reading/reader/values/time.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
-import { editsBetween } from '#shared/text/suggestion.ts'
-import type { TextEdit } from '#shared/text/punctuation.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import { langFor } from '#shared/writing/fields/fieldWords.ts'
 import type { OpenedEntry } from './openEntry.ts'
@@ -115,12 +113,6 @@ export function withPickedMonth(opened: OpenedEntry, words: string, month: numbe
   return keepingWords(opened, withoutMonth(words), formatMonths([month], null, lang), lang)
 }
 
-/** The smallest edits between two texts, to apply one after another. */
-export const editsTo = (before: string, after: string): TextEdit[] =>
-  editsBetween(before, after)
-    .map(({ from, to, insert }) => ({ from, to, text: insert }))
-    .toReversed()
-
 /** The entry's reading with what the plan's period adds: its dates, and how often it is due. */
 function readInPlan({ typed: { front, plan } }: OpenedEntry, entry: Entry): Reading | undefined {
   const own = readingOf(entry)
@@ -176,8 +168,8 @@ export function draftOf(opened: OpenedEntry, changes: Changes, keepsSentence = f
 }
 
 /** Identifies an entry among the drafts. A new one has another block id each time that it is begun. */
-export const draftNameOf = ({ adding, block, kind, index, span }: OpenedEntry): string =>
-  JSON.stringify(adding ? [kind, adding.months, adding.after] : [kind, block, index, span])
+export const draftNameOf = ({ adding, block, kind, index }: OpenedEntry): string =>
+  JSON.stringify(adding ? [kind, adding.months, adding.after] : [kind, block, index])
 
 /** What a save would change. */
 export const draftBasisOf = ({ entry, fields }: OpenedEntry): unknown => [

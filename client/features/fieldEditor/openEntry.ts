@@ -52,7 +52,7 @@ export function conventionsOf({ plan: { period }, text }: TypedPlanState): Opene
 
 /** Null if the entry no longer exists. */
 export function openEntry(typed: TypedPlanState, ref: EntryRef & { adding?: NewEntry }): OpenedEntry | null {
-  const { block, index, span, adding } = ref
+  const { block, index, adding } = ref
   const { plan } = typed
   const entry: Entry | null = adding
     ? { ...newEntry(ref.kind, adding.months), printing: typed.front.fields ?? 'typed' }
@@ -61,7 +61,7 @@ export function openEntry(typed: TypedPlanState, ref: EntryRef & { adding?: NewE
   const { kind } = entry
   const sentence = titleWordsOf(entry)
   const lang = langFor(sentence, plan)
-  const reading = span ? undefined : readingAt(plan, ref)
+  const reading = readingAt(plan, ref)
   const fields = FIELDS_OF[kind].map((name): OpenedField => {
     const wordsOf = (one: Reading | undefined): string =>
       wordsOfField(entry, name) ??
@@ -79,7 +79,6 @@ export function openEntry(typed: TypedPlanState, ref: EntryRef & { adding?: NewE
     block,
     kind,
     index,
-    ...(span && { span }),
     adding,
     typed,
     conventions: conventionsOf(typed),

@@ -1,18 +1,13 @@
 /** Finds a draft's entry in a text that colleagues have edited since it was opened, and what they changed in it. */
-import type { Block } from '#shared/plan/block.ts'
-import { isFieldLine } from '#shared/plan/fields.ts'
-import { kindOf } from '#shared/reading/reader/fields/spans.ts'
-import type { Span } from '#shared/reading/reader/text/clauses.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
-import { indexAtWords, matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
+import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
-import { spanAfter } from '#shared/writing/fields/blockText.ts'
 import { isWholeBlock } from '#shared/writing/fields/entry.ts'
 import type { EntryRef } from '#shared/writing/operations.ts'
 import { readingsIn } from '../../editor/readings/entryRefs.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import type { Engine } from '../../sync/merge/loadEngine.ts'
-import { type Changes, type Draft, editsTo } from './draft.ts'
+import type { Changes, Draft } from './draft.ts'
 import { type OpenedEntry, openEntry } from './openEntry.ts'
 
 /** `theirs` is what colleagues wrote, if they changed a field or words that the author changed too. */
@@ -21,49 +16,12 @@ type Rebased = { entry: EntryRef; changes: Changes; theirs: string | null }
 export const isRewritten = ({ block, entry }: OpenedEntry, now: TypedPlanState | undefined): boolean =>
   now?.text.blocks.find(({ id }) => id === block)?.text !== entry.block.text
 
-/** The entry's block as it is now, with the new blocks around it, which may have been split from it. */
-function partsOf({ block, typed }: OpenedEntry, { text: { blocks } }: TypedPlanState): Block[] {
-  const known = new Set(typed.blocks.map(({ id }) => id))
-  const at = blocks.findIndex(({ id }) => id === block)
-  if (at < 0) return []
-  const from = blocks.findLastIndex(({ id }, index) => index < at && known.has(id)) + 1
-  const to = blocks.findIndex(({ id }, index) => index > at && known.has(id))
-  return blocks
-    .slice(from, to < 0 ? undefined : to)
-    .filter(({ id, text }) => id === block || !isFieldLine(text))
-}
-
-/** Where the opened words are now, which were no entry. A colleague may have made them one. */
-function locateWords(opened: OpenedEntry, span: Span, now: TypedPlanState): EntryRef | null {
-  const { kind, index, entry } = opened
-  const parts = partsOf(opened, now)
-  let { start, end } = editsTo(entry.block.text, parts.map(({ text }) => text).join('\n')).reduce(
-    spanAfter,
-    span,
-  )
-  for (const { id: block, text } of parts) {
-    if (start <= text.length) {
-      const words = { start, end: Math.min(end, text.length) }
-      const made = indexAtWords(
-        readingsIn(now.plan, block).filter((one) => kindOf(one) === kind),
-        words,
-        index,
-      )
-      return made < 0 ? { block, kind, index, span: words } : { block, kind, index: made }
-    }
-    start -= text.length + 1
-    end -= text.length + 1
-  }
-  return null
-}
-
 /** An entry in a review of past work can be opened too, although the table leaves it out. */
 const rowsOf = ({ plan, blocks }: TypedPlanState): TaskRow[] =>
   taskTableOf({ ...plan, review: [] }, withoutStruck(blocks)).rows
 
 function locate(opened: OpenedEntry, now: TypedPlanState): EntryRef | null {
-  const { block, kind, index, span, entry, reading, typed } = opened
-  if (span) return isRewritten(opened, now) ? locateWords(opened, span, now) : { block, kind, index, span }
+  const { block, kind, index, entry, reading, typed } = opened
   const countIn = ({ plan }: TypedPlanState): number => readingsIn(plan, block).length
   if (reading === undefined || (!isRewritten(opened, now) && countIn(now) === countIn(typed)))
     return { block, kind, index }

@@ -17,13 +17,9 @@ type SaveOptions = {
   overrides?: string | undefined
 }
 
-export const operationOf = ({
-  opened: { block, kind, index, span },
-  words,
-  keepsSentence,
-}: Draft): SetFields => ({
+export const operationOf = ({ opened: { block, kind, index }, words, keepsSentence }: Draft): SetFields => ({
   type: 'set',
-  entry: { block, kind, index, ...(span && { span }) },
+  entry: { block, kind, index },
   changes: words,
   keepsSentence,
 })

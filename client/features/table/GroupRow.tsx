@@ -102,7 +102,7 @@ export function GroupRow(props: GroupRowProps) {
         <span className="soft task-count">
           {headings[group.kind === 'costs' ? 'countCosts' : 'count'](rows.length)}
         </span>
-        {actions && group.kind !== 'measures' && group.kind !== 'deleted' && (
+        {actions && group.kind !== 'deleted' && (
           <Button
             small
             variant="quiet"
@@ -122,7 +122,6 @@ export function GroupRow(props: GroupRowProps) {
         )}
         {comments > 0 && <CellButton action="comments">{words.comments(comments)}</CellButton>}
         {group.kind === 'month' && <MonthNotes group={group} planLang={planLang} />}
-        {group.kind === 'measures' && <small className="soft">{words.measuresHint}</small>}
         {shared > 0 && <small className="soft">{headings.shared(shared)}</small>}
       </div>
       <div role="gridcell" className="task-sum" aria-colindex={first + width - 1} {...stop('budget')}>

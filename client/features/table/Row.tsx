@@ -128,9 +128,7 @@ function CellsView(props: RowProps) {
               />
             </label>
           )}
-          {!row.isDeleted && row.span === undefined && (
-            <span className="task-grip" draggable aria-hidden title={drag} />
-          )}
+          {!row.isDeleted && <span className="task-grip" draggable aria-hidden title={drag} />}
         </div>
       )}
       {cell(

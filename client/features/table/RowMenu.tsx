@@ -25,7 +25,7 @@ type RowMenuProps = {
 export function RowMenu({ row, anchor, editor, commenting, onClose, children }: RowMenuProps) {
   const words = useMessages(tableWords)
   const anchorRef = useMemo(() => ({ current: anchor }), [anchor])
-  const { block, kind, index, span } = row
+  const { block, kind, index } = row
   const comment = (): void => {
     const place = commenting && anchorOnRow(commenting.doc, row)
     if (place) commenting.begin(place)
@@ -41,7 +41,7 @@ export function RowMenu({ row, anchor, editor, commenting, onClose, children }: 
     >
       {commenting && <MenuItem onClick={comment}>{words.comment}</MenuItem>}
       {editor && kind !== 'cost' && (
-        <MenuItem onClick={() => requestFix(anchor, { block, kind, index, ...(span && { span }) }, null)}>
+        <MenuItem onClick={() => requestFix(anchor, { block, kind, index }, null)}>
           {words.allFields}
         </MenuItem>
       )}

@@ -83,7 +83,6 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
   const { all, known, follow } = useGroups(typed, {
     grouping,
     members: writers,
-    editable,
     deleted: changes.deleted,
     earlier: last?.known,
   })

@@ -20,14 +20,9 @@ export const undecidedTime = (lang: Plan['lang']): string => (lang === 'en' ? 'T
 const shownIn = ({ fields }: OpenedEntry, name: string): string =>
   fields.find((field) => field.name === name)?.shown ?? ''
 
-/**
- * The part of its sentence that a title cell edits. A measure's `title` is cut from its paragraph, and an input holds
- * no line break, so for those it is only the title.
- */
-export function editedPart({ sentence, span }: OpenedEntry, title: string): string {
-  const isPart = span !== undefined || sentence.includes('\n')
-  return isPart && title !== '' && sentence.includes(title) ? title : sentence
-}
+/** The part of its sentence that a title cell edits. An input holds no line break, so then it is only the title. */
+export const editedPart = ({ sentence }: OpenedEntry, title: string): string =>
+  sentence.includes('\n') && title !== '' && sentence.includes(title) ? title : sentence
 
 /** The sentence with these words in place of `part`. Unchanged words keep their line breaks. */
 export const withPart = ({ sentence }: OpenedEntry, part: string, words: string): string =>

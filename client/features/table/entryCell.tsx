@@ -1,4 +1,4 @@
-/** A cell of a goal, an item or a measure, for `CellEditor`. */
+/** A cell of a goal or an item, for `CellEditor`. */
 import type { Editor } from '@tiptap/core'
 import type { ReactNode } from 'react'
 import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'

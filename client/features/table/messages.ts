@@ -13,9 +13,7 @@ export const tableWords = messages({
     alsoOpen: '还缺什么',
     empty: '还没有目标和工作。',
     emptyHint: '在下面选一个月份添加工作，或在正文里写上“三月份：”和每项工作。',
-    groups: { costs: '其他经费', measures: '未写时间和负责人', deleted: '已删除' },
-    measuresHint:
-      '正文里的工作，通过后仍可填报。写上负责人或时间，就列入上表；不需要的，勾选后点“保留原文，不再计入”',
+    groups: { costs: '其他经费', deleted: '已删除' },
     outside: '计划期外',
     thisMonth: '本月',
     addElsewhere: '添加到…',
@@ -61,13 +59,7 @@ export const tableWords = messages({
     alsoOpen: 'What else is missing',
     empty: 'There are no goals or items yet.',
     emptyHint: 'Pick a month below to add an item, or write “March:” and the work below it in the text.',
-    groups: {
-      costs: 'Other costs',
-      measures: 'No time or owner yet',
-      deleted: 'Deleted',
-    },
-    measuresHint:
-      'Other work in the text, which can still be reported on. An owner or a time puts it in the table above. Tick rows to stop counting them',
+    groups: { costs: 'Other costs', deleted: 'Deleted' },
     outside: 'outside the plan’s period',
     thisMonth: 'this month',
     addElsewhere: 'Add to…',

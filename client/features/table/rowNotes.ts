@@ -100,10 +100,10 @@ export function useContradictions(
 }
 
 /** An anchor on a row's words, or on its block if those run over several paragraphs. */
-export function anchorOnRow(doc: Y.Doc, { block, entry, sum, span }: ShownRow): Anchor | null {
+export function anchorOnRow(doc: Y.Doc, { block, entry, sum }: ShownRow): Anchor | null {
   const text = passagesOfDoc(doc)
   const own = [...text.passages.entries()].filter(([, one]) => one.block === block && one.text !== '')
-  const quote = (entry ?? sum)?.quote ?? own[0]?.[1].text.slice(span?.start, span?.end) ?? ''
+  const quote = (entry ?? sum)?.quote ?? ''
   const [passage, { text: words } = { text: '' }] =
     own.find(([, one]) => one.text.includes(quote)) ?? own[0] ?? []
   if (passage === undefined) return null

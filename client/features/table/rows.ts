@@ -1,5 +1,5 @@
-/** The table as the screen shows it: the plan's groups, and below them the measures that a plugin will track. */
-import { useEffect, useMemo, useState } from 'react'
+/** The table as the screen shows it: the plan's groups, and below them its costs and deleted rows. */
+import { useMemo, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
@@ -9,20 +9,14 @@ import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { type CostRow, costRows } from '#shared/reading/table/costRows.ts'
 import { type Grouping, groupRows, type GroupSubject, type TaskGroup } from '#shared/reading/table/groups.ts'
 import { type TaskRow, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
-import type { EntryRef, RowRef } from '#shared/writing/operations.ts'
+import type { RowRef } from '#shared/writing/operations.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
-import { PLUGINS } from '../../plugins/index.ts'
-import type { ClientPlugin } from '../../plugins/types.ts'
 import type { DataColumn } from './cursor.ts'
 import { createIdentifier, type Identified, identify } from './rowIdentity.ts'
 
-/**
- * Instead of an `entry`, a measure has a `span` and a cost a `sum`. `key` is unique in one reading, and may be another
- * row's in the next.
- */
+/** A cost has a `sum` instead of an `entry`. `key` is unique in one reading, and may be another row's in the next. */
 export type PlainRow = Omit<TaskRow, 'entry' | 'kind'> &
-  RowRef &
-  Pick<EntryRef, 'span'> & {
+  RowRef & {
     entry?: Entry
     sum?: Sum
     /** The only cells that it has. The others are blank and cannot be edited. */
@@ -34,15 +28,11 @@ export type PlainRow = Omit<TaskRow, 'entry' | 'kind'> &
 export type ShownRow = PlainRow & { id: string }
 
 /** The groups below the plan's own. Each has its name in `tableWords.groups`. */
-export type LowerGroupKind = 'costs' | 'measures' | 'deleted'
+export type LowerGroupKind = 'costs' | 'deleted'
 type Group<Row> = (GroupSubject | { kind: LowerGroupKind }) &
   Pick<TaskGroup, 'key' | 'sums' | 'shared'> & { rows: readonly Row[] }
 export type PlainGroup = Group<PlainRow>
 export type ShownGroup = Group<ShownRow>
-
-type MeasureFinder = Awaited<ReturnType<NonNullable<ClientPlugin['measures']>>>
-
-const loadMeasures = PLUGINS.find(({ measures }) => measures)?.measures
 
 export const tableOf = memoizeWeak(({ plan, blocks }: Pick<TypedPlanState, 'plan' | 'blocks'>): TaskTable =>
   taskTableOf(plan, withoutStruck(blocks)),
@@ -57,22 +47,6 @@ export const rowsByBlock = memoizeWeak((typed: TypedPlanState) => {
   return (block: BlockId): readonly (TaskRow | CostRow)[] => byLine.get(lines.get(block)) ?? []
 })
 
-const measureRows = memoizeWeak((measures: ReturnType<MeasureFinder>): PlainRow[] =>
-  measures.map(({ block, start, end, title }, at) => ({
-    // Not by its offset, which an edit of an earlier measure changes.
-    key: `${block} measure ${measures.slice(at).findLastIndex((one) => one.block === block)}`,
-    block,
-    kind: 'monthlyItem',
-    index: 0,
-    span: { start, end },
-    cells: { title, target: '', time: '', frequency: '', owners: '', budget: '' },
-    months: [],
-    cost: null,
-    leftOut: null,
-    section: null,
-  })),
-)
-
 const COST_COLUMNS: readonly DataColumn[] = ['title', 'budget']
 
 const costGroup = memoizeWeak((table: TaskTable): PlainGroup => ({
@@ -83,32 +57,6 @@ const costGroup = memoizeWeak((table: TaskTable): PlainGroup => ({
   rows: costRows(table).map((row) => ({ ...row, columns: COST_COLUMNS })),
 }))
 
-/** Null until it has loaded, and without the plugin. */
-function useMeasureFinder(isNeeded: boolean): MeasureFinder | null {
-  const [find, setFind] = useState<MeasureFinder | null>(null)
-  useEffect(() => {
-    if (!isNeeded) return
-    loadMeasures?.().then(
-      (loaded) => setFind(() => loaded),
-      (cause: unknown) => console.warn('measures:', cause),
-    )
-  }, [isNeeded])
-  return isNeeded ? find : null
-}
-
-const group = (kind: LowerGroupKind, rows: readonly PlainRow[]): PlainGroup => ({
-  kind,
-  key: kind,
-  sums: [],
-  shared: 0,
-  rows,
-})
-
-/** The groups below the plan's own, in screen order. Only those who can edit see the measures. */
-function lowerGroups(typed: TypedPlanState, find: MeasureFinder | null): PlainGroup[] {
-  return [costGroup(tableOf(typed)), group('measures', find ? measureRows(find(typed)) : [])]
-}
-
 const distinctRows = (groups: readonly PlainGroup[]): PlainRow[] => [
   ...new Set(groups.flatMap(({ rows }) => rows)),
 ]
@@ -118,7 +66,6 @@ export type KnownRows = Identified<PlainRow>
 type GroupOptions = {
   grouping: Grouping
   members: readonly string[]
-  editable: boolean
   /** They come last, in a group of their own. */
   deleted: readonly PlainRow[]
   /** The rows of an earlier visit, whose ids the remembered cursor has. */
@@ -135,15 +82,14 @@ type Groups = {
 
 export function useGroups(
   typed: TypedPlanState,
-  { grouping, members, editable, deleted, earlier }: GroupOptions,
+  { grouping, members, deleted, earlier }: GroupOptions,
 ): Groups {
-  const find = useMeasureFinder(editable)
   const [identifyNext] = useState(() => createIdentifier<PlainRow>(earlier))
   return useMemo((): Groups => {
     const groupsOf = (state: TypedPlanState): PlainGroup[] => [
       ...groupRows(tableOf(state), grouping, members),
-      ...lowerGroups(state, find),
-      group('deleted', deleted),
+      costGroup(tableOf(state)),
+      { kind: 'deleted', key: 'deleted', sums: [], shared: 0, rows: deleted },
     ]
     const plain = groupsOf(typed)
     const known = identifyNext(distinctRows(plain))
@@ -157,5 +103,5 @@ export function useGroups(
         return rows.map(({ id }) => byId.get(id))
       },
     }
-  }, [typed, grouping, members, find, deleted, identifyNext])
+  }, [typed, grouping, members, deleted, identifyNext])
 }

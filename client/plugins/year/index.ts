@@ -18,6 +18,5 @@ export const year: ClientPlugin = {
   files: async (...args) => (await import('./yearFiles.ts')).yearFiles(...args),
   keptBudgets: async (...args) => (await import('./progress/loadProgress.ts')).keptBudgets(...args),
   watchSources: async (...args) => (await import('./summary/watchSources.ts')).watchSources(...args),
-  measures: async () => (await import('#shared/plugins/year/progress/draftMeasures.ts')).measureFinder(),
   binder: () => import('./binderFile.ts'),
 }

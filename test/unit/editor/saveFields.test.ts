@@ -178,20 +178,6 @@ describe('when a colleague edits while the fields are open', () => {
     expect(author.lines()[2]).toBe('开设阅览室3间（负责人：王芳）。')
   })
 
-  test('it follows words that are no entry into a paragraph that was split off', async () => {
-    const author = new HeadlessEditor('2027年工作计划\n一、主要工作\n坚持民主管理。关心职工生活。')
-    const typed = typedPlanOf(author.editor.state)
-    const block = typed?.blocks.at(-1)?.id
-    const span = { start: 7, end: 13 }
-    const opened = typed && block && openEntry(typed, { block, kind: 'monthlyItem', index: 0, span })
-    if (!opened) throw new Error('the words did not open')
-    const colleague = author.colleague()
-    colleague.selectAfter('管理。')
-    colleague.press('Enter')
-    expect(await saveFields(author.editor, draftOf(opened, { owners: '王芳' }))).toBeNull()
-    expect(author.lines().slice(2)).toEqual(['坚持民主管理。', '关心职工生活（本项负责人：王芳）。'])
-  })
-
   test('a deleted entry is reported', async () => {
     const author = withGoal(`${TWO}\n2、发展会员9名。`)
     const draft = draftOf(open(author), { target: '5' })

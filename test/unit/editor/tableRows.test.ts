@@ -6,6 +6,7 @@ import {
   draftOf,
   openEntry,
   renamedOwner,
+  runOperations,
   saveEntries,
   saveFields,
 } from '../../harness/merge/clientModules.ts'
@@ -132,15 +133,21 @@ describe('prose without an entry', () => {
   const PROSE = '一是建成书屋2个。二是完善厂务公开制度。畅通职工意见渠道。'
   const span = { start: PROSE.indexOf('二是'), end: PROSE.length }
 
+  /** Sets fields on words of the third block, as a program does. */
+  function setProse(author: HeadlessEditor, words: typeof span, changes: Changes): void {
+    const block = typedOf(author).blocks[2]?.id ?? BlockId.parse('none')
+    const entry = { block, kind: 'monthlyItem' as const, index: 0, span: words }
+    expect(runOperations(author.editor, [{ type: 'set', entry, changes }]).size).toBe(0)
+  }
+
   test.each<[Changes, string, object]>([
     [{ owners: '王芳' }, '（本项负责人：王芳）', { owners: ['王芳'], months: [], pending: false }],
-    [{ budget: '500' }, '（本项经费：500元）', { amount: { value: 500 } }],
-    [{ due: '6', owners: '王芳' }, '（时间：6月；负责人：王芳）', { months: [6], owners: ['王芳'] }],
+    [{ budget: '500元' }, '（本项经费：500元）', { amount: { value: 500 } }],
+    [{ due: '6月', owners: '王芳' }, '（时间：6月；负责人：王芳）', { months: [6], owners: ['王芳'] }],
   ])('becomes one item with %j', (changes, tail, item) => {
     const author = new HeadlessEditor(`2027年工作计划\n一、主要措施\n${PROSE}`)
     const [goal] = rowsOf(author)
-    const refs = goal ? [{ block: goal.block, kind: 'monthlyItem' as const, index: 0, span }] : []
-    expect(saveEntries(author.editor, refs, () => changes).written).toHaveLength(1)
+    setProse(author, span, changes)
     expect(author.lines()[2]).toBe(PROSE.replace('制度', `制度${tail}`))
     expect(rowsOf(author)).toMatchObject([
       { cells: goal?.cells },
@@ -151,8 +158,7 @@ describe('prose without an entry', () => {
   test('leaves a goal in its sentence alone', () => {
     const text = '完善职代会制度，力争新建书屋2个。'
     const author = new HeadlessEditor(`2027年工作计划\n一、主要措施\n${text}`)
-    const ref = { ...rowWith(author, '书屋'), span: { start: 0, end: text.length } }
-    saveEntries(author.editor, [ref], () => ({ owners: '王芳' }))
+    setProse(author, { start: 0, end: text.length }, { owners: '王芳' })
     expect(rowsOf(author).map(({ kind, cells }) => [kind, cells.owners])).toEqual([
       ['monthlyItem', '王芳'],
       ['goal', ''],
@@ -173,11 +179,9 @@ describe('prose without an entry', () => {
     '# 2027年工作计划\n## 一、主要措施\n\n| 完善厂务公开制度 | 公开 |\n| --- | --- |\n| 其他 | 公开 |',
     'Work plan 2027\nActions\nWe will improve the notice boards.',
   ])('takes an owner and a month in %j', (source) => {
-    for (const changes of [{ owners: 'Jo' }, { due: '6' }]) {
+    for (const changes of [{ owners: 'Jo' }, { due: source.startsWith('#') ? '6月' : 'June' }]) {
       const author = editorOf(source)
-      const { id = BlockId.parse('none'), text = '' } = typedOf(author).blocks[2] ?? {}
-      const span = { start: 0, end: text.length }
-      saveEntries(author.editor, [{ block: id, kind: 'monthlyItem', index: 0, span }], () => changes)
+      setProse(author, { start: 0, end: typedOf(author).blocks[2]?.text.length ?? 0 }, changes)
       expect(rowsOf(author)).toMatchObject([{ entry: changes.due ? { months: [6] } : { owners: ['Jo'] } }])
     }
   })

@@ -98,8 +98,7 @@ function expectedRows(
     selected.length > 1 || count === 1 ? selected : [],
   ]
   const source = sources.find((rows) => rows.length > 0 && named.every((row) => rows.includes(row)))
-  // A measure is only prose, and no export has it.
-  return source ?? all.filter(({ span }) => span === undefined)
+  return source ?? all
 }
 
 /** The number of filled cells that a pasted row shares with a row of the table. */

@@ -73,9 +73,4 @@ export function runCommand(drawn: () => GridContext, command: (context: Command)
   }
 }
 
-export const refOf = ({ block, kind, index, span }: ShownRow): RowRef => ({
-  block,
-  kind,
-  index,
-  ...(span && { span }),
-})
+export const refOf = ({ block, kind, index }: ShownRow): RowRef => ({ block, kind, index })

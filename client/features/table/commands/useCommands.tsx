@@ -60,15 +60,11 @@ export function useCommands(grid: GridContext): Commands {
     editor &&
     row && (
       <>
-        {row.span === undefined && (
-          <>
-            {row !== own.rows[0] && <MenuItem onClick={() => shift(own, [row], -1)}>{words.moveUp}</MenuItem>}
-            {row !== own.rows.at(-1) && (
-              <MenuItem onClick={() => shift(own, [row], 1)}>{words.moveDown}</MenuItem>
-            )}
-            <KindItems rows={[row]} run={run} isWordsOnly={typed.isWordsOnly} />
-          </>
+        {row !== own.rows[0] && <MenuItem onClick={() => shift(own, [row], -1)}>{words.moveUp}</MenuItem>}
+        {row !== own.rows.at(-1) && (
+          <MenuItem onClick={() => shift(own, [row], 1)}>{words.moveDown}</MenuItem>
         )}
+        <KindItems rows={[row]} run={run} isWordsOnly={typed.isWordsOnly} />
         {!typed.isWordsOnly && <MenuItem onClick={() => dropRows([row])}>{words.keepWords}</MenuItem>}
         <MenuItem onClick={() => deleteRows([row])}>{words.delete}</MenuItem>
       </>

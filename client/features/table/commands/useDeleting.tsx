@@ -81,13 +81,7 @@ export function useDeleting(
     run((command) => {
       const { typed, latest } = command
       const rows = latest(shown)
-      // A line with a cost may also name work that is tracked.
-      const measures = new Set(
-        command.grid.groups.flatMap((group) =>
-          group.kind === 'measures' ? group.rows.map(({ block }) => block) : [],
-        ),
-      )
-      const inText = rows.filter((row) => measures.has(row.block) || isInRunningText(typed, refOf(row)))
+      const inText = rows.filter((row) => isInRunningText(typed, refOf(row)))
       if (inText.length === 0) return remove(command, shown, 'delete')
       setQuestion({ rows, inText, lost: lostWith(typed, rows), canKeep: !typed.isWordsOnly })
       return ''

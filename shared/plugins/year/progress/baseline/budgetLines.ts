@@ -8,7 +8,7 @@ const OPENS_LIST = /[:：]\s*1[.、．](?!\d)/u
 const INSIDE_LIST = /^$|^[（(]?[单單]位[:：]|[:：]$/u
 
 /** The sums that are no entry's budget. A plan that 0.6 or earlier froze has none. */
-export const sumsOf = ({ costs = [], budget }: Plan): Sum[] =>
+const sumsOf = ({ costs = [], budget }: Plan): Sum[] =>
   budget
     ? [...costs, ...budget.subtotals, ...budget.leftOut, ...(budget.stated ? [budget.stated] : [])]
     : costs

@@ -1,10 +1,7 @@
-import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { BlockLabel } from '#shared/plan/numbering.ts'
 import type { Section } from '#shared/plan/plan.ts'
 import { reviewRange } from '#shared/reading/reader/front/review.ts'
 import { asTyped } from '#shared/reading/render/annex.ts'
-import { signatureLines } from '#shared/reading/render/signatures.ts'
 import type { RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
 import { runsText, walk } from '#shared/reading/render/walk.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
@@ -58,39 +55,6 @@ export function linesOf(frozen: FrozenPlan): Line[] {
     ]
   }
   return asTyped(frozen).blocks.flatMap((node) => read(node, null))
-}
-
-/** The lines of a draft, which costs less than rendering it. */
-export function draftLines(
-  blocks: readonly Block[],
-  labels: readonly BlockLabel[],
-  headings: readonly Section[],
-): Line[] {
-  const sections = new Map(headings.map((one) => [one.block, one]))
-  const signature = signatureLines(blocks)
-  const lines: Line[] = []
-  let section: Section | undefined
-  let columns: string[] = []
-  for (const [index, { id: block, kind, text: written, cell }] of blocks.entries()) {
-    const text = written.trim()
-    const before = blocks[index - 1]?.cell
-    section = sections.get(block) ?? section
-    if (kind !== 'cell') {
-      const own = kind === 'listItem' ? 'paragraph' : kind
-      const type = kind === 'paragraph' && signature.has(index) ? 'signature' : own
-      lines.push({ type, block, section, text, isNumbered: kind === 'listItem' || !!labels[index]?.number })
-    } else if (cell?.row === 0) {
-      if (before?.table !== cell.table) columns = []
-      columns[cell.column] = text
-    } else if (cell) {
-      if (before?.row !== cell.row) lines.push({ type: 'row', block, section, text: '', cells: [] })
-      const row = lines.at(-1)
-      if (row?.type !== 'row') continue
-      row.text += row.cells.length > 0 ? ` ${text}` : text
-      row.cells.push({ id: block, heading: columns[cell.column] ?? '', text })
-    }
-  }
-  return lines
 }
 
 /** The blocks that review past work before the plan starts. */

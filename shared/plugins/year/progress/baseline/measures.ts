@@ -1,6 +1,5 @@
 import { tailsIn, withoutLabelled } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoize } from '#shared/plan/memoize.ts'
 import type { Dropped, MonthlyItem, Plan, Section } from '#shared/plan/plan.ts'
 import { isTotalRow } from '#shared/reading/reader/items/tables.ts'
 import { statedPeopleIn } from '#shared/reading/reader/phrases/people.ts'
@@ -14,7 +13,7 @@ import { headingTitle, measureTitle, plainTitle, withoutNumber } from './titles.
 import { STARTS_WITH_VERB } from './titleWords.ts'
 
 /** `offset` is its place in its block. */
-export type Measure = Omit<TrackedMeasure, 'key' | 'removed'> & { offset: number }
+type Measure = Omit<TrackedMeasure, 'key' | 'removed'> & { offset: number }
 type Piece = { line: Line; offset: number; text: string; rank: number }
 
 const POINT = /^[一二三四五六七八九十]是/u
@@ -63,10 +62,6 @@ const bare = (text: string): string => toSimplified(text).replace(/[^\p{L}\p{N}]
 const overlaps = (quote: string, title: string): boolean =>
   [bare(title).slice(0, 10), bare(title).slice(-10)].some((end) => bare(quote).includes(end))
 
-/** A draft is read after every edit. */
-const titleOf = memoize(measureTitle)
-const ownersOf = memoize((quote) => statedPeopleIn(quote).owners.slice(0, 1))
-
 /**
  * Whether a frozen title is a sentence without its fields. Earlier releases froze 负责人：王芳，经费1.5万元 as one field,
  * which it still is with a colon in place of the point.
@@ -97,11 +92,7 @@ function isDropped({ kind, quote }: Dropped, line: Line, sentence: string, title
 }
 
 /** Every paragraph or point of the plan. Those that name work, and are not yet a goal or an item, are proposed as rows. */
-export function measuresOf(
-  plan: Plan,
-  lines: readonly Line[],
-  isWanted: (line: Line) => boolean = () => true,
-): Measure[] {
+export function measuresOf(plan: Plan, lines: readonly Line[]): Measure[] {
   const { lang, sections, goals, monthly, review } = plan
   const themeOf = themeFinder(sections)
   const inBudget = budgetLines(plan, lines)
@@ -114,20 +105,19 @@ export function measuresOf(
   const reviewed = new Set(review)
   let signedIn: Section | undefined | null = null
 
-  return pieces.flatMap(({ line, offset, text, rank }, index): Measure | [] => {
+  return pieces.map(({ line, offset, text, rank }, index): Measure => {
     const { block, section } = line
     const quote = withoutNumber(text).trim()
     const next = pieces[index + 1]
     const siblings = bySection.get(section) ?? []
     if (SIGNED.test(quote)) signedIn = section
-    if (!isWanted(line)) return []
     // A lone paragraph explains its heading, which names the work.
     const named = section && siblings.length === 1 && rank === 0 ? headingTitle(section.heading) : null
-    const own = titleOf(quote)
+    const own = measureTitle(quote)
     // A numbered point is a measure even if only the paragraph below it says what will be done.
     const isPoint = rank > 0 && section?.kind !== 'goals' && section !== undefined
     const below = next?.rank === 0 && next.line.section === section ? next.text : ''
-    const title = named ?? own ?? (isPoint ? (titleOf(below) ?? plainTitle(quote)) : null)
+    const title = named ?? own ?? (isPoint ? (measureTitle(below) ?? plainTitle(quote)) : null)
 
     const isInWork = themeOf(section?.block ?? null).theme.every(
       ({ kind, heading }) =>
@@ -162,7 +152,7 @@ export function measuresOf(
     const items = typed.get(block)?.filter((one) => 'task' in one) ?? []
     const isItem =
       untailed !== quote &&
-      hasBecomeItem(namingSentence(named ?? titleOf(untailed) ?? title ?? '', quote), items)
+      hasBecomeItem(namingSentence(named ?? measureTitle(untailed) ?? title ?? '', quote), items)
     const isDismissed = blocksOf(line).some((id) =>
       dropped
         .get(id)
@@ -176,7 +166,7 @@ export function measuresOf(
       section: section?.block ?? null,
       title: title ?? Array.from(quote).slice(0, 30).join(''),
       quote,
-      owners: ownersOf(quote),
+      owners: statedPeopleIn(quote).owners.slice(0, 1),
       proposed:
         title !== null &&
         isInWork &&

@@ -56,10 +56,8 @@ export function namingSentence(title: string, quote: string): string {
   return find(bare(title)) ?? find(bare(title).slice(-6)) ?? sentences[0] ?? quote
 }
 
-export const measureName = (
-  { title, quote }: Pick<TrackedMeasure, 'title' | 'quote'>,
-  heading: string,
-): string => nameOf(title === headingTitle(heading) ? heading : namingSentence(title, quote))
+const measureName = ({ title, quote }: Pick<TrackedMeasure, 'title' | 'quote'>, heading: string): string =>
+  nameOf(title === headingTitle(heading) ? heading : namingSentence(title, quote))
 
 /** For a plan that was frozen without titles, when a value still ended at a comma. */
 function releasedTitle(task: string): string {

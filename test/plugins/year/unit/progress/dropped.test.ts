@@ -1,29 +1,20 @@
-/** What is not a measure, in the draft and after adoption: dropped words, and the lines of a budget. */
+/** What is not a measure: dropped words, and the lines of a budget. */
 import { expect, test } from 'vitest'
 import { buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
-import { measureFinder } from '#shared/plugins/year/progress/draftMeasures.ts'
 import type { EntryRef } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { costWith, entryWith, linesIn, planOf, written } from '../../../../harness/operations.ts'
-import { progressOf, versionOf } from '../../../../harness/progress.ts'
-
-const find = measureFinder()
+import { measuresIn, progressOf, versionOf } from '../../../../harness/progress.ts'
 
 function expectMeasures(text: ReadText, titles: readonly string[]): void {
-  expect(find(text).map(({ title }) => title)).toEqual(titles)
   const { rows } = progressOf(buildBaseline(versionOf(text)), [])
   expect(rows.filter(({ kind }) => kind === 'measure').map(({ title }) => title)).toEqual(titles)
 }
 
 function measureWith(text: ReadText, words: string): EntryRef {
-  const measure = find(text).find(({ title }) => title.includes(words))
+  const measure = measuresIn(text).find(({ title }) => title.includes(words))
   if (measure === undefined) throw new Error(`no measure has ${words}`)
-  return {
-    block: measure.block,
-    kind: 'monthlyItem',
-    index: 0,
-    span: { start: measure.start, end: measure.end },
-  }
+  return measure
 }
 
 const WORK =
@@ -59,7 +50,7 @@ test.each(['经费预算：\n1、', '经费预算：1、'])(
     const text = planOf(
       `## 一、主要措施\n1、开展读书活动，经费500元。\n## 二、篮球比赛\n比赛共十二场，欢迎各分会组队报名参加。\n${label}购买篮球：250元\n2、打印报名传单：10张×2元=20元`,
     )
-    const titles = find(text).map(({ title }) => title)
+    const titles = measuresIn(text).map(({ title }) => title)
     expect(titles).toContain('开展读书活动')
     expect(titles.join()).not.toMatch(/购买|传单/u)
     expectMeasures(written(text, { type: 'drop', entry: costWith(text, '传单') }), titles)
