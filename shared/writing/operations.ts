@@ -91,7 +91,7 @@ export type DecideSum = {
   total?: string
 }
 
-/** Says what a figure is that the reader took for no sum (table/moneyOffers.ts). To count, it gains its currency or a label. */
+/** Says what a figure is that the reader took for no sum. To count, it gains its currency or a label. */
 export type DecideFigure = { type: 'figure'; sum: Sum; as: 'cost' | 'stated' | 'leftOut' } & Pick<
   DecideSum,
   'total'

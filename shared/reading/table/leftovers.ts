@@ -9,11 +9,7 @@ import { markerLength } from '../reader/items/proseTask.ts'
 import { mayBeForeign } from '../reader/sums/looseFigures.ts'
 import { clausesOf, type Span } from '../reader/text/clauses.ts'
 import { type LiveBlock, withoutStruck } from '../reader/text/struck.ts'
-import { figuresIn } from '../reader/values/figures.ts'
 import { overlapping } from '../reader/text/spanSearch.ts'
-import { datedHeadings } from './datedHeadings.ts'
-import { entryOffers } from './entryOffers.ts'
-import { lostItems } from './lostItems.ts'
 import { type MoneyOffer, moneyOffers } from './moneyOffers.ts'
 import { type TaskTable, taskTableOf } from './table.ts'
 
@@ -27,7 +23,7 @@ type Line = {
   /** The words to show, and the figure among them. */
   quote: string
   figure: Span | null
-  /** The words could be a row, but nothing suggests that they were misread (entryOffers.ts). */
+  /** Nothing suggests that the words were misread. */
   isOffer?: true
   /** The figure may be in a currency that the reader does not know, so the author types the sum. */
   isForeign?: true
@@ -38,14 +34,12 @@ export type SumLine = Line & { kind: 'sum'; sum: LeftOutSum | TotalSum; passage:
 
 /**
  * - `sum`: a sum that is in no total, and that nobody has decided.
- * - `wrong-total`, `price`, `overall`: see moneyOffers.ts.
- * - `lines`, `figures`, `column`: a gap's passage, or its table (gaps/gap.ts).
- * - `unread`: an amount that the money grammar cannot read.
+ * - `wrong-total`, `overall`: see moneyOffers.ts.
+ * - `column`: a table whose columns are in doubt (gaps/gap.ts).
  */
 export type Leftover =
   | SumLine
   | (Line & MoneyOffer)
-  | (Line & { kind: 'lines' | 'figures' | 'unread'; passage: Passage })
   | (Line & { kind: 'column'; gap: Gap & { kind: 'column' } })
 
 /** A longer sentence is cut to the clause that has the sum. */
@@ -85,14 +79,11 @@ function wordsAround(block: LiveBlock, sum: Sum): Passage {
 function sumFinder({ plan, blocks }: ReadPlan) {
   const live = new Map(withoutStruck(blocks).map((block) => [block.id, block]))
   const texts = new Map(blocks.map(({ id, text }) => [id, text]))
-  const sums = Map.groupBy(allSums(plan), ({ block }) => block)
   const entries = Map.groupBy([...plan.goals, ...plan.monthly], ({ block }) => block)
-  const sumsIn = (passage: Passage): Sum[] => overlapping(sums.get(passage.block) ?? [], passage)
-  /** A gap's `passage` takes the place of the sum's own clause. */
-  const lineOf = (sum: SumLine['sum'], passage?: Passage): SumLine => {
+  const lineOf = (sum: SumLine['sum']): SumLine => {
     const { block, start, title, quote } = sum
     const own = live.get(block)
-    const around = passage ?? (own && wordsAround(own, sum))
+    const around = own && wordsAround(own, sum)
     const clause = around?.words.includes(quote) ? around.words : quote
     const hasWords = /\p{L}/u.test(clause.replace(quote, ''))
     // A table's row has the title in another cell.
@@ -111,14 +102,7 @@ function sumFinder({ plan, blocks }: ReadPlan) {
       ...(mayBeForeign(texts.get(block) ?? '', sum) && { isForeign: true }),
     }
   }
-  return { sumsIn, lineOf }
-}
-
-function passageLine(kind: 'lines' | 'figures' | 'unread', passage: Passage): Leftover {
-  const { block, start, words } = passage
-  const [found] = kind === 'lines' ? [] : figuresIn(words)
-  const figure = found ? { start: found.start, end: found.end } : null
-  return { kind, key: `${block} ${words}`, block, start, quote: words, figure, passage }
+  return { lineOf }
 }
 
 /** Sorts lines into the text's order, and numbers the keys of equal ones. */
@@ -141,38 +125,17 @@ export function leftoversOf(
   table: TaskTable = taskTableOf(text.plan, withoutStruck(text.blocks)),
 ): Leftover[] {
   const { plan, blocks, front } = text
-  const { sumsIn, lineOf } = sumFinder(text)
+  const { lineOf } = sumFinder(text)
   const lines: Leftover[] = []
-  const passages = new Map<Sum, Passage>()
   for (const gap of gapsOf(plan, blocks, front)) {
     if (gap.kind === 'column') {
       const { block, names, passages: cells } = gap
       const quote = names.join(' / ') || (cells[0]?.words ?? '')
       lines.push({ kind: 'column', key: `${block} column`, block, start: 0, quote, figure: null, gap })
-      continue
     }
-    for (const passage of gap.passages) {
-      // Words with a sum are listed with that sum, or not at all once it is accounted for.
-      const [sum, other] = sumsIn(passage)
-      if (sum === undefined) lines.push(passageLine(gap.kind, passage))
-      else if (other === undefined && gap.kind !== 'unread') passages.set(sum, passage)
-    }
-  }
-  const listed = new Set(lines.map(({ block }) => block))
-  for (const passage of [
-    ...(front ? lostItems(plan, blocks, front) : []),
-    ...datedHeadings(plan, blocks, front),
-  ])
-    if (!listed.has(passage.block)) lines.push(passageLine('lines', passage))
-  const linesIn = Map.groupBy(lines, ({ block }) => block)
-  for (const { kind, passage } of entryOffers(plan, blocks, front)) {
-    if (isQuoted(linesIn.get(passage.block), passage)) continue
-    const [sum, other] = sumsIn(passage)
-    if (sum === undefined) lines.push({ ...passageLine(kind, passage), isOffer: true })
-    else if (other === undefined && !passages.has(sum)) passages.set(sum, passage)
   }
   const { leftOut = [], subtotals = [], stated = null } = plan.budget ?? {}
-  for (const sum of leftOut) if (!sum.isDecided && !asked.has(sum)) lines.push(lineOf(sum, passages.get(sum)))
+  for (const sum of leftOut) if (!sum.isDecided && !asked.has(sum)) lines.push(lineOf(sum))
   for (const sum of stated ? [...subtotals, stated] : subtotals) {
     const role = sum === stated ? 'stated' : 'subtotal'
     if (sum.parts) lines.push({ ...lineOf(sum), kind: 'wrong-total', sum, parts: sum.parts, role })

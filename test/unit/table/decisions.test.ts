@@ -64,18 +64,16 @@ describe('the list below the rows', () => {
 
   test('[R12] has each passage once, in its clause and with its figure', () => {
     expect(asked(read(`${GOALS}\n二、文体活动\n4/9 举办棋赛\n4/20 组织春游，报名费50元`))).toEqual([
-      'figures 参赛队员每队[8人]',
       'sum 另有上级补助[5000元]',
-      'lines 举办棋赛',
-      'sum 组织春游，报名费[50元]',
+      'sum 报名费[50元]',
     ])
   })
 
   test.each(['counted', 'stated', 'subtotal', 'leftOut'] as const)(
-    '[R14] a sum that is decided as %s leaves it, and the other words of its block stay',
+    '[R14] a sum that is decided as %s leaves it',
     (role) => {
       const after = decided(read(GOALS), role)
-      expect(asked(after), role).toEqual(['figures 参赛队员每队[8人]'])
+      expect(asked(after), role).toEqual([])
       const isFolded = role === 'subtotal' || role === 'leftOut'
       expect(settledSums(after).map(bold)).toEqual(isFolded ? ['另有上级补助[5000元]'] : [])
     },
@@ -97,7 +95,7 @@ describe('检查', () => {
   test('counts a doubt, a wrong total and equally masked years once each', () => {
     const body =
       '一、措施\n20xx年办好食堂。\n20xx年修好球场。\n二、月程安排\n三、四月份：\n1、春游\n五月份：\n1、体检\n三、经费预算\n慰问品1200元，器材3000元，合计5000元。'
-    expect(places(read(body))).toEqual(['months', 'lines', 'lines', 'wrong-total', 'masked-year'])
+    expect(places(read(body))).toEqual(['months', 'wrong-total', 'masked-year'])
   })
 
   test('[R14] leads with overspending, and does not ask whether the budget is a goal', () => {

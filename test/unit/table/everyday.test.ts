@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { decisionsOf, needsReview } from '#shared/reading/table/decisions.ts'
+import { decisionsOf } from '#shared/reading/table/decisions.ts'
 import { ownerOffers } from '#shared/reading/table/ownerOffers.ts'
 import { costsIn, costWith, linesIn, rowsIn, textOf, written } from '../../harness/operations.ts'
 
@@ -19,71 +19,16 @@ function under(section: keyof typeof HEADINGS, body: string): Text {
       : `Club plan 2027\n1. Introduction\nWe are a small club.\n2. ${english}\n${body}`,
   )
 }
-const passagesIn = (text: Text) => decisionsOf(text).flatMap((one) => ('passage' in one && one.passage) || [])
-const offersIn = (text: Text): string[] => passagesIn(text).map(({ words }) => words)
 const titlesIn = (text: Text): string[] => rowsIn(text).map(({ cells }) => cells.title)
 const ownersIn = (read: Text): string =>
   [...ownerOffers(read.plan, read.text.blocks, rowsIn(read), { members: [] }).values()]
     .flatMap(({ likely }) => likely)
     .join()
 
-describe('[R12] a sentence that gave no row', () => {
-  test.each([
-    ['During the winter, Nell will mend the nets', 'Nell'],
-    ['Each plot should get its sign by Whitsun', ''],
-    ['We hope to start a choir', ''],
-    ['The club has agreed to buy a tent in April', ''],
-    ['Sam to update the website', 'Sam'],
-    ['The bonfire is at half-term', ''],
-    ['寒假走访退休职工', ''],
-    ['开学后王芳带大家去爬山', '王芳'],
-    ['职工生病了要去看望', ''],
-  ])('is offered, and one answer makes it a row: %s', (sentence, owner) => {
-    const text = under('work', sentence + (sentence.includes(' ') ? '.' : '。'))
-    expect(offersIn(text)).toEqual([sentence])
-    for (const kind of ['goal', 'monthlyItem'] as const) {
-      const after = written(text, ...passagesIn(text).map((of) => ({ type: 'kind' as const, of, kind })))
-      expect([titlesIn(after), ownersIn(after), offersIn(after)]).toEqual([[sentence], owner, []])
-    }
-  })
-
-  test.each([
-    ['work', '- Fix the gate\n- New signs\n- Bulb planting in October', ['Fix the gate', 'New signs']],
-    ['work', '5月办棋赛。另外还要修订章程。', ['另外还要修订章程']],
-    ['goals', '- Recruit 20 members\n- Make meetings friendlier', ['Make meetings friendlier']],
-    ['goals', 'Raise attendance to 60%, and win the county cup.', ['win the county cup']],
-    ['goals', '合唱跻身全市前五，读者过千，参保率达到90%。', ['合唱跻身全市前五', '读者过千']],
-    ['goals', '1.参保率达到90%。\n2.争创模范小家。', ['争创模范小家']],
-  ] as const)('is offered beside the rows of %s: %j', (section, body, offers) => {
-    const text = under(section, body)
-    expect(offersIn(text)).toEqual(offers)
-    const after = written(
-      text,
-      ...passagesIn(text).map((of) => ({ type: 'kind' as const, of, kind: 'goal' as const })),
-    )
-    expect([rowsIn(after).length, offersIn(after)]).toEqual([1 + offers.length, []])
-  })
-
-  test.each([
-    'Last year we held a fair in June.',
-    'Our hut is very old.',
-    'Pick litter in May.\nNell Ward, Club Secretary',
-    '去年组织了春游。',
-    '5月办棋赛。\n负责人：王芳',
-    '5月办棋赛。\n以上安排可能调整。\n云岭中学工会\n2027年1月9日',
-  ])('is not offered if it plans nothing: %j', (body) => expect(offersIn(under('work', body))).toEqual([]))
-
-  test('does not by itself make an import open the table', () =>
-    expect(['寒假走访退休职工。', '4/9 举办棋赛'].map((body) => needsReview(under('work', body)))).toEqual([
-      false,
-      true,
-    ]))
-
-  test('is offered in an essay only if it says when or who', () => {
-    const essay = `${'要不断提高服务水平，努力把各项工作落到实处。'.repeat(4)}\n`.repeat(8)
-    expect(offersIn(under('work', `${essay}寒假走访退休职工。`))).toEqual(['寒假走访退休职工'])
-  })
-})
+test.each(['寒假走访退休职工。', '4/9 举办棋赛', 'We hope to start a choir.', '3月：茶话会，电话 8500'])(
+  '[R12] the table offers no line and no bare figure: %s',
+  (body) => expect(decisionsOf(under('work', body))).toEqual([]),
+)
 
 test.each([
   ['In May Nell Ward will judge the show.', 'Nell Ward'],
@@ -169,31 +114,17 @@ describe('notes in shorthand', () => {
   })
 
   test.each([
-    ['work', '3月：茶话会 2500', [2500]],
-    ['work', '3月：秋游，估计2万', [20_000]],
-    ['work', 'March: Meet in room 214', []],
-    ['budget', '场地费1800', [1800]],
-  ] as const)('a round figure in %s is asked about, and not counted: %s', (section, line, sums) => {
+    ['work', '3月：茶话会 2500'],
+    ['work', '3月：秋游，估计2万'],
+    ['budget', '场地费1800'],
+  ] as const)('a round figure in %s is not counted: %s', (section, line) => {
     const text = under(section, line)
-    expect(decisionsOf(text).flatMap((one) => ('sum' in one ? one.sum.amount.value : []))).toEqual(sums)
     expect([...costsIn(text), ...rowsIn(text).flatMap(({ cost }) => cost ?? [])]).toEqual([])
   })
 
   test('a day that ends a task under another month is asked about', () => {
     expect(decisionsOf(under('work', 'March\n- Elections 16 November'))).toMatchObject([{ kind: 'own-time' }])
   })
-})
-
-test.each([
-  ['Club plan 2027\nWe hope to fill the hall.\nCalendar\nMay: Fair', 'We hope to fill the hall.'],
-  ['Club plan 2027\nI. Projects\nA. Gate repair\nQuote: to follow\nII. Calendar\nMay: Fair', 'Gate repair'],
-  ['2027年工会工作计划\n一、工作目标\n考核进入前列，入会率达到98%。', '考核进入前列'],
-])('[R12] a short plan offers an aim or a task wherever it stands: %j', (source, words) => {
-  expect(offersIn(textOf(source)).join()).toContain(words.replace(/\.$/u, ''))
-})
-
-test('[R12] an offer suggests a month that is written in lower case', () => {
-  expect(passagesIn(under('work', 'paint the hut in june'))).toMatchObject([{ months: [6] }])
 })
 
 test('the fields below a dated line are those of its task', () => {
@@ -224,11 +155,11 @@ test('[R17] any capitalised subject is offered as the owner', () => {
   ])
 })
 
-test('[R12] a short last goal above the first month is offered, and is no heading', () => {
+test('[R12] a short last goal above the first month is no heading', () => {
   const text = textOf(
     'Club plan 2027\nGoals\nRecruit 30 members by the autumn\nStay solvent\nMay 2027\n- Fair\n- Quiz\nJune 2027\n- Walk',
   )
-  expect(offersIn(text)).toEqual(['Stay solvent'])
+  expect(text.plan.sections.map(({ heading }) => heading)).not.toContain('Stay solvent')
 })
 
 test('a short task between longer ones of the last month is no heading', () => {

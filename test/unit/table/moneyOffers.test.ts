@@ -1,60 +1,25 @@
 import { describe, expect, test } from 'vitest'
 import { decisionsOf } from '#shared/reading/table/decisions.ts'
 import type { MoneyOffer } from '#shared/reading/table/moneyOffers.ts'
+import type { Sum } from '#shared/plan/plan.ts'
+import { looseFigures } from '#shared/reading/reader/sums/looseFigures.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
-import { costsIn, entryWith, linesIn, planOf, rowsIn, written } from '../../harness/operations.ts'
+import { costsIn, linesIn, planOf, rowsIn, written } from '../../harness/operations.ts'
 
 const isChinese = (text: string): boolean => /\p{Script=Han}/u.test(text)
 const inMay = (body: string): ReadText =>
   planOf(isChinese(body) ? `## 月度安排\n5月：${body}` : `## Schedule\nMay: ${body}`)
 const inBudget = (body: string): ReadText => planOf(`## ${isChinese(body) ? '经费预算' : 'Budget'}\n${body}`)
 const offersIn = (text: ReadText): MoneyOffer[] =>
-  decisionsOf(text).filter(
-    (one) => one.kind === 'price' || one.kind === 'overall' || one.kind === 'wrong-total',
-  )
+  decisionsOf(text).filter((one) => one.kind === 'overall' || one.kind === 'wrong-total')
 const firstOffer = (text: ReadText): MoneyOffer => offersIn(text)[0] ?? expect.unreachable()
 
+function firstFigure({ blocks, text }: ReadText): Sum {
+  const { sum } = blocks.flatMap((block) => looseFigures(block))[0] ?? expect.unreachable()
+  return { ...sum, amount: { ...sum.amount, unit: text.conventions.currency } }
+}
+
 describe('[R14] a figure that nothing accounts for', () => {
-  test.each([
-    ['插花课，花材600上下', 600, true],
-    ['棋赛 3k', 3000, true],
-    ['秋游，门票大概1.2万，自愿参加', 12_000, true],
-    ['花2000买书', 2000, true],
-    ['棋赛，奖品三千', 3000, true],
-    ['棋赛 1500 张伟', 1500, true],
-    ['Seminar, UGX 45,000', 45_000, true],
-    ['Quiz, 150 for prizes', 150, true],
-    ['Quiz, 90 bucks', 90, true],
-    ['Quiz, 4,000 kwacha', 4000, true],
-    ['Quiz will cost 950 forints', 950, true],
-    ['Quiz, 150 should do', 150, true],
-    ['棋赛，奖品350由行政出', 350, true],
-    ['棋赛，两场各500', 500, false],
-    ['Fair, Rs 2.5 lakh', 2.5, false],
-    ['春游，每人80', 80, false],
-    ['棋赛，经费500元，奖品300', 300, false],
-  ])('is offered until its row has a budget: %s', (line, value, isWhole) => {
-    const text = inMay(line)
-    expect(offersIn(text)).toMatchObject([{ kind: 'price', sum: { amount: { value } }, isWhole }])
-    expect(text.plan.budget).toBeUndefined()
-    const entry = entryWith(text, line.slice(0, 2), 'monthlyItem')
-    const after = written(text, { type: 'set', entry, changes: { budget: '7000' }, keepsSentence: true })
-    expect([offersIn(after), rowsIn(after)[0]?.cost?.value]).toEqual([[], 7000])
-    expect(linesIn(after).join()).toContain(line)
-  })
-
-  test.each([
-    '组织200人参加1500米长跑',
-    '满意率达到95%',
-    '千方百计办好2027年运动会',
-    '发粽子，每人50，共4000元',
-    '报名电话13912345678',
-    'Invite 300 new members at 19:45',
-    'Review 2026',
-  ])('%s has none', (line) => {
-    expect(offersIn(inMay(line))).toEqual([])
-  })
-
   test.each([
     ['场地费1800', undefined, '场地费1800元', [1800]],
     ['奖品 300；茶点：200', undefined, '奖品 300元；茶点：200元', [300, 200]],
@@ -62,7 +27,7 @@ describe('[R14] a figure that nothing accounts for', () => {
     ['午餐每人40', '800', '午餐每人40（经费：800元）', [800]],
   ])('becomes a cost, or is left out: %s', (body, total, line, values) => {
     const text = inBudget(body)
-    const { sum } = firstOffer(text)
+    const sum = firstFigure(text)
     const counted = written(text, { type: 'figure', sum, as: 'cost', ...(total && { total }) })
     expect([
       linesIn(counted).at(-1),
@@ -73,30 +38,9 @@ describe('[R14] a figure that nothing accounts for', () => {
     expect([linesIn(left), left.plan, offersIn(left)]).toEqual([linesIn(text), text.plan, []])
   })
 
-  test.each([
-    'KSh 5,000',
-    'UGX450',
-    '500 kr',
-    'zł 500',
-    '800₦',
-    '4,000 kwacha',
-    'R500',
-    '1,800 Danish kroner',
-  ])('is not taken for pounds: %s', (sum) => {
-    for (const text of [inMay(`Quiz, ${sum}\nJune: Fair, £50`), inBudget(`Prizes: £50\nHall: ${sum}`)])
-      expect(decisionsOf(text).filter((one) => 'sum' in one)).toMatchObject([{ isForeign: true }])
-  })
-
-  test.each(['Quiz, 150 for prizes\nJune: Fair, £50', 'Quiz, 90 bucks', 'Quiz, KSh 5,000'])(
-    'is given no other currency than its own: %s',
-    (body) => {
-      expect(firstOffer(inMay(body))).not.toHaveProperty('isForeign')
-    },
-  )
-
   test('becomes the total budget', () => {
     const text = inBudget('奖品：300元\n拢共900')
-    const after = written(text, { type: 'figure', sum: firstOffer(text).sum, as: 'stated' })
+    const after = written(text, { type: 'figure', sum: firstFigure(text), as: 'stated' })
     expect([after.plan.budget?.stated?.amount.value, offersIn(after)]).toEqual([900, []])
   })
 })

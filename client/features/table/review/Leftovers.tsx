@@ -6,7 +6,6 @@ import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { usePaged } from '../../../ui/usePaged.tsx'
-import { decisionWords } from '../../check/decisionMessages.ts'
 import type { GridContext } from '../gridContext.ts'
 import { tableWords } from '../messages.ts'
 import { sumText } from '../Row.tsx'
@@ -101,14 +100,13 @@ function SettledSums({ typed, onGo, onAnswer }: SettledProps) {
 export function Leftovers({ grid, typed, root, onGo }: Props) {
   const { editor, selection } = grid
   const words = useMessages(reviewWords)
-  const { asks } = useMessages(decisionWords)
   const { select, selected } = useMessages(tableWords)
   const id = useId()
   const lines = decisionsIn(typed).filter(isLeftover)
   const { shown, moreButton } = usePaged(lines)
   const [ticks, setTicks] = useState<ReadonlySet<string>>(new Set())
   const [typing, setTyping] = useState<{
-    line: Leftover & { kind: 'sum' | 'price' }
+    line: Leftover & { kind: 'sum' }
     anchor: HTMLElement
   } | null>(null)
   const lastTicked = useRef('')
@@ -147,7 +145,6 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
     // A balance line at 0 may turn from a rest into an excess, whose sum is another.
     if (name === 'correct' && line.kind === 'wrong-total' && line.parts.value > 0)
       return words.correctTo(sumText(line.parts))
-    if (name === 'cost' && line.kind === 'price') return words.countSum(sumText(line.sum.amount))
     return name === 'dismiss' && reasonOf(line) === 'target' ? words.onlyTarget : words.answers[name]
   }
   const buttons = (own: readonly Leftover[], describedBy: string, onDone?: () => void): ReactNode => (
@@ -161,8 +158,7 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
           aria-haspopup={name === 'total' ? 'dialog' : undefined}
           onClick={({ currentTarget: anchor }) => {
             const [line] = own
-            if (name === 'total' && (line?.kind === 'sum' || line?.kind === 'price'))
-              return setTyping({ line, anchor })
+            if (name === 'total' && line?.kind === 'sum') return setTyping({ line, anchor })
             answer(own, name)
             onDone?.()
           }}
@@ -175,7 +171,7 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
   const reasons: Partial<Record<string, string>> = words.reasons
   const noteOf = (line: Leftover): string | undefined => {
     if (line.kind === 'wrong-total') return words.wrongTotal(sumText(line.sum.amount), sumText(line.parts))
-    return line.kind === 'unread' ? asks.unread : reasons[reasonOf(line)]
+    return reasons[reasonOf(line)]
   }
   return (
     <div ref={root} className="task-review">

@@ -33,35 +33,10 @@ const DATE_ORDERS = ['monthFirst', 'dayFirst'] as const
 
 const decide = (sum: Sum, as: DecideSum['as']): Operation => ({ type: 'sum', sum, as })
 
-/** A figure in a row's line becomes that row's budget, and any other a cost. */
-function priceEffects(
-  { sum, task, isWhole, isForeign }: Leftover & { kind: 'price' },
-  { plan }: TypedPlanState,
-  total: string,
-): [AnswerName, Operation][] {
-  const count = (typed?: string): Operation =>
-    task
-      ? {
-          type: 'set',
-          entry: { block: task.block, kind: task.kind, index: task.index },
-          changes: { budget: typed ?? showAmount(sum.amount, plan.lang) },
-          keepsSentence: true,
-        }
-      : { type: 'figure', sum, as: 'cost', ...(typed !== undefined && { total: typed }) }
-  const effects: [AnswerName, Operation][] = [
-    ['dismiss', { type: 'figure', sum, as: 'leftOut' }],
-    ['cost', count()],
-    ['total', count(total)],
-    ['stated', { type: 'figure', sum, as: 'stated' }],
-  ]
-  return effects.filter(([name]) => (isWhole && !isForeign) || name === 'dismiss' || name === 'total')
-}
-
 /** What each answer to a line does, in the order in which they are offered. `total` is the sum that was typed. */
 function effectsOf(line: Leftover, typed: TypedPlanState, total = ''): [AnswerName, Effect][] {
   const { plan, blocks } = typed
   if (line.kind === 'column') return []
-  if (line.kind === 'price') return priceEffects(line, typed, total)
   if (line.kind === 'overall')
     return [
       ['stated', decide(line.sum, 'stated')],
@@ -84,7 +59,7 @@ function effectsOf(line: Leftover, typed: TypedPlanState, total = ''): [AnswerNa
     ]
   }
   const asEntry: [AnswerName, Operation][] = []
-  if (line.passage !== null && line.kind !== 'unread') {
+  if (line.passage !== null) {
     const { start, end, months, date } = line.passage
     const of = { block, start, end }
     const work = (own: readonly number[]): Operation => ({
@@ -97,11 +72,6 @@ function effectsOf(line: Leftover, typed: TypedPlanState, total = ''): [AnswerNa
     if (date === undefined) asEntry.push(['work', work(months)])
     for (const [at, month] of date?.entries() ?? [])
       if (month >= 1 && month <= 12) asEntry.push([DATE_ORDERS[at] ?? 'work', work([month])])
-  }
-  if (line.kind !== 'sum') {
-    const { start: from, end: to } = line.passage
-    const readAs = { as: 'checked', months: '', key: from } as const
-    return [['dismiss', { steps: [{ type: 'mark', block, from, to, readAs }] }], ...asEntry]
   }
   const { sum } = line
   const reason = 'reason' in sum ? sum.reason : ''

@@ -26,7 +26,7 @@ export type Decisions = {
 
 const NO_NOTES: NotesByRow = new Map()
 const MONEY_ANSWER = '.task-money.tone-warn button'
-const ABOUT_SUMS = new Set<Decision['kind']>(['budget', 'sum', 'price', 'overall', 'wrong-total', 'unread'])
+const ABOUT_SUMS = new Set<Decision['kind']>(['budget', 'sum', 'overall', 'wrong-total'])
 
 /** What the table asks, and the ways to it. A frozen plan asks nothing. */
 export function useDecisions(

@@ -62,7 +62,7 @@ function runGap(
 type PlannedParts = { parts: (Part & { isPast: boolean })[]; found: Found }
 
 /** The parts that may have work, without the signature and any report, and what the reader found in them. */
-export function plannedParts(plan: Plan, written: readonly Block[], front?: Front): PlannedParts {
+function plannedParts(plan: Plan, written: readonly Block[], front?: Front): PlannedParts {
   const signature = signatureIndexes(written)
   const review = new Set(plan.review)
   const live = withoutStruck(written).filter(({ id }, index) => !signature.has(index) && !review.has(id))
