@@ -82,6 +82,12 @@ export type ChangeKind = {
   months?: readonly number[]
 }
 
+/** Makes plain text of these words: they give no row, and their sums do not count. */
+export type MakePlain = { type: 'plain'; of: Passage }
+
+/** Says which sums of a section count (costs/sectionSums.ts). Its later lines of a name and a price count too. */
+export type DecideSection = { type: 'sectionSums'; heading: BlockId; counted: readonly SumRef[] }
+
 /** Says what a sum of money is. The text stays as it is, unless there is a `total`. */
 export type DecideSum = {
   type: 'sum'
@@ -111,7 +117,9 @@ export type Operation =
   | MoveItem
   | Reorder
   | ChangeKind
+  | MakePlain
   | DecideSum
+  | DecideSection
   | DecideFigure
   | IncludeEntries
   | SetBudget

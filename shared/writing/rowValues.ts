@@ -2,7 +2,7 @@
 import type { FieldName } from '#shared/plan/fields.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { type CostRow, costRows } from '#shared/reading/table/costRows.ts'
-import { matchRows } from '#shared/reading/table/matchRows.ts'
+import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import type { ReadText } from './workingCopy.ts'
 

@@ -3,8 +3,16 @@ import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
 import { addEntry } from './addEntry.ts'
 import { addCost } from './costs/addCost.ts'
 import { reorderCosts } from './costs/editCost.ts'
-import { changeKindWithSum, countAgain, leaveSumsOut, makeCost, makeEntry } from './costs/entrySums.ts'
+import {
+  changeKindWithSum,
+  countAgain,
+  leaveSumsOut,
+  makeCost,
+  makeEntry,
+  makePlain,
+} from './costs/entrySums.ts'
 import { changeCost, deleteCost } from './costs/formerEntry.ts'
+import { decideSection } from './costs/sectionSums.ts'
 import { setBudget } from './costs/setBudget.ts'
 import { costAt, type PlacedSum, sumsOfBlock } from './costs/sums.ts'
 import { countAs, countFigure } from './costs/typedSum.ts'
@@ -21,7 +29,9 @@ type OnRow = Extract<Operation, { entry: object }>
 const BEYOND_WORDS: ReadonlySet<Operation['type']> = new Set([
   'drop',
   'kind',
+  'plain',
   'sum',
+  'sectionSums',
   'figure',
   'costsInclude',
 ])
@@ -154,6 +164,10 @@ export function run(copy: WorkingCopy, operation: Operation, all: readonly Opera
         : addEntry(copy, { ...operation, kind: operation.kind })
     case 'kind':
       return toKind(copy, operation)
+    case 'plain':
+      return makePlain(copy, operation.of)
+    case 'sectionSums':
+      return decideSection(copy, operation)
     case 'sum':
       return decide(copy, operation)
     case 'figure':

@@ -5,7 +5,7 @@
 import { prosemirrorToYXmlFragment } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'
 import { FIELD_NAMES, type FieldName } from '#shared/plan/fields.ts'
-import { hasSameCells } from '#shared/reading/table/matchRows.ts'
+import { hasSameCells } from '#shared/reading/reader/matchRows.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { changedKeys, withoutSource } from '#shared/text/merge/node.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'

@@ -4,7 +4,7 @@ import { type ChangedField, entryName } from '#shared/documents/fieldChanges/com
 import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { type CostRow, costRows } from '#shared/reading/table/costRows.ts'
-import { matchRows } from '#shared/reading/table/matchRows.ts'
+import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import type { Choice } from '#shared/record/conflicts.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'

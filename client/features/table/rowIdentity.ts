@@ -1,5 +1,5 @@
 /** Gives the table's rows ids that last from one reading to the next. */
-import { matchRows, type Row as MatchedRow } from '#shared/reading/table/matchRows.ts'
+import { matchRows, type Row as MatchedRow } from '#shared/reading/reader/matchRows.ts'
 
 type Row = MatchedRow & { key: string }
 

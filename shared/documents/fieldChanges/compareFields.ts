@@ -6,7 +6,7 @@ import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { startOfText } from '#shared/plan/splitTokens.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
-import { matchRows } from '#shared/reading/table/matchRows.ts'
+import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import { splitClauses } from '../review/align.ts'
 
 const NAME_LENGTH = 40

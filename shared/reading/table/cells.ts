@@ -2,6 +2,7 @@
 import { isBlank, withoutLabelled } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { budgetWords, type Entry } from '../budget/total.ts'
+import type { Cells } from '../reader/matchRows.ts'
 import { trimTrailing } from '../reader/text/clauses.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
 import { parseQuantity } from '../reader/values/quantity.ts'
@@ -11,8 +12,7 @@ import { formatMonths, showAmount } from '../render/notes.ts'
 
 type Lang = Plan['lang']
 
-/** '' where the text gives nothing. */
-export type Cells = Record<'title' | 'target' | 'time' | 'frequency' | 'owners' | 'budget', string>
+export type { Cells }
 
 const ALL: Record<Lang, string> = { 'zh-Hans': '全部', 'zh-Hant': '全部', en: 'all' }
 

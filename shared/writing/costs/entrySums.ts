@@ -45,6 +45,25 @@ export function leaveSumsOut(copy: WorkingCopy, ref: EntryRef): void {
     if (role !== 'cost' && role !== 'stated') copy.expectSum({ words, since: 0, role: 'unclaimed' })
 }
 
+/** Drops the rows that the words touch, and leaves out their sums. A total stays one, since it is never added. */
+export function makePlain(copy: WorkingCopy, words: Passage): Refusal | null {
+  const { first } = copy
+  const { block } = words
+  if (copy.block(block) === undefined) return 'gone'
+  for (const kind of ['goal', 'monthlyItem'] as const) {
+    const entries: Reading[] = kind === 'goal' ? first.plan.goals : first.plan.monthly
+    for (const [index, reading] of entries.filter((one) => one.block === block).entries()) {
+      const entry = overlap(quoteSpan(reading), words) && copy.entryAt({ block, kind, index })
+      if (!entry) continue
+      leaveSumsOut(copy, { block, kind, index })
+      dropEntry(copy, entry)
+    }
+  }
+  for (const { words: own, role } of sumsAt(first, words))
+    copy.decideSum(own, role === 'stated' || role === 'subtotal' ? role : 'leftOut')
+  return null
+}
+
 /** An entry that gets a budget, or counts again, takes back the decision that its sum is none. */
 export function countAgain(copy: WorkingCopy, entry: Entry | null): void {
   const { verdicts } = copy.first.front

@@ -16,7 +16,7 @@ import {
 import { looseFigures } from '#shared/reading/reader/sums/looseFigures.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
-import { matchRows } from '#shared/reading/table/matchRows.ts'
+import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'
 import { mapVersions, SIDES } from '#shared/text/merge/node.ts'

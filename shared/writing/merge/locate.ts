@@ -1,7 +1,7 @@
 /** Finds the wanted rows in a merged text. */
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
-import { matchRowsWithEvidence } from '#shared/reading/table/matchRows.ts'
+import { matchRowsWithEvidence } from '#shared/reading/reader/matchRows.ts'
 import { type PlanRow, rowsIn, sentenceIn, wordsIn } from './rows.ts'
 import type { Version } from './version.ts'
 import type { Wanted } from './wanted.ts'

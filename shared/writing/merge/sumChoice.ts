@@ -2,7 +2,7 @@
 import type { Sum } from '#shared/plan/plan.ts'
 import { decidedRole, SUM_ROLES, type SumRole, sumVerdicts } from '#shared/plan/verdicts.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
-import { matchRows } from '#shared/reading/table/matchRows.ts'
+import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { frontConflict } from '#shared/text/merge/merging/merge.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'

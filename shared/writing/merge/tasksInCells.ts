@@ -4,7 +4,7 @@
  */
 import { isRenamedKey, leadsTo, renamedKey } from '#shared/plan/renames.ts'
 import type { Verdicts } from '#shared/plan/verdicts.ts'
-import { matchRows, matchRowsWithEvidence, type Row } from '#shared/reading/table/matchRows.ts'
+import { matchRows, matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRows.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { monthCellsOf } from '../monthRows.ts'
 import type { Operation } from '../operations.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { matchRowsWithEvidence, type Row } from '#shared/reading/table/matchRows.ts'
+import { matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRows.ts'
 
 const EMPTY = { title: '', target: '', time: '', frequency: '', owners: '', budget: '' }
 

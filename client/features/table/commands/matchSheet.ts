@@ -1,7 +1,7 @@
 /** Finds the table's row for each pasted row, and says which of them the author must confirm. */
 import { isTotalRow } from '#shared/reading/reader/items/tables.ts'
 import { parseMoney } from '#shared/reading/reader/values/money.ts'
-import { matchRowsWithEvidence, type Row } from '#shared/reading/table/matchRows.ts'
+import { matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRows.ts'
 import type { DataColumn } from '../cursor.ts'
 import { linesOf, rowsOf } from '../lines.ts'
 import type { ShownGroup, ShownRow } from '../rows.ts'

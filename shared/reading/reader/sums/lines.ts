@@ -225,3 +225,22 @@ export function linesWithSums(plan: Plan, text: SumText): Line[] {
   linesOfText.set(text, lines)
   return lines
 }
+
+/** An English name has at most this many words. */
+const MAX_NAME_WORDS = 5
+
+/** Water: £650, 水费650元: a line or row that has one plain sum, and otherwise only a name. "We have £90." is a sentence. */
+export function isNameAndPrice({ blocks: [block], sums: [found, other], isRow }: Line): boolean {
+  if (!block || !found || other || found.shape !== 'plain' || found.sum.title === '') return false
+  if (found.sum.amount.comparator === '<=' || found.sum.amount.comparator === '>=') return false
+  if (isRow) return true
+  const { text } = block
+  const at = text.lastIndexOf(found.sum.quote)
+  const name = text.slice(markerLength(text), at)
+  // A note in brackets may follow the price.
+  const rest = text.slice(at + found.sum.quote.length).replace(/[（(][^（()）]*[)）]/u, '')
+  if (/[\p{L}\p{N}]/u.test(rest) || /[。；;]|\. \p{Lu}/u.test(name)) return false
+  if (/(?:[:：–—…=]|\s-|\.\.)\s*$/u.test(name)) return true
+  const isShort = name.length <= maxLabel(name) && name.trim().split(' ').length <= MAX_NAME_WORDS
+  return isShort && !rest.includes('.')
+}

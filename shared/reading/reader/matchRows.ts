@@ -5,10 +5,12 @@
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { bareWords, dice, gramsOf } from '#shared/plan/similarity.ts'
 import { at } from '#shared/text/merge/node.ts'
-import { quoteSpan, type Reading } from '../reader/fields/spans.ts'
-import type { Span } from '../reader/text/clauses.ts'
-import { overlapping } from '../reader/text/spanSearch.ts'
-import type { Cells } from './cells.ts'
+import { quoteSpan, type Reading } from './fields/spans.ts'
+import type { Span } from './text/clauses.ts'
+import { overlapping } from './text/spanSearch.ts'
+
+/** A row's cells. Each is '' where the text gives nothing. */
+export type Cells = Record<'title' | 'target' | 'time' | 'frequency' | 'owners' | 'budget', string>
 
 /** A cell, `block` or `kind` is compared only if both sides have it. A row from a spreadsheet has only some cells. */
 export type Row = {
