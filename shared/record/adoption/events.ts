@@ -113,6 +113,8 @@ const Motion = z.object({
   reading: z.int().optional(),
   /** Asks for a year that counts the rows of the task table. An amendment follows the plan's first version. */
   tracksTable: z.boolean().optional(),
+  /** Asks for a year in which no prose is proposed as a row. An amendment follows the plan's first version. */
+  omitsMeasures: z.boolean().optional(),
 })
 
 const RoundTerms = Motion.extend({

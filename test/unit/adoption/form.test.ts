@@ -59,6 +59,16 @@ const form = (edits: Partial<MotionDraft> = {}, sources: Partial<DraftSources> =
     ...sources,
   })
 
+test.each(['held', 'named', 'paper'] as const)(
+  'a %s vote asks for a year of only the table’s rows',
+  (method) => {
+    expect(eventOfDraft(form({ method }), everyone, text)).toMatchObject({
+      tracksTable: true,
+      omitsMeasures: true,
+    })
+  },
+)
+
 describe('the roll', () => {
   test.each([
     ['committee', 3],

@@ -34,7 +34,7 @@ async function loadVersion(store: Store, { id }: PlanRecord): Promise<AdoptedVer
   const stored = await loadFrozen(store, id)
   if (!stored?.round.end?.date) throw new Error(`adopted plan ${id} has no adopted round`)
   const recordedAs = stored.round.corrections?.[0]?.before.date
-  const { reading, tracksTable, at } = stored.round
+  const { reading, tracksTable, omitsMeasures, at } = stored.round
   const adoptedOn = stored.round.end.date
   return {
     id,
@@ -43,6 +43,7 @@ async function loadVersion(store: Store, { id }: PlanRecord): Promise<AdoptedVer
     recordedAs,
     reading,
     tracksTable,
+    omitsMeasures,
     frozenAt: at ?? undefined,
   }
 }

@@ -6,7 +6,7 @@ import type { Row } from './rows.ts'
 
 /** The task table's rows and the criteria, which progress will be measured against if this text is adopted. */
 export function trackedIn(version: AdoptedVersion): { rows: readonly Row[]; criteria: Baseline['criteria'] } {
-  const baseline = buildBaseline({ ...version, tracksTable: true })
+  const baseline = buildBaseline({ ...version, tracksTable: true, omitsMeasures: true })
   const { rows } = rollUp(baseline, INITIAL_STATE.progress, [])
-  return { rows: rows.filter(({ isOptional }) => !isOptional), criteria: baseline.criteria }
+  return { rows, criteria: baseline.criteria }
 }

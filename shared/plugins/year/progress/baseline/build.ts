@@ -74,6 +74,7 @@ export type AdoptedVersion = {
   /** The reading that its round recorded. Releases up to 0.6 recorded none. */
   reading?: number | undefined
   tracksTable?: boolean | undefined
+  omitsMeasures?: boolean | undefined
   /** When its round opened. A draft has none. */
   frozenAt?: number | undefined
 }
@@ -186,6 +187,7 @@ function readVersion(
     }),
     measures: measuresOf(plan, lines).map(({ offset, ...measure }) => ({
       ...measure,
+      proposed: measure.proposed && !root.omitsMeasures,
       key: `m${index}.${measure.block}.${offset}`,
       removed: false,
     })),
