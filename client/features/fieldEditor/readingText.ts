@@ -1,4 +1,5 @@
 import type { FieldName } from '#shared/plan/fields.ts'
+import type { Amount } from '#shared/plan/plan.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { amountWords, type ReadingWords, targetWords } from '../../editor/readings/targetWords.ts'
 import { currentLanguage, localeOf } from '../../i18n/language.ts'
@@ -13,6 +14,8 @@ export const exactWords = (): ReadingWords => ({
   ...messagesNow(readingWords),
   figure: exactFigure,
 })
+
+export const sumText = (amount: Amount): string => amountWords(amount, exactWords())
 
 /** 2028年1月15日, or 2027年4月–2027年6月 for whole months. */
 function datesText(from: string | undefined, to: string): string {

@@ -11,7 +11,8 @@ import { monthWords } from '../months/messages.ts'
 import { CellButton } from './CellNotes.tsx'
 import type { Column } from './cursor.ts'
 import { tableWords } from './messages.ts'
-import { firstIndex, sumText } from './Row.tsx'
+import { sumText } from '../fieldEditor/readingText.ts'
+import { firstIndex } from './Row.tsx'
 import type { ShownGroup } from './rows.ts'
 
 export type GroupActions = {

@@ -12,7 +12,7 @@ import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
 import type { GridContext } from './gridContext.ts'
 import { moneyWords } from './moneyMessages.ts'
-import { sumText } from './Row.tsx'
+import { sumText } from '../fieldEditor/readingText.ts'
 import { tableOf } from './rows.ts'
 
 /** Null for those who cannot decide. */

@@ -1,15 +1,13 @@
 import { memo, type ReactNode } from 'react'
-import type { Amount } from '#shared/plan/plan.ts'
 import { isCompleteTime } from '#shared/reading/reader/values/time.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
-import { amountWords } from '../../editor/readings/targetWords.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
-import { exactWords } from '../fieldEditor/readingText.ts'
+import { sumText } from '../fieldEditor/readingText.ts'
 import { isEditable } from './cellFields.ts'
 import { CELL_NOTES, type CellNotesProps } from './CellNotes.tsx'
 import { commandWords } from './commands/messages.ts'
@@ -34,8 +32,6 @@ export type RowProps = CellNotesProps & {
 
 /** The `aria-colindex` of the first data column. Those who can edit have the ticks before it. */
 export const firstIndex = (editable: boolean): number => (editable ? 2 : 1)
-
-export const sumText = (amount: Amount): string => amountWords(amount, exactWords())
 
 /** One element draws all the months, because a plan may have a thousand rows. */
 function stripOf(term: string, months: readonly number[]): string {

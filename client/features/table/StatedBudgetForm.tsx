@@ -12,7 +12,7 @@ import { RestoredHint } from '../../ui/RestoredHint.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
 import type { Obstacle } from '../fieldEditor/saveFields.ts'
 import { moneyWords } from './moneyMessages.ts'
-import { SumReading } from './SumReading.tsx'
+import { SumReading } from '../answers/SumReading.tsx'
 
 type StatedBudgetFormProps = {
   journal: Journal

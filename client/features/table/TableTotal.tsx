@@ -9,7 +9,7 @@ import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
 import type { GridContext } from './gridContext.ts'
 import { moneyWords } from './moneyMessages.ts'
-import { sumText } from './Row.tsx'
+import { sumText } from '../fieldEditor/readingText.ts'
 import { tableOf } from './rows.ts'
 import { StatedBudgetForm } from './StatedBudgetForm.tsx'
 

@@ -15,7 +15,7 @@ import type { CellContent, OpenState, Typed } from './CellEditor.tsx'
 import type { GridContext } from './gridContext.ts'
 import { moneyWords } from './moneyMessages.ts'
 import { type ShownRow, tableOf } from './rows.ts'
-import { SumReading } from './SumReading.tsx'
+import { SumReading } from '../answers/SumReading.tsx'
 
 type CostCell = Pick<GridContext, 'latest'> & {
   editor: Editor

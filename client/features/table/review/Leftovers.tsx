@@ -8,7 +8,7 @@ import { Button } from '../../../ui/Button.tsx'
 import { usePaged } from '../../../ui/usePaged.tsx'
 import type { GridContext } from '../gridContext.ts'
 import { tableWords } from '../messages.ts'
-import { sumText } from '../Row.tsx'
+import { sumText } from '../../fieldEditor/readingText.ts'
 import { ColumnQuestion } from './ColumnQuestion.tsx'
 import {
   type AnswerName,
@@ -20,7 +20,7 @@ import {
 } from './leftoverAnswers.ts'
 import { LineWords } from './LineWords.tsx'
 import { reviewWords } from './messages.ts'
-import { TypedSumForm } from './TypedSumForm.tsx'
+import { TypedSumForm } from '../../answers/TypedSumForm.tsx'
 import './review.css'
 
 type Props = {
@@ -243,7 +243,10 @@ export function Leftovers({ grid, typed, root, onGo }: Props) {
           typed={typed}
           sum={typing.line.sum}
           anchor={typing.anchor}
-          onCount={(total) => answer([typing.line], 'total', total)}
+          onCount={(total) => {
+            setTyping(null)
+            answer([typing.line], 'total', total)
+          }}
           onClose={() => setTyping(null)}
         />
       )}

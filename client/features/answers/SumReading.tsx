@@ -1,9 +1,9 @@
 import { parseMoney } from '#shared/reading/reader/values/money.ts'
 import type { Refusal } from '#shared/writing/operations.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { sumText } from '../fieldEditor/readingText.ts'
 import type { Obstacle } from '../fieldEditor/saveFields.ts'
-import { moneyWords } from './moneyMessages.ts'
-import { sumText } from './Row.tsx'
+import { typedSumWords } from './messages.ts'
 
 type SumReadingProps = {
   id: string
@@ -15,7 +15,7 @@ type SumReadingProps = {
 
 /** What the typed words of a cost or of the total budget come to, or why they were refused. */
 export function SumReading({ id, words, unit, obstacle }: SumReadingProps) {
-  const say = useMessages(moneyWords)
+  const say = useMessages(typedSumWords)
   const amount = parseMoney(words, unit)
   if (obstacle === null)
     return (

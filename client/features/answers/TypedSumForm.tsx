@@ -1,34 +1,32 @@
 import { type ReactNode, useId, useState } from 'react'
 import type { Sum } from '#shared/plan/plan.ts'
 import { amountWords } from '#shared/writing/costs/costWords.ts'
-import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
-import { useMessages } from '../../../i18n/messages.ts'
-import { Button } from '../../../ui/Button.tsx'
-import { Popover } from '../../../ui/Popover.tsx'
-import { moneyWords } from '../moneyMessages.ts'
-import { SumReading } from '../SumReading.tsx'
-import { reviewWords } from './messages.ts'
+import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Popover } from '../../ui/Popover.tsx'
+import type { Placement } from './AnswerMenu.tsx'
+import { answerWords } from './messages.ts'
+import { SumReading } from './SumReading.tsx'
+import './answers.css'
 
-type Props = {
+type Props = Placement & {
   typed: TypedPlanState
   sum: Sum
-  anchor: HTMLElement
   onCount: (total: string) => void
-  onClose: () => void
 }
 
 /** Asks what a rate, or a sum that was only partly read, comes to. */
-export function TypedSumForm({ typed, sum, anchor, onCount, onClose }: Props): ReactNode {
-  const say = useMessages(moneyWords)
-  const { count } = useMessages(reviewWords)
+export function TypedSumForm({ typed, sum, anchor, finalFocus, onCount, onClose }: Props): ReactNode {
+  const say = useMessages(answerWords)
   const id = useId()
   const [words, setWords] = useState('')
   const [isRefused, setRefused] = useState(false)
   return (
     <Popover
-      className="task-popup"
-      aria-label={say.wholeSum}
-      finalFocus={() => anchor}
+      className="typed-sum"
+      aria-label={say.total}
+      finalFocus={finalFocus ?? (() => anchor)}
       {...{ anchor, onClose }}
     >
       <form
@@ -36,15 +34,14 @@ export function TypedSumForm({ typed, sum, anchor, onCount, onClose }: Props): R
         onSubmit={(event) => {
           event.preventDefault()
           if (amountWords(typed, words, sum) === null) return setRefused(true)
-          onClose()
           onCount(words)
         }}
       >
         <label className="field">
-          {say.wholeSum}
+          {say.total}
           <input
             aria-describedby={id}
-            placeholder={moneyWords[typed.plan.lang].examples.budget}
+            placeholder={answerWords[typed.plan.lang].totalExample}
             autoComplete="off"
             enterKeyHint="done"
             value={words}
@@ -60,9 +57,9 @@ export function TypedSumForm({ typed, sum, anchor, onCount, onClose }: Props): R
           obstacle={isRefused ? { reason: 'needsAmount' } : null}
         />
         <div className="row between nowrap">
-          <small className="soft">{say.wholeSumHint}</small>
+          <small className="soft">{say.totalHint}</small>
           <Button small type="submit" variant="primary">
-            {count}
+            {say.count}
           </Button>
         </div>
       </form>

@@ -1,0 +1,63 @@
+import type { Editor } from '@tiptap/core'
+import { type ReactNode, useState } from 'react'
+import type { Sum } from '#shared/plan/plan.ts'
+import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { MenuItem, MenuRadioGroup } from '../../ui/Menu.tsx'
+import { sumText } from '../fieldEditor/readingText.ts'
+import { AnswerMenu, type Placement } from './AnswerMenu.tsx'
+import { giveAnswer, type Unanswered } from './giveAnswer.ts'
+import { answerWords } from './messages.ts'
+import { answersTo, findSum, type SumAnswer, sumOperation } from './sums.ts'
+import { TypedSumForm } from './TypedSumForm.tsx'
+
+type Props = Placement & {
+  editor: Editor
+  /** A sum of the typed plan, or a figure that the reader took for none. */
+  sum: Sum
+  /** Called before `onClose`, once an answer is written. */
+  onAnswered?: () => void
+}
+
+/** Says what a sum is, as one undo step. It is open while it is mounted, and includes the forms that it leads to. */
+export function SumMenu({ editor, sum, onAnswered, ...placement }: Props): ReactNode {
+  const words = useMessages(answerWords)
+  const [typed] = useState(() => typedPlanOf(editor.state))
+  const [shown] = useState(() => typed && findSum(typed, sum))
+  const [step, setStep] = useState<'menu' | 'total'>('menu')
+  const [unanswered, setUnanswered] = useState<Unanswered | null>(null)
+  const label = words.sumMenu(sum.quote)
+  if (!typed || !shown) return <AnswerMenu {...placement} label={label} unanswered="edited" />
+
+  const finish = (): void => {
+    onAnswered?.()
+    placement.onClose()
+  }
+  const answer = (as: SumAnswer, total?: string): void => {
+    const refusal = giveAnswer(editor, typed, [sum.block], () => [sumOperation(shown, as, total)])
+    if (refusal === null) return finish()
+    setUnanswered(refusal)
+    setStep('menu')
+  }
+  if (step === 'total')
+    return (
+      <TypedSumForm {...placement} typed={typed} sum={shown.sum} onCount={(total) => answer('cost', total)} />
+    )
+
+  const { per: _per, ...once } = shown.sum.amount
+  const labelOf = (as: SumAnswer): string =>
+    as === 'cost' && shown.form === 'rate' && shown.state !== 'cost'
+      ? words.countOnce(sumText(once))
+      : words.sums[as]
+  return (
+    <AnswerMenu {...placement} label={label} unanswered={typed.isWordsOnly ? 'notSuggestible' : unanswered}>
+      {shown.form !== 'whole' && <MenuItem onClick={() => setStep('total')}>{words.enterTotal}</MenuItem>}
+      <MenuRadioGroup
+        label={words.sumIs}
+        options={answersTo(shown).map((value) => ({ value, label: labelOf(value) }))}
+        value={shown.state === 'undecided' ? null : shown.state}
+        onChange={(as) => as && answer(as)}
+      />
+    </AnswerMenu>
+  )
+}

@@ -1,0 +1,69 @@
+/** What a sum is now, and which answers it can take. */
+import type { Sum } from '#shared/plan/plan.ts'
+import { mayBeForeign } from '#shared/reading/reader/sums/looseFigures.ts'
+import { budgetsIn, type PlacedSum, sumsOfBlock } from '#shared/writing/costs/sums.ts'
+import type { DecideSum, Operation, SumRef } from '#shared/writing/operations.ts'
+import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { lineOf } from './giveAnswer.ts'
+
+export type SumAnswer = DecideSum['as']
+
+export type ShownSum = {
+  sum: Sum
+  state: SumAnswer | 'undecided'
+  /** A `rate` counts only if she says that it is paid once. A `partial` sum's figure is not its amount. */
+  form: 'whole' | 'rate' | 'partial'
+  /** The reader took it for no sum. */
+  isFigure: boolean
+}
+
+const isForeign = (typed: TypedPlanState, sum: Sum): boolean =>
+  mayBeForeign(lineOf(typed, sum.block).find(({ id }) => id === sum.block)?.text ?? '', sum)
+
+function formOf(typed: TypedPlanState, placed: PlacedSum): ShownSum['form'] {
+  const { sum, shape } = placed
+  if (shape === 'rate' || sum.amount.per !== undefined) return 'rate'
+  const isInDoubt = [...budgetsIn(typed)].some(
+    ([entry, own]) => own === placed && entry.doubt?.reason === 'partial',
+  )
+  return shape === 'partial' || isInDoubt || isForeign(typed, sum) ? 'partial' : 'whole'
+}
+
+export function showSum(typed: TypedPlanState, placed: PlacedSum): ShownSum {
+  const { sum, role } = placed
+  const isOpen = typed.plan.budget?.leftOut.some(
+    ({ block, start, isDecided }) => block === sum.block && start === sum.start && !isDecided,
+  )
+  const state = isOpen ? 'undecided' : role === 'entry' ? 'cost' : role
+  return { sum, state, form: formOf(typed, placed), isFigure: false }
+}
+
+export const sumAt = (typed: TypedPlanState, { block, start }: SumRef): PlacedSum | undefined =>
+  sumsOfBlock(typed, block).find(({ sum }) => sum.start === start)
+
+/** A sum of this reading, or a figure of its text. Null if the text no longer has those words there. */
+export function findSum(typed: TypedPlanState, sum: Sum): ShownSum | null {
+  const placed = sumAt(typed, sum)
+  if (placed) return placed.sum.quote === sum.quote ? showSum(typed, placed) : null
+  const block = lineOf(typed, sum.block).find(({ id }) => id === sum.block)
+  const isPart = sumsOfBlock(typed, sum.block).some(
+    ({ words }) => words.start < sum.start + sum.quote.length && sum.start < words.end,
+  )
+  if (isPart || !block?.text.startsWith(sum.quote, sum.start)) return null
+  const form = sum.amount.per !== undefined || isForeign(typed, sum) ? 'partial' : 'whole'
+  return { sum, state: 'leftOut', form, isFigure: true }
+}
+
+export function answersTo({ form, isFigure, state }: ShownSum): SumAnswer[] {
+  if (form === 'partial')
+    return state === 'undecided' || state === 'leftOut' ? ['leftOut'] : [state, 'leftOut']
+  return isFigure ? ['cost', 'stated', 'leftOut'] : ['cost', 'stated', 'subtotal', 'leftOut']
+}
+
+/** `total` is what she typed that the sum comes to. */
+export function sumOperation({ sum, isFigure }: ShownSum, as: SumAnswer, total?: string): Operation {
+  const typed = total === undefined ? {} : { total }
+  return isFigure && as !== 'subtotal'
+    ? { type: 'figure', sum, as, ...typed }
+    : { type: 'sum', sum, as, ...typed }
+}
