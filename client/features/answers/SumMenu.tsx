@@ -1,13 +1,15 @@
 import type { Editor } from '@tiptap/core'
 import { type ReactNode, useState } from 'react'
 import type { Sum } from '#shared/plan/plan.ts'
+import { sectionSums } from '#shared/writing/costs/sectionSums.ts'
 import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { MenuItem, MenuRadioGroup } from '../../ui/Menu.tsx'
+import { MenuItem, MenuRadioGroup, MenuSeparator } from '../../ui/Menu.tsx'
 import { sumText } from '../fieldEditor/readingText.ts'
 import { AnswerMenu, type Placement } from './AnswerMenu.tsx'
 import { giveAnswer, type Unanswered } from './giveAnswer.ts'
 import { answerWords } from './messages.ts'
+import { SectionSumsDialog } from './SectionSumsDialog.tsx'
 import { answersTo, findSum, type SumAnswer, sumOperation } from './sums.ts'
 import { TypedSumForm } from './TypedSumForm.tsx'
 
@@ -24,7 +26,7 @@ export function SumMenu({ editor, sum, onAnswered, ...placement }: Props): React
   const words = useMessages(answerWords)
   const [typed] = useState(() => typedPlanOf(editor.state))
   const [shown] = useState(() => typed && findSum(typed, sum))
-  const [step, setStep] = useState<'menu' | 'total'>('menu')
+  const [step, setStep] = useState<'menu' | 'total' | 'section'>('menu')
   const [unanswered, setUnanswered] = useState<Unanswered | null>(null)
   const label = words.sumMenu(sum.quote)
   if (!typed || !shown) return <AnswerMenu {...placement} label={label} unanswered="edited" />
@@ -34,7 +36,7 @@ export function SumMenu({ editor, sum, onAnswered, ...placement }: Props): React
     placement.onClose()
   }
   const answer = (as: SumAnswer, total?: string): void => {
-    const refusal = giveAnswer(editor, typed, [sum.block], () => [sumOperation(shown, as, total)])
+    const refusal = giveAnswer(editor, typed, [sum.block], [sumOperation(shown, as, total)])
     if (refusal === null) return finish()
     setUnanswered(refusal)
     setStep('menu')
@@ -42,6 +44,16 @@ export function SumMenu({ editor, sum, onAnswered, ...placement }: Props): React
   if (step === 'total')
     return (
       <TypedSumForm {...placement} typed={typed} sum={shown.sum} onCount={(total) => answer('cost', total)} />
+    )
+  const section = sectionSums(typed, sum.block)
+  if (step === 'section' && section)
+    return (
+      <SectionSumsDialog
+        {...placement}
+        {...{ editor, typed }}
+        heading={section.heading}
+        onAnswered={finish}
+      />
     )
 
   const { per: _per, ...once } = shown.sum.amount
@@ -58,6 +70,12 @@ export function SumMenu({ editor, sum, onAnswered, ...placement }: Props): React
         value={shown.state === 'undecided' ? null : shown.state}
         onChange={(as) => as && answer(as)}
       />
+      {section && (
+        <>
+          <MenuSeparator />
+          <MenuItem onClick={() => setStep('section')}>{words.sectionSums}</MenuItem>
+        </>
+      )}
     </AnswerMenu>
   )
 }

@@ -22,6 +22,9 @@ const linesIn = memoizeWeak((blocks: readonly Block[]) => {
 export const lineOf = ({ blocks }: TypedPlanState, block: BlockId): readonly Block[] =>
   linesIn(blocks).get(block) ?? []
 
+export const textOf = (typed: TypedPlanState, block: BlockId): string =>
+  lineOf(typed, block).find(({ id }) => id === block)?.text ?? ''
+
 const wordsOfLine = (typed: TypedPlanState, block: BlockId): string =>
   JSON.stringify(lineOf(typed, block).map(({ text }) => text))
 
@@ -30,12 +33,12 @@ export function giveAnswer(
   editor: Editor,
   shown: TypedPlanState,
   blocks: readonly BlockId[],
-  operationsFor: (now: TypedPlanState) => readonly Operation[],
+  operations: readonly Operation[],
 ): Unanswered | null {
   const now = typedPlanOf(editor.state)
   if (!now || !editor.isEditable) return 'refused'
   if (blocks.some((block) => wordsOfLine(now, block) !== wordsOfLine(shown, block))) return 'edited'
-  const { change, refused } = write(now, operationsFor(now), newBlockId)
+  const { change, refused } = write(now, operations, newBlockId)
   const [refusal] = refused.values()
   if (refusal) return refusal === 'gone' ? 'edited' : refusal === 'notSuggestible' ? refusal : 'refused'
   applyToEditor(editor, change)

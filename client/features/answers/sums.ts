@@ -4,7 +4,7 @@ import { mayBeForeign } from '#shared/reading/reader/sums/looseFigures.ts'
 import { budgetsIn, type PlacedSum, sumsOfBlock } from '#shared/writing/costs/sums.ts'
 import type { DecideSum, Operation, SumRef } from '#shared/writing/operations.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
-import { lineOf } from './giveAnswer.ts'
+import { textOf } from './giveAnswer.ts'
 
 export type SumAnswer = DecideSum['as']
 
@@ -17,8 +17,7 @@ export type ShownSum = {
   isFigure: boolean
 }
 
-const isForeign = (typed: TypedPlanState, sum: Sum): boolean =>
-  mayBeForeign(lineOf(typed, sum.block).find(({ id }) => id === sum.block)?.text ?? '', sum)
+const isForeign = (typed: TypedPlanState, sum: Sum): boolean => mayBeForeign(textOf(typed, sum.block), sum)
 
 function formOf(typed: TypedPlanState, placed: PlacedSum): ShownSum['form'] {
   const { sum, shape } = placed
@@ -38,18 +37,17 @@ export function showSum(typed: TypedPlanState, placed: PlacedSum): ShownSum {
   return { sum, state, form: formOf(typed, placed), isFigure: false }
 }
 
-export const sumAt = (typed: TypedPlanState, { block, start }: SumRef): PlacedSum | undefined =>
+const sumAt = (typed: TypedPlanState, { block, start }: SumRef): PlacedSum | undefined =>
   sumsOfBlock(typed, block).find(({ sum }) => sum.start === start)
 
 /** A sum of this reading, or a figure of its text. Null if the text no longer has those words there. */
 export function findSum(typed: TypedPlanState, sum: Sum): ShownSum | null {
   const placed = sumAt(typed, sum)
   if (placed) return placed.sum.quote === sum.quote ? showSum(typed, placed) : null
-  const block = lineOf(typed, sum.block).find(({ id }) => id === sum.block)
   const isPart = sumsOfBlock(typed, sum.block).some(
     ({ words }) => words.start < sum.start + sum.quote.length && sum.start < words.end,
   )
-  if (isPart || !block?.text.startsWith(sum.quote, sum.start)) return null
+  if (isPart || !textOf(typed, sum.block).startsWith(sum.quote, sum.start)) return null
   const form = sum.amount.per !== undefined || isForeign(typed, sum) ? 'partial' : 'whole'
   return { sum, state: 'leftOut', form, isFigure: true }
 }
