@@ -75,13 +75,10 @@ test.each(['check', 'comments'] as const)(
   },
 )
 
-test('[soak] the counts in the menu lead to a sum below the rows, and to the likely owners', async () => {
+test('[soak] the counts in the menu lead to a sum below the rows', async () => {
   const { table } = await mountTable(OWN_WORDS, LAPTOP)
   await table.followCount('笔未计入')
   await expect.poll(() => hasFocus(table.leftover('上级补助').root)).toBe(true)
-  await table.followCount('1项可填入负责人')
-  await table.popover.button('填入1项').click()
-  await expect.poll(() => table.focused()).toMatch(/读书会.* owners/u)
 })
 
 test('[soak] recurring work is added from the menu through its form', async () => {

@@ -12,12 +12,10 @@ import type { GridContext } from './gridContext.ts'
 import { lineAt, linesOf } from './lines.ts'
 import { tableWords } from './messages.ts'
 import { moneyWords } from './moneyMessages.ts'
-import { offerWords } from './ownerOffers/messages.ts'
-import type { OwnerOffers } from './ownerOffers/useOwnerOffers.tsx'
 import type { Decisions } from './review/useDecisions.tsx'
 import { tableOf } from './rows.ts'
 
-type Props = { grid: GridContext; decisions: Decisions; offers: OwnerOffers; onGo: (block: BlockId) => void }
+type Props = { grid: GridContext; decisions: Decisions; onGo: (block: BlockId) => void }
 
 /** Goes to the next of these rows after the active cell. */
 function findNext({ groups, selection }: GridContext, rows: readonly TaskRow[], column: Column): void {
@@ -32,11 +30,10 @@ function findNext({ groups, selection }: GridContext, rows: readonly TaskRow[], 
  * The most pressing count of what is open, with the others in a menu. They are not added up, because they overlap:
  * an uncounted sum is often a question too.
  */
-export function OpenCount({ grid, decisions, offers, onGo }: Props): ReactNode {
+export function OpenCount({ grid, decisions, onGo }: Props): ReactNode {
   const words = useMessages(tableWords)
   const money = useMessages(moneyWords)
   const asking = useMessages(decisionWords)
-  const offering = useMessages(offerWords)
   // Another count would show for a moment before the questions are known.
   if (decisions.count === null) return null
   const { rows } = tableOf(grid.typed)
@@ -51,7 +48,6 @@ export function OpenCount({ grid, decisions, offers, onGo }: Props): ReactNode {
   const [first, ...others] = [
     { count: decisions.count, label: asking.count, go: () => decisions.goTo({ kind: 'next' }) },
     { count: leftOut.length + sums.length, label: money.uncounted, go: findUncounted },
-    { count: offers.count, label: offering.count, go: offers.preview },
     { count: unowned.length, label: words.unowned, go: () => findNext(grid, unowned, 'owners') },
   ].filter(({ count }) => count > 0)
   if (first === undefined) return null

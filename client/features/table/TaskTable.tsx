@@ -27,7 +27,7 @@ import { MoneyQuestions } from './MoneyQuestions.tsx'
 import { OpenCount } from './OpenCount.tsx'
 import { useDecisions } from './review/useDecisions.tsx'
 import { type PlanText, useRowChanges } from './rowChanges.ts'
-import { useOwnerOffers } from './ownerOffers/useOwnerOffers.tsx'
+import { useOwnerOffers } from './ownerOffers/useOwnerOffers.ts'
 import { mergeNotes, useContradictions, useRowNotes } from './rowNotes.ts'
 import { type KnownRows, tableOf, useGroups } from './rows.ts'
 import { TableHead } from './TableHead.tsx'
@@ -141,7 +141,7 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
     >
       <TableHead {...{ grouping, yearPage }} onGrouping={setGrouping}>
         {isPage && editor && comments && <UndoButtons editor={editor} />}
-        <OpenCount {...{ grid, decisions, offers, onGo }} />
+        <OpenCount {...{ grid, decisions, onGo }} />
         <TableTotal {...grid} onFindSums={decisions.goToSums} />
       </TableHead>
       <MoneyQuestions {...grid} />
@@ -175,7 +175,6 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
       {editor && <AddMenu {...{ grid, all }} />}
       {decisions.element}
       {rowActions.element}
-      {offers.dialog}
       {commands.dialog}
       {isPage && editor && <UndoNotice editor={editor} />}
     </div>

@@ -17,10 +17,8 @@ import { type PlainRow, rowsByBlock, type ShownRow, tableOf } from './rows.ts'
 
 /** A row renders again when a field changes. Arrays are compared by their items, and all else by identity. */
 export type RowNotes = {
-  /** The values that the owner cell offers, best first. */
-  offeredOwners?: readonly string[]
-  /** The one of them that is accepted unless the author chooses another. */
-  likelyOwner?: string | undefined
+  /** The value that the owner cell offers. */
+  offeredOwner?: string
   threads?: readonly EventId[]
   hasConflict?: boolean
   /** In 建议模式, the cells of a changed row as the plan has them. Those of a new row are empty. */

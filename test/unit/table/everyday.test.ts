@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { decisionsOf } from '#shared/reading/table/decisions.ts'
-import { ownerOffers } from '#shared/reading/table/ownerOffers.ts'
 import { costsIn, costWith, linesIn, rowsIn, textOf, written } from '../../harness/operations.ts'
 
 type Text = ReturnType<typeof textOf>
@@ -20,43 +19,11 @@ function under(section: keyof typeof HEADINGS, body: string): Text {
   )
 }
 const titlesIn = (text: Text): string[] => rowsIn(text).map(({ cells }) => cells.title)
-const ownersIn = (read: Text): string =>
-  [...ownerOffers(read.plan, read.text.blocks, rowsIn(read), { members: [] }).values()]
-    .flatMap(({ likely }) => likely)
-    .join()
 
 test.each(['寒假走访退休职工。', '4/9 举办棋赛', 'We hope to start a choir.', '3月：茶话会，电话 8500'])(
   '[R12] the table offers no line and no bare figure: %s',
   (body) => expect(decisionsOf(under('work', body))).toEqual([]),
 )
-
-test.each([
-  ['In May Nell Ward will judge the show.', 'Nell Ward'],
-  ['Ravi, Ann and Li are going to paint the fence in July.', 'Ravi,Ann,Li'],
-  ['Ann and Bo organise the picnic in July.', 'Ann,Bo'],
-  ['The treasurer will present the accounts in October.', 'The treasurer'],
-  ['Our secretary, Jill Dean, will send the renewals in January.', 'Jill Dean'],
-  ['Ann looks after the plant sale in May.', 'Ann'],
-  ['Ask Nina to book the coach in May.', 'Nina'],
-  ['Sarah to order compost in February.', 'Sarah'],
-  ["The seed swap in March is Ken's job.", 'Ken'],
-  ['Hold a bake sale in March - Lucy', 'Lucy'],
-  ['Tickets will go on sale in May.', ''],
-  ['Trip to the zoo in June.', ''],
-  ['Send members a letter in June.', ''],
-  ['女工委3月组织体检。', '女工委'],
-  ['王芳和李红在6月组织义卖。', '王芳,李红'],
-  ['4月由张建宏带队去植树。', '张建宏'],
-  ['3月請李老師組織插花活動。', '李老師'],
-  ['6月刘洋联系医院做体检。', '刘洋'],
-  ['10月办运动会，这事归文体部管。', '文体部'],
-  ['11月羽毛球赛——陈刚', '陈刚'],
-  ['运动会在10月举行。', ''],
-  ['3月组织会员参加植树。', ''],
-])('[R17] the row of %j is offered the owner %j', (sentence, owner) => {
-  const text = under('work', sentence)
-  expect([text.plan.monthly.map(({ owners }) => owners), ownersIn(text)]).toEqual([[[]], owner])
-})
 
 describe('a title is whole', () => {
   test.each(['The regatta is on 3 July', 'Our picnic takes place in May', 'June is when we repaint the hut'])(
@@ -102,18 +69,6 @@ test.each(['年底前新建一间母婴室。', '6月底前添置一台饮水机
 
 describe('notes in shorthand', () => {
   test.each([
-    ['3月：茶话会 @小周', '小周'],
-    ['March: Mend the fence @nell', 'nell'],
-    ['March: Write to hall@example.org', ''],
-    ['1、棋赛（5月，孙莉）', '孙莉'],
-    ['March: Bulb planting, Nell leading', 'Nell'],
-    ['March: Darts night Nell', 'Nell'],
-    ['March: Walk around Ely', ''],
-  ])('[R17] %s offers the owner %j', (line, owner) => {
-    expect(ownersIn(under('work', line))).toBe(owner)
-  })
-
-  test.each([
     ['work', '3月：茶话会 2500'],
     ['work', '3月：秋游，估计2万'],
     ['budget', '场地费1800'],
@@ -148,13 +103,6 @@ test('a line that only says who and how much continues the task above it', () =>
   ])
 })
 
-test('[R17] any capitalised subject is offered as the owner', () => {
-  const read = under('work', 'The Gate Keeper will oil the hinges in May.')
-  expect([...ownerOffers(read.plan, read.text.blocks, rowsIn(read), { members: [] }).values()]).toEqual([
-    { likely: [], others: ['Gate Keeper'] },
-  ])
-})
-
 test('[R12] a short last goal above the first month is no heading', () => {
   const text = textOf(
     'Club plan 2027\nGoals\nRecruit 30 members by the autumn\nStay solvent\nMay 2027\n- Fair\n- Quiz\nJune 2027\n- Walk',
@@ -167,14 +115,6 @@ test('a short task between longer ones of the last month is no heading', () => {
     '2027年工会工作计划\n3月\n1、植树\n2、棋赛\n12月\n包饺子，食堂，材料费800元\n写春联\n迎新晚会（王芳、李红）经费1200元\n给退休教师送年货',
   )
   expect(rowsIn(text).map(({ months }) => months.join())).toEqual(['3', '3', '12', '12', '12', '12'])
-})
-
-test('[R17] the first word of a plural name is no owner', () => {
-  const read = textOf('Club plan 2027\nMay\n1. Eye tests (Budget: £60)\n2. Plot checks in the rain')
-  expect([
-    rowsIn(read).length,
-    ownerOffers(read.plan, read.text.blocks, rowsIn(read), { members: [] }).size,
-  ]).toEqual([2, 0])
 })
 
 const GARDEN = 'Garden Plan 2027\n\nCalendar\n'

@@ -1,24 +1,19 @@
+import type { ReactNode } from 'react'
 import { useMessages } from '../../../i18n/messages.ts'
 import { usePlanLang } from '../../../ui/planLang.ts'
 import type { RowNotes } from '../rowNotes.ts'
 import { offerWords } from './messages.ts'
 import './ownerOffers.css'
 
-/** The dashed names in an owner cell. `useOwnerOffers` takes their clicks. */
-export function OfferedOwner({ notes: { offeredOwners = [] } }: { notes: RowNotes }) {
+/** The dashed name in an owner cell. `useOwnerOffers` takes its click. */
+export function OfferedOwner({ notes: { offeredOwner } }: { notes: RowNotes }): ReactNode {
   const words = useMessages(offerWords)
   const lang = usePlanLang()
-  return offeredOwners.map((owner) => (
-    <button
-      key={owner}
-      type="button"
-      className="task-offer"
-      tabIndex={-1}
-      data-owner={owner}
-      aria-label={words.accept(owner)}
-      title={words.accept(owner)}
-    >
-      <span lang={lang}>{owner}</span>
+  if (offeredOwner === undefined) return null
+  const label = words.accept(offeredOwner)
+  return (
+    <button type="button" className="task-offer" tabIndex={-1} aria-label={label} title={label}>
+      <span lang={lang}>{offeredOwner}</span>
     </button>
-  ))
+  )
 }

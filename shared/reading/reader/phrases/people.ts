@@ -80,7 +80,7 @@ function markedSpans(text: string): PeopleSpans {
 /** The end of a time that opens a clause: 6月底前, 每季度, 教师节期间. */
 const LEADING_TIME =
   /(?:[^，,。；;：:\s]{0,16}(?:[月日号年节]|季度|学期)份?(?:[上中下]旬|[初中底末])?|每周|[暑寒]假)(?:[之以]?前|期间|起)?/u
-export const APPOINTS = words`请 指定 安排 明确 委托 责成 成立 组建 设立 并 再 其中`
+const APPOINTS = words`请 指定 安排 明确 委托 责成 成立 组建 设立 并 再 其中`
 /** 宣传委员负责制作海报: the subject of a verb of leading. Not the noun 负责人, nor the manner 高度负责地. */
 const SUBJECT = withFlags(
   'dg',
@@ -89,7 +89,7 @@ const SUBJECT = withFlags(
     (?:负责|牵头|主办|承办)(?![人者方任的地]|制(?![作定订])|单位|部门|同志|领导|科室|精神|态度)`,
 )
 /** 对会员大会负责, 向党委负责: a phrase with a preposition or a particle is no subject. */
-export const NOT_A_SUBJECT =
+const NOT_A_SUBJECT =
   /^(?:[对向为与和同跟在把被让使要由以从经按]|配合|协助|支持|严格|高度|周[一二三四五六日末]$)|[的了是由]/u
 const MAX_SUBJECT = 8
 export const isSubject = (name: string): boolean =>
@@ -146,10 +146,10 @@ const releasedNames = (names: string): string[] =>
 /** The people who lead or help, as the rows of adopted plans have them. */
 export const statedPeopleIn = (text: string): People => peopleAt(text, markedSpans(text), releasedNames)
 
-export const ROLES = words`
+const ROLES = words`
   [Cc]hair(?:man|woman|person)? [Ss]ecretary [Tt]reasurer [Pp]resident [Oo]fficer [Cc]o-?ordinator [Oo]rgani[sz]er
   [Cc]onven[eo]r [Cc]lerk [Cc]ontact [Rr]ep`
-export const PERSON =
+const PERSON =
   /(?:(?:Mrs?|Ms|Dr|Prof|Cllr)\.? )?\p{Lu}[\p{Ll}’'-][\p{L}’'-]*(?: \p{Lu}[\p{Ll}’'-][\p{L}’'-]*){0,2}/u
 /** (Treasurer: Anne Wright), (Sam and Jo), (Maria Lopez, £200), [Maya], at the end of a task. */
 const IN_BRACKETS = pattern`
