@@ -91,6 +91,7 @@ function onEntry(
       return setFields(copy, entry, operation.changes, {
         keepsSentence: operation.keepsSentence ?? false,
         isInBulk: all.length > 1,
+        mayAnswer: !operation.isInWords,
         isAlsoSet: (other) => isAlsoSet(copy, all, operation, other),
       })
   }

@@ -1,6 +1,7 @@
 /** Writes fields where an entry stands. */
 import { FIELD_NAMES, type FieldName } from '#shared/plan/fields.ts'
 import { parseFix, printFix, withoutFields } from '#shared/plan/fix.ts'
+import { ownerKey } from '#shared/plan/ownerAnswers.ts'
 import { enteredKey, withoutRejected } from '#shared/plan/verdicts.ts'
 import { kindOf, quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import { editEntry, linesOf, rewriteCell, writtenSpan } from './editEntry.ts'
@@ -8,6 +9,7 @@ import { entryMark } from './fields/blockText.ts'
 import { entriesOf, type Entry, readingOf, sentenceOf } from './fields/entry.ts'
 import { type Changes, type Rewrite, rewriteEntry } from './fields/rewrite.ts'
 import type { RewriteOptions } from './fields/writeField.ts'
+import { newAnswers } from './fields/writeOwners.ts'
 import { differingFields, FIX_KEYS, langFor, wordsOfValue } from './fields/fieldWords.ts'
 import type { Found, WorkingCopy } from './workingCopy.ts'
 
@@ -56,6 +58,7 @@ export function writeFields(
   for (const { block, text } of result.cells) rewriteCell(copy, block, text)
   if (result.entry.context.cell) copy.noteRow(id, result.entry.context.cell)
   noteEntered(copy, result)
+  noteOwners(copy, entry, result)
   keepValues(copy, [...others, ...below])
   return result
 }
@@ -74,6 +77,14 @@ function noteEntered(copy: WorkingCopy, { entry, inPlace }: Rewrite): void {
   if (!about) return
   for (const field of inPlace)
     copy.answers.push({ about, keyOf: (now) => enteredKey(now, field), verdict: 'right' })
+}
+
+function noteOwners(copy: WorkingCopy, before: Entry, { entry }: Rewrite): void {
+  const answers = newAnswers(before, entry)
+  const about = answers.length > 0 && foundAfter(copy, entry)
+  if (!about) return
+  for (const answer of answers)
+    copy.answers.push({ about, keyOf: ({ block }) => ownerKey({ ...answer, block }), verdict: 'right' })
 }
 
 /** Writes the fields in which an entry no longer has the values of `wanted`, as labelled fields. */

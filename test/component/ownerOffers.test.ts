@@ -15,7 +15,7 @@ const offersOf = ({ table }: MountedPlan): Promise<number> => table.root.locator
 const labelled = async ({ editor }: MountedPlan): Promise<string[]> =>
   (await editor.lines()).filter((line) => line.includes('负责人')).slice(1)
 
-test('[R17] a click or Enter accepts an offered owner, as one undo step', async () => {
+test('[R17] a click or Enter accepts an offered owner, as one undo step that changes no words', async () => {
   const plan = await mountTable(PLAN)
   const { table } = plan
   await expect.poll(() => offersOf(plan)).toBe(2)
@@ -25,8 +25,20 @@ test('[R17] a click or Enter accepts an offered owner, as one undo step', async 
   await plan.press('ArrowDown')
   await plan.press('Enter')
   await expect.poll(() => offersOf(plan)).toBe(0)
+  expect(await labelled(plan)).toEqual([])
   await plan.press('ControlOrMeta+z')
   await expect.poll(() => offersOf(plan)).toBe(1)
+})
+
+test('[R17] a name that is typed in the cell adds no label, and holds when a colleague changes the row', async () => {
+  const plan = await mountTable(PLAN)
+  const colleague = await plan.openAs('member')
+  await plan.table.row('棋赛').set('owners', '周敏')
+  await colleague.table.openTab()
+  await expect.poll(() => offersOf(colleague)).toBe(1)
+  await colleague.table.row('棋赛').set('title', '象棋比赛，找周敏借棋钟')
+  await plan.table.row('象棋比赛').root.waitFor()
+  expect([await offersOf(plan), await labelled(plan)]).toEqual([1, []])
 })
 
 test('[soak] in 建议模式, an accepted name is suggested as a label', async () => {

@@ -158,7 +158,7 @@ export function writtenWords(
 export function draftOf(opened: OpenedEntry, changes: Changes, keepsSentence = false): Draft {
   const { entry } = opened
   const { lang, words, incomplete } = writtenWords(opened, changes)
-  const result = rewriteEntry(entry, words, lang, { keepsSentence })
+  const result = rewriteEntry(entry, words, lang, { keepsSentence, mayAnswer: !opened.adding })
   const months = words.due === undefined ? undefined : valuesOf(opened, 'due', words.due)?.months
   const reading = readInPlan(
     opened,

@@ -3,6 +3,7 @@ import type { Block } from '#shared/plan/block.ts'
 import { withoutScoped } from '#shared/plan/fields.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { type BlockLabel, typedNumber } from '#shared/plan/numbering.ts'
+import type { OwnerAnswers } from '#shared/plan/ownerAnswers.ts'
 import type { Deadline, Goal, MonthlyItem, Part, Section, SectionKind } from '#shared/plan/plan.ts'
 import { fieldLinesBelow } from './fields/readFields.ts'
 import {
@@ -47,6 +48,7 @@ export type PlanText = {
   readonly review: LineRange | null
   /** The ids of the blocks in which a member has rejected an entry. */
   readonly rejected: ReadonlySet<string>
+  readonly ownerAnswers: OwnerAnswers
 }
 
 /**
@@ -202,7 +204,7 @@ function countBlock(counts: SectionCounts | undefined, { kind }: Block): void {
 
 /** Reads the blocks from index `from` up to, but not including, `to`. */
 export function readRun(
-  { blocks, labels, duplicates, cells, conventions, review, rejected }: PlanText,
+  { blocks, labels, duplicates, cells, conventions, review, rejected, ownerAnswers }: PlanText,
   [from, to]: readonly [number, number],
   startState: ReaderState,
   read: typeof readBlock,
@@ -281,6 +283,7 @@ export function readRun(
           : (state.list?.months ?? state.stageMonths),
       numberLength,
       hasRejection: rejected.has(block.id),
+      ownerAnswers: ownerAnswers.get(block.id),
       dateOrder: conventions.dateOrder,
       isEnglish: conventions.isEnglish,
       firstMonth: conventions.firstMonth,

@@ -10,6 +10,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { langOfBlocks } from '#shared/plan/lang.ts'
 import { mastheadOf } from '#shared/plan/masthead.ts'
 import { type BlockLabel, blockLabels, memoizedBlockLabels } from '#shared/plan/numbering.ts'
+import { ownerAnswersOf } from '#shared/plan/ownerAnswers.ts'
 import type { MonthlyItem, Plan, Section } from '#shared/plan/plan.ts'
 import {
   notesLostDash,
@@ -198,6 +199,7 @@ export function readPlan(front: Front, written: readonly Block[], read = readBlo
     labels: blockLabels(front, written),
     review: front.summary ? null : reviewRange(blocks),
     rejected: rejectedBlocks(front.verdicts),
+    ownerAnswers: ownerAnswersOf(front.verdicts),
     duplicates: duplicatesIn(blocks),
     cells: cellContexts(blocks, conventions),
   }
@@ -220,6 +222,7 @@ const CONTEXT_FIELDS = [
   'below',
   'event',
   'hasRejection',
+  'ownerAnswers',
 ] as const
 const isSameContext = (a: BlockContext, b: BlockContext): boolean =>
   CONTEXT_FIELDS.every((field) => isSameValue(a[field], b[field])) && isSameCellContext(a.cell, b.cell)
@@ -242,6 +245,7 @@ function isSameRange(a: PlanText, b: PlanText, [from, to]: readonly [number, num
     const block = b.blocks[index]
     if (block === undefined || a.blocks[index] !== block) return false
     if (a.rejected.has(block.id) !== b.rejected.has(block.id)) return false
+    if (!isSameValue(a.ownerAnswers.get(block.id), b.ownerAnswers.get(block.id))) return false
     if (block.kind === 'cell' && !isSameCellContext(a.cells.get(block) ?? null, b.cells.get(block) ?? null))
       return false
   }
@@ -322,6 +326,7 @@ export function makeReader(
       review,
       conventions,
       rejected: rejectedBlocks(front.verdicts),
+      ownerAnswers: ownerAnswersOf(front.verdicts),
       duplicates: previous?.text.duplicates ?? duplicatesIn(blocks),
       cells:
         previous !== null && hasSameCells(previous.text.blocks, blocks)

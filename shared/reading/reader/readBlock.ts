@@ -2,9 +2,11 @@
 import type { Block, ColumnRole } from '#shared/plan/block.ts'
 import { parseFix } from '#shared/plan/fix.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { OwnerAnswer } from '#shared/plan/ownerAnswers.ts'
 import type { Deadline, Goal, MonthlyItem, Part, SectionKind } from '#shared/plan/plan.ts'
 import { correctGoals, correctItem } from './corrections.ts'
 import { eventEntries } from './fields/eventEntries.ts'
+import { withNamedOwners } from './fields/namedOwners.ts'
 import type { Placed } from './fields/placed.ts'
 import { withScopedFields } from './fields/scopedFields.ts'
 import { isStage } from './front/sections.ts'
@@ -69,6 +71,8 @@ export type BlockContext = TimeConventions & {
   event: SchemeEvent | null
   /** A member has rejected one of the block's entries. */
   hasRejection?: boolean
+  /** What members have said about the people whom the block names. */
+  ownerAnswers?: readonly OwnerAnswer[] | undefined
 }
 
 /** The context of a block that stands alone. */
@@ -121,9 +125,19 @@ const findEntries = (block: Block, context: BlockContext, withTwins: boolean): E
   eventEntries(block, context) ??
   withScopedFields(block, context, (own) => applyMarks(own, context, readText(own, context, withTwins)))
 
+/** A row's cell for owners comes before an answer. The writer reads a row's other cells with the same context. */
+const answersIn = ({ id }: Block, { cell, ownerAnswers = [] }: BlockContext): OwnerAnswer[] =>
+  cell?.owner ? [] : ownerAnswers.filter(({ block }) => block === id)
+
 /** The writer asks again for the entries that the reader has found. */
 const readerOf = memoizeWeak((block: Block) =>
-  memoizeWeak((context: BlockContext): Entries => findEntries(block, context, keepsTwins(block, context))),
+  memoizeWeak((context: BlockContext): Entries =>
+    withNamedOwners(
+      block.text,
+      findEntries(block, context, keepsTwins(block, context)),
+      answersIn(block, context),
+    ),
+  ),
 )
 
 /** A block's reading without corrections, and where each entry has its values. */

@@ -1,9 +1,9 @@
 /** The people whom the sentence of a row without an owner names (RULES R17). They are offered, and never read. */
-import { fieldsIn } from '#shared/plan/fields.ts'
-import { memoizeRecent } from '#shared/plan/memoize.ts'
+import { isGiven, ownerAnswersOf } from '#shared/plan/ownerAnswers.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { givenName } from '#shared/plan/verdicts.ts'
+import { givenName, type Verdicts } from '#shared/plan/verdicts.ts'
 import { subjectsOfWill } from '../reader/agents.ts'
+import { maskFields, rowOfAnswer } from '../reader/fields/namedOwners.ts'
 import { overlap, quoteSpan, sentenceAround } from '../reader/fields/spans.ts'
 import { nameFinder } from '../reader/phrases/knownNames.ts'
 import type { TableBlock, TaskRow } from './table.ts'
@@ -19,11 +19,6 @@ function fullNames(known: readonly string[]): Map<string, string> {
     [...byGiven].map(([given, [only = given, ...more]]) => [given, more.length > 0 ? given : only]),
   )
 }
-
-/** A text with spaces for its labelled fields, whose owners some row has already. Each row of a block asks for it. */
-const maskFields = memoizeRecent((text: string): string =>
-  fieldsIn(text).reduce((rest, { start, to }) => rest.slice(0, start).padEnd(to) + rest.slice(to), text),
-)
 
 /** A row's share of its sentence. A name between two rows is the later row's subject. */
 function wordsOf(row: TaskRow, { text }: TableBlock, before?: TaskRow, after?: TaskRow): string {
@@ -46,10 +41,21 @@ export function ownerOffers(
   plan: Plan,
   blocks: readonly TableBlock[],
   rows: readonly TaskRow[],
-  { members }: { members: readonly string[] },
+  { members, verdicts }: { members: readonly string[]; verdicts?: Verdicts | undefined },
 ): Map<string, string[]> {
-  const findKnown = nameFinder(plan, members, [])
-  const full = fullNames([...members, ...rows.flatMap(({ entry }) => entry.owners)])
+  const answers = ownerAnswersOf(verdicts)
+  // An owner whose answer has lapsed is offered again.
+  const given = [...answers.values()]
+    .flat()
+    .filter(isGiven)
+    .map(({ name }) => name)
+  const findKnown = nameFinder(plan, members, given)
+  const rowsOf = Map.groupBy(rows, ({ block }) => block)
+  const isWithdrawn = ({ entry }: TaskRow, { id, text }: TableBlock): boolean => {
+    const entries = rowsOf.get(id)?.map((one) => one.entry) ?? []
+    return answers.get(id)?.some((one) => !isGiven(one) && rowOfAnswer(text, entries, one) === entry) ?? false
+  }
+  const full = fullNames([...members, ...given, ...rows.flatMap(({ entry }) => entry.owners)])
   const byId = new Map(blocks.map((block) => [block.id, block]))
   let planWords: ReadonlySet<string> | undefined
   const isCommonWord = (word: string): boolean =>
@@ -67,7 +73,10 @@ export function ownerOffers(
   return new Map(
     rows.flatMap((row, at): [string, string[]][] => {
       const block = byId.get(row.block)
-      const names = block && isUnanswered(row) ? namesIn(wordsOf(row, block, rows[at - 1], rows[at + 1])) : []
+      const names =
+        block && isUnanswered(row) && !isWithdrawn(row, block)
+          ? namesIn(wordsOf(row, block, rows[at - 1], rows[at + 1]))
+          : []
       return names.length > 0 ? [[row.key, names]] : []
     }),
   )

@@ -19,6 +19,7 @@ import {
   writeField,
   writeOthers,
 } from './writeField.ts'
+import { writeOwners } from './writeOwners.ts'
 
 export type { Changes }
 
@@ -68,7 +69,7 @@ function withChanges(
     // A figure that was just typed in the sentence was not shown in the field, so it stays.
     const isUnseen = shown !== null && wordsOfField(original, name) === null
     const keepsSentence = options.keepsSentence || isSame || isUnseen || changes[name] === undefined
-    const write = name === 'budget' ? writeBudget : writeField
+    const write = name === 'budget' ? writeBudget : name === 'owners' ? writeOwners : writeField
     const step = write(
       entry,
       { name, words, lang, staysInPlace: changes[name] === undefined },
@@ -76,8 +77,8 @@ function withChanges(
     )
     edits.push(...step.edits)
     replacesWords ||= step.replacesWords
-    if (step.entry !== entry && placedOf(step.entry)?.spans[name]?.[0]?.label === undefined)
-      inPlace.push(name)
+    const hasNewWords = step.entry !== entry && !('isAnswer' in step)
+    if (hasNewWords && placedOf(step.entry)?.spans[name]?.[0]?.label === undefined) inPlace.push(name)
     entry = step.entry
   }
   const marks = renamed?.marks ?? []

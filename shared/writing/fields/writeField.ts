@@ -36,6 +36,8 @@ export type RewriteOptions = {
   isAlsoSet?: (other: Entry) => boolean
   /** Nobody previews a change in bulk, so words that only repeat a labelled value stay, and are listed. */
   isInBulk?: boolean
+  /** An owner whom the sentence names may be stored as an answer, and then needs no label. */
+  mayAnswer?: boolean
 }
 
 /** The months of the heading under which an item block belongs with its new time. */

@@ -110,7 +110,7 @@ export function withAnnexValues(body: Text, annex: Annex, newId: () => BlockId):
     const changes = changesTo(kind, read, listed)
     return Object.keys(changes).length === 0
       ? []
-      : [{ type: 'set', entry: { block, kind, index }, changes, keepsSentence: true }]
+      : [{ type: 'set', entry: { block, kind, index }, changes, keepsSentence: true, isInWords: true }]
   })
   const { front, blocks } = after(remarked, operations)
   const unused = [

@@ -57,7 +57,9 @@ const rewording: Round = (wanted, found) => {
   // The row keeps the 2、 that it has in this text.
   const { words } = sentenceIn(row)
   const numbered = (paragraphNumber(words)?.text ?? '') + withoutNumber(what)
-  return numbered === words ? [] : [{ type: 'set', entry: refOf(row), changes: { what: numbered } }]
+  return numbered === words
+    ? []
+    : [{ type: 'set', entry: refOf(row), changes: { what: numbered }, isInWords: true }]
 }
 
 const setting =
@@ -69,7 +71,7 @@ const setting =
     return [
       isStated(row)
         ? { type: 'budget', words: changes.budget ?? '' }
-        : { type: 'set', entry: refOf(row), changes },
+        : { type: 'set', entry: refOf(row), changes, isInWords: true },
     ]
   }
 

@@ -14,7 +14,8 @@ import { type ShownRow, tableOf } from '../rows.ts'
 import { offerWords } from './messages.ts'
 
 function offersIn(typed: TypedPlanState, members: readonly string[]): NotesByRow {
-  const offers = ownerOffers(typed.plan, typed.text.blocks, tableOf(typed).rows, { members })
+  const { plan, text, front } = typed
+  const offers = ownerOffers(plan, text.blocks, tableOf(typed).rows, { members, verdicts: front.verdicts })
   return new Map(
     Array.from(offers, ([key, names]) => [key, { offeredOwner: names.join(separatorFor(names.join(''))) }]),
   )

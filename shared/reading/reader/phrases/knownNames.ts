@@ -6,7 +6,7 @@ import { parseTime } from '../values/time.ts'
 
 const LATIN = /[\p{Script=Latin}\d]/u
 /** Whether an offset lies inside a word of a script that separates its words. */
-const isInWord = (text: string, at: number): boolean =>
+export const isInWord = (text: string, at: number): boolean =>
   LATIN.test(text.charAt(at - 1)) && LATIN.test(text.charAt(at))
 
 /** Finds the members and the plan's present and former owners in a text. The plan's own body, such as 工会, is named throughout it. */
