@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { hashOf } from './hash.ts'
 
 /** The mark that stores what a member said some words are. It changes the reading, and is never printed. */
 export const READ_AS = 'readAs'
@@ -8,10 +9,12 @@ export const ReadAs = z.object({
   as: z.enum(['goal', 'item', 'checked']),
   /** An item's months, joined by commas; '' leaves them to its words and its place. */
   months: z.string().regex(/^(?:(?:1[0-2]|[1-9])(?:,(?:1[0-2]|[1-9])){0,11})?$/u),
-  /** Differs between neighbours, which would otherwise merge into one range. */
+  /** Differs between neighbours, which would otherwise merge into one range. It is negative for a whole line's. */
   key: z.int(),
 })
 export type ReadAs = z.infer<typeof ReadAs>
+
+export const lineMarkKey = (block: string): number => -1 - (hashOf(block) % 1_000_000)
 
 export const isSameReadAs = (a: ReadAs, b: ReadAs): boolean =>
   a.as === b.as && a.months === b.months && a.key === b.key

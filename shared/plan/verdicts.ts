@@ -17,9 +17,11 @@ export type Judged = { block: BlockId; quote: string; metric?: string }
 
 const YEARS = /(?:19|20)\d\d|[\d〇○零一二三四五六七八九]{2,4}(?=[学學]?年)/gu
 
+export const withoutYears = (words: string): string => words.replace(YEARS, '')
+
 /** A verdict holds while its words stay the same. Years do not count, so it also holds in next year's copy. */
 export const verdictKey = ({ block, quote, metric }: Judged): string =>
-  `${block} ${hashOf(`${metric ?? '-'} ${quote}`.replace(YEARS, '')).toString(36)}`
+  `${block} ${hashOf(withoutYears(`${metric ?? '-'} ${quote}`)).toString(36)}`
 
 /** A verdict that a member entered this field's value, where no label shows it: it stands in the sentence or the row. */
 export const enteredKey = ({ block, quote, metric = '-' }: Judged, field: FieldName): string =>
@@ -70,9 +72,12 @@ const SUM = ' sum_'
 
 export const isSumKey = (key: string): boolean => key.includes(SUM)
 
+/** Marks the key of an answer that belongs to a line (answers.ts). */
+export const HELD = ' is_'
+
 /** Whether a verdict takes a goal or an item out of the plan. */
 export const isRejection = (key: string, verdict: Verdict | undefined): boolean =>
-  verdict === 'wrong' && !isSumKey(key) && key !== COSTS_INCLUDE_ENTRIES
+  verdict === 'wrong' && !isSumKey(key) && !key.includes(HELD) && key !== COSTS_INCLUDE_ENTRIES
 
 /** The blocks in which a member rejected a goal or an item. */
 export const rejectedBlocks = (verdicts: Verdicts = {}): ReadonlySet<string> =>
@@ -127,6 +132,29 @@ export const sumVerdicts = (sum: JudgedSum, role: SumRole | null): Verdicts =>
 /** A decision holds while the sum and its title stay the same. */
 export const decidedRole = (sum: JudgedSum, verdicts: Verdicts = {}): SumRole | undefined =>
   SUM_ROLES.find((role) => verdicts[sumKey(sum, role)] === 'right')
+
+/** Why an answer does not hold any more. A sum is then left out for this reason. */
+const REASONS = [
+  'now-income',
+  'past',
+  'rate',
+  'partial',
+  'outdated-total',
+  'in-plain-text',
+  'reworded',
+] as const
+export type Reason = (typeof REASONS)[number]
+
+const ASKED = ' asked_'
+
+/** A verdict that a sum or a row is asked about again. The reader gives it, and it is never stored. */
+export const askedKey = (about: Judged & { title?: string | undefined }, reason: Reason): string =>
+  verdictKey({ ...about, metric: `${reason} ${about.title}` }).replace(' ', ASKED)
+
+export const isAskedKey = (key: string): boolean => key.includes(ASKED)
+
+export const askedReason = (sum: JudgedSum, verdicts: Verdicts): Reason | undefined =>
+  REASONS.find((reason) => askedKey(sum, reason) in verdicts)
 
 /** The key of the answer to whether the costs include the budgets of the goals and items. */
 export const COSTS_INCLUDE_ENTRIES = 'plan costsIncludeEntries'

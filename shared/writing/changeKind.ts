@@ -1,8 +1,10 @@
 /** Makes a goal or an item of some words by marking them, so the text stays as it is (RULES R13). */
 import { endOfWords, tailsIn } from '#shared/plan/fields.ts'
+import { lineMarkKey } from '#shared/plan/readAs.ts'
 import { droppedKey, rejectedBlocks, verdictKey, withoutRejected } from '#shared/plan/verdicts.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
+import { isWholeLine } from '#shared/reading/reader/lineAnswers.ts'
 import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
 import { clausesOf, type Span } from '#shared/reading/reader/text/clauses.ts'
 import {
@@ -90,9 +92,13 @@ function means(text: string, words: Span, { name }: Touched): boolean {
 
 /** Marks the words without their line's number. Deleting the entry keeps the 2. of its line, which would then be a goal. */
 function mark(copy: WorkingCopy, words: Passage, kind: EntryKind, months?: readonly number[]): void {
-  const first = markerLength(copy.block(words.block)?.text ?? '')
+  const { text = '' } = copy.block(words.block) ?? {}
+  const first = markerLength(text)
   const start = words.start < first && first < words.end ? first : words.start
-  copy.apply({ type: 'mark', block: words.block, ...entryMark({ ...words, start }, kind, months) })
+  const { readAs, ...range } = entryMark({ ...words, start }, kind, months)
+  const isLine = !(copy.first.isForProgram && copy.first.answersLapse) && isWholeLine(text, words)
+  const key = isLine ? lineMarkKey(words.block) : readAs.key
+  copy.apply({ type: 'mark', block: words.block, ...range, readAs: { ...readAs, key } })
 }
 
 /** Marks all of the entry that the words mean, if that gives one entry with its name and takes in no other. */

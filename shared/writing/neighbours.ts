@@ -34,7 +34,7 @@ export function affectingNeighbours(
     inBlock.get(row.block)?.filter((one) => !named.has(one)) ?? []
   if (!targets.some((row) => row && neighboursOf(row).length > 0)) return []
   const { front, blocks } = applyToText(text, change)
-  const now = followRows(rows, rowsOf({ front, blocks, ...text.reread(front, blocks) }))
+  const now = followRows(rows, rowsOf({ blocks, ...text.reread(front, blocks) }))
   return targets.flatMap((row, index) => {
     // Another kind may well take the place of the rows in its words.
     if (row === undefined || operations[index]?.type === 'kind') return []

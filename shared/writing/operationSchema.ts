@@ -55,6 +55,13 @@ const keepsSentence = z
   .optional()
   .describe('Adds the value as a label, and leaves an older one in the sentence. By default it is replaced.')
 
+const holds = z
+  .boolean()
+  .optional()
+  .describe(
+    'Ties the answers of this list to their lines, as the screen does. By default an answer lapses when its words change.',
+  )
+
 /** The operations that change only words, and so can be suggested. */
 export const SuggestibleOperation = z.discriminatedUnion('type', [
   z
@@ -91,10 +98,16 @@ export const SuggestibleOperation = z.discriminatedUnion('type', [
 export const OperationRequest = z.discriminatedUnion('type', [
   ...SuggestibleOperation.options,
   z
-    .strictObject({ type: z.literal('drop'), entry: RowOrWords })
+    .strictObject({ type: z.literal('drop'), entry: RowOrWords, holds })
     .describe('Keeps a row’s words, and stops counting them.'),
   z
-    .strictObject({ type: z.literal('kind'), of: RowOrWords, kind: RowKind, months: Months.optional() })
+    .strictObject({
+      type: z.literal('kind'),
+      of: RowOrWords,
+      kind: RowKind,
+      months: Months.optional(),
+      holds,
+    })
     .describe('Makes a goal, an item or a cost of a row or of prose.'),
   z
     .strictObject({
@@ -103,6 +116,7 @@ export const OperationRequest = z.discriminatedUnion('type', [
         .object({ block: BlockId, start: z.int().min(0) })
         .describe('A sum of the typed plan’s `costs` or `budget`.'),
       as: z.enum(['cost', 'stated', 'subtotal', 'leftOut']),
+      holds,
     })
     .describe('Says what a sum of money is. `stated` is the total budget.'),
   z

@@ -157,7 +157,12 @@ export function writeRequests(
   newId: () => BlockId,
   { isWordsOnly = false } = {},
 ): { change: Change } | { faults: OperationFault[] } {
-  const read = { ...readText(text), isWordsOnly, isForProgram: true }
+  const read = {
+    ...readText(text),
+    isWordsOnly,
+    isForProgram: true,
+    answersLapse: !requests.some((one) => 'holds' in one && one.holds),
+  }
   const resolver = new Resolver(read, newId)
   const faults: OperationFault[] = []
   const operations = requests.flatMap((request, index) => {

@@ -1,9 +1,12 @@
 /** The writer's entry: a text and a list of operations in, a change out. It is pure, so new ids are passed in. */
+import { isResolvedKey } from '#shared/plan/answers.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { COSTS_INCLUDE_ENTRIES, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
 import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
+import { pickVerdicts, wordVerdicts } from './answers/hold.ts'
+import { heldByChange } from './answers/written.ts'
 import { applyToText, type Change, type Text } from './change.ts'
 import { balanceSteps } from './costs/balance.ts'
 import { fillsLine } from './costs/costWords.ts'
@@ -71,7 +74,12 @@ export const readText = (text: Text): ReadText => ({ ...text, ...makeReader()(te
  * Brings the balance lines up to date, and returns the verdict that they need. It comes last, because the change's
  * other `verdicts` decide what counts.
  */
-function followBalance(copy: WorkingCopy, written: readonly Operation[], verdicts: Verdicts): Verdicts {
+function followBalance(
+  copy: WorkingCopy,
+  written: readonly Operation[],
+  stored: Verdicts,
+  verdicts: Verdicts,
+): Verdicts {
   const { first, blocks } = copy
   const adding = written.filter(
     (one) => (one.type === 'budget' || (one.type === 'add' && one.kind === 'cost')) && one.addsUp,
@@ -80,18 +88,22 @@ function followBalance(copy: WorkingCopy, written: readonly Operation[], verdict
   // Costs that the text had before may still repeat the tasks.
   const isFirstCost = first.plan.costs === undefined && adding.some(({ type }) => type === 'add')
   const answer: Verdicts = isFirstCost ? { [COSTS_INCLUDE_ENTRIES]: 'wrong' } : {}
-  const front = { ...first.front, verdicts: { ...first.front.verdicts, ...answer, ...verdicts } }
-  const text = { ...first, front, blocks, ...first.reread(front, blocks) }
+  const front = { ...first.front, verdicts: { ...stored, ...answer, ...verdicts } }
+  const text = { ...first, blocks, ...first.reread(front, blocks) }
   for (const step of balanceSteps(text, [first.plan], copy.newId, { addsMissing: adding.length > 0 }))
     copy.apply(step)
   return first.isWordsOnly ? {} : answer
 }
 
-/** Writes the operations that are not `refused` yet, and adds to those. Null if one turned out wrong only at the end. */
+/**
+ * Writes the operations that are not `refused` yet, and adds to those. Null if one turned out wrong only at the end.
+ * `stored` has the lines' answers, which `copy` has as verdicts on their words.
+ */
 function changeOf(
   copy: WorkingCopy,
   operations: readonly Operation[],
   refused: Map<number, Refusal>,
+  stored: Verdicts,
 ): Change | null {
   const causes = new Map<ExpectedSum, number>()
   const answers: Verdicts = {}
@@ -121,19 +133,29 @@ function changeOf(
   if (sums.refused.size > 0) return null
   const verdicts = { ...ofEntries, ...sums.verdicts, ...answers }
   const written = operations.filter((_, index) => !refused.has(index))
-  const ofBalance = followBalance(copy, written, verdicts)
-  const { verdicts: stored = {} } = copy.first.front
-  const added = Object.entries({ ...ofBalance, ...verdicts }).filter(
-    ([key, verdict]) => stored[key] !== verdict,
+  const isNew = (key: string, all: Verdicts): boolean => stored[key] !== all[key]
+  const held = heldByChange(
+    copy,
+    written,
+    stored,
+    pickVerdicts(verdicts, (key) => isNew(key, verdicts)),
   )
+  const all = { ...followBalance(copy, written, stored, { ...verdicts, ...held }), ...verdicts, ...held }
   const { steps } = copy
-  return { steps, verdicts: Object.fromEntries(added), ...(firstDerived < steps.length && { firstDerived }) }
+  return {
+    steps,
+    verdicts: pickVerdicts(all, (key) => isNew(key, all)),
+    ...(firstDerived < steps.length && { firstDerived }),
+  }
 }
 
 export function write(text: ReadText, operations: readonly Operation[], newId: () => BlockId): Written {
   const refused = new Map<number, Refusal>()
+  const { verdicts: stored } = text.front
+  const hasAnswers = stored !== undefined && Object.keys(stored).some(isResolvedKey)
+  const first = hasAnswers ? { ...text, front: { ...text.front, verdicts: wordVerdicts(stored) } } : text
   for (;;) {
-    const change = changeOf(new WorkingCopy(text, newId), operations, refused)
+    const change = changeOf(new WorkingCopy(first, newId), operations, refused, stored ?? {})
     if (change !== null) return { change, refused }
   }
 }

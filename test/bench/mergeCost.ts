@@ -85,7 +85,7 @@ function readInTurn(base: Y.Doc, ours: Y.Doc): ReadText {
   const [before, { front, blocks: now }] = [readText(blocksOfDoc(base)), blocksOfDoc(ours)]
   const old = new Map(before.blocks.map((block) => [JSON.stringify(block), block]))
   const blocks = now.map((block) => old.get(JSON.stringify(block)) ?? block)
-  return { front, blocks, ...before.reread(front, blocks) }
+  return { blocks, ...before.reread(front, blocks) }
 }
 
 /** Runs `merge` on copies of the documents. */

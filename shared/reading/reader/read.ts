@@ -13,6 +13,9 @@ import { type BlockLabel, blockLabels, memoizedBlockLabels } from '#shared/plan/
 import { ownerAnswersOf } from '#shared/plan/ownerAnswers.ts'
 import type { MonthlyItem, Plan, Section } from '#shared/plan/plan.ts'
 import {
+  askedKey,
+  asReadKey,
+  judgedBlocks,
   notesLostDash,
   rejectedBlocks,
   verdictKey,
@@ -30,6 +33,9 @@ import { periodIn, scheduleOf } from './front/period.ts'
 import { reviewRange } from './front/review.ts'
 import { doubtLostDashes } from './goals/doubts.ts'
 import { dropPastGoals } from './goals/tense.ts'
+import { withHeldAnswers } from './heldAnswers.ts'
+import { withLineAnswers } from './lineAnswers.ts'
+import { linesWithSums } from './sums/lines.ts'
 import { applyPeriod } from './items/applyPeriod.ts'
 import { cellContexts, isSameCellContext } from './items/cells.ts'
 import { EVENT_LINES } from './items/eventTime.ts'
@@ -121,7 +127,14 @@ function withoutTwins(plan: Plan, twins: readonly Twin[]): Plan {
   return { ...plan, goals: plan.goals.filter(({ block, start }) => !places.has(`${block} ${start}`)) }
 }
 
-function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
+/** A row that may be one that a member dropped is asked about. Another doubt is a question already. */
+const withLostAnswer = <T extends Reading>(entry: T, verdicts: Verdicts): T =>
+  entry.doubt === null && askedKey(entry, 'reworded') in verdicts && !(asReadKey(entry) in verdicts)
+    ? { ...entry, doubt: { reason: 'reworded', readings: [] } }
+    : entry
+
+/** The `front` that it returns also has the verdicts that the lines' answers give. */
+function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan; front: Front } {
   const { blocks, labels, cells, review } = text
   const { currency } = text.conventions
   const runs: BlockRun[] = []
@@ -133,9 +146,9 @@ function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
   }
   const sections = concat(runs.map((run) => run.sections))
   const titleLine = runs.find((run) => run.title !== null)?.title ?? null
-  const title = front.title ?? (titleLine === null ? null : titleOf(titleLine))
+  const title = stored.title ?? (titleLine === null ? null : titleOf(titleLine))
   const lines = frontMatterLines(blocks, (block) => cells.has(block))
-  const period = front.period ?? periodIn(title, lines, scheduleOf(runs))
+  const period = stored.period ?? periodIn(title, lines, scheduleOf(runs))
   let texts: ReadonlyMap<BlockId, string> | undefined
   const textOf = (entry: Pick<Reading, 'block'>): string =>
     (texts ??= new Map(blocks.map(({ id, text }) => [id, text]))).get(entry.block) ?? ''
@@ -151,13 +164,22 @@ function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
   const monthly = concat(runs.map((run) => applyPeriod(run.monthly, period, isInTable, isEntered))).map(
     (item) => withCurrency(item, currency),
   )
-  const hasLostDash = runs.some((run) => run.hasLostDash) || notesLostDash(front.verdicts)
+  const hasLostDash = runs.some((run) => run.hasLostDash) || notesLostDash(stored.verdicts)
+  const outline = {
+    period,
+    sections: markSchedules(sections, mergeCounts(runs)),
+    ...(review && { review: blocks.slice(review.from, review.to).map(({ id }) => id) }),
+  }
+  const held = stored.verdicts && withHeldAnswers(stored.verdicts, runs, () => linesWithSums(outline, text))
+  const front = held === stored.verdicts ? stored : { ...stored, verdicts: held }
+  const answered = judgedBlocks(front === stored ? undefined : held)
   const former = formerVerdicts(front, text, runs, textOf)
   const verdicts = front.verdicts && { ...former, ...front.verdicts }
   const settled = <T extends Reading>(entries: T[]): T[] =>
-    withoutRejected(entries, verdicts).map((one) =>
-      one.doubt === null ? one : withoutSettledDoubt(one, textOf(one), front),
-    )
+    withoutRejected(entries, verdicts).map((one) => {
+      const own = one.doubt === null ? one : withoutSettledDoubt(one, textOf(one), front)
+      return held && answered.has(one.block) ? withLostAnswer(own, held) : own
+    })
   const dropped = verdicts ? droppedIn([...goals, ...monthly], blocks, verdicts) : []
   const plan = {
     lang: langOfBlocks(blocks),
@@ -169,11 +191,11 @@ function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
       signedOnIn(blocks.filter(isSetSignature).map(({ text }) => text)) ??
       signedOnIn(frontMatterLines(blocks, (block) => cells.has(block) || startsRow(block))) ??
       issuedOn(title, lines),
-    sections: markSchedules(sections, mergeCounts(runs)),
+    sections: outline.sections,
     goals: settled(hasLostDash ? doubtLostDashes(goals) : goals),
     monthly: settled(flagAmbiguousMonths(monthly, blocks, labels)),
     ...(dropped.length > 0 && { dropped }),
-    ...(review && { review: blocks.slice(review.from, review.to).map(({ id }) => id) }),
+    ...(outline.review && { review: outline.review }),
     // A summary's dates and figures are results, not commitments.
     ...(front.summary && { goals: [], monthly: [] }),
   }
@@ -182,16 +204,17 @@ function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
     isEntered(item) || front.verdicts?.[verdictKey(item)] === 'right'
   const dated =
     cells.size === 0 ? all : { ...all, monthly: withoutTableNotes(all.monthly, isInTable, isConfirmed) }
-  if (front.summary) return dated
+  if (front.summary) return { plan: dated, front }
   const twins = concat(runs.map((run) => run.twins))
   const plain = withSums(withoutTwins(dated, twins), text, front.verdicts)
   const hidden = twins.filter((twin) => !isKeptTwin(twin, plain, verdicts ?? {}, former))
-  return hidden.length === twins.length ? plain : withSums(withoutTwins(dated, hidden), text, front.verdicts)
+  const isPlain = hidden.length === twins.length
+  return { plan: isPlain ? plain : withSums(withoutTwins(dated, hidden), text, front.verdicts), front }
 }
 
 /** Reads the whole plan from scratch. */
 export function readPlan(front: Front, written: readonly Block[], read = readBlock): Plan {
-  const blocks = withoutStruck(written)
+  const blocks = withLineAnswers(withoutStruck(written), front.verdicts)
   const conventions = conventionsOf(blocks, front.period)
   const text = {
     blocks,
@@ -203,7 +226,7 @@ export function readPlan(front: Front, written: readonly Block[], read = readBlo
     duplicates: duplicatesIn(blocks),
     cells: cellContexts(blocks, conventions),
   }
-  return assemble(front, text, (range, startState) => readRun(text, range, startState, read))
+  return assemble(front, text, (range, startState) => readRun(text, range, startState, read)).plan
 }
 
 const CONTEXT_FIELDS = [
@@ -280,6 +303,8 @@ function readSources(
 
 export type PlanReading = {
   plan: Plan
+  /** As it was given, with the verdicts that the lines' answers give to their present words. */
+  front: Front
   labels: readonly BlockLabel[]
   text: PlanText
   /** In text order. A block that only gives the fields of another is left out. */
@@ -313,7 +338,7 @@ export function makeReader(
   const labelsOf = memoizedBlockLabels()
   let last: { text: PlanText; runs: Map<number, CachedRun> } | null = null
   return function reread(front, written) {
-    const blocks = withoutStruck(written)
+    const blocks = withLineAnswers(withoutStruck(written), front.verdicts)
     const labels = labelsOf(front, written)
     // The same labels array means the same blocks in the same order; only their text can differ.
     const review = front.summary ? null : reviewRange(blocks)
@@ -334,7 +359,7 @@ export function makeReader(
           : cellContexts(blocks, conventions),
     }
     const runs = new Map<number, CachedRun>()
-    const plan = assemble(front, text, (range, startState) => {
+    const assembled = assemble(front, text, (range, startState) => {
       const [from] = range
       const old = previous?.runs.get(from)
       const isValid =
@@ -365,6 +390,6 @@ export function makeReader(
       )
     }
     const cached = (): BlockSource[] => [...new Set(concat([sources(), ...readings.values()]))]
-    return { plan, labels, text, sources, cached, sourceOf, readAround, reread }
+    return { ...assembled, labels, text, sources, cached, sourceOf, readAround, reread }
   }
 }

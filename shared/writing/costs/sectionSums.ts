@@ -4,7 +4,6 @@ import type { Sum } from '#shared/plan/plan.ts'
 import { decidedRole } from '#shared/plan/verdicts.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import { isNameAndPrice } from '#shared/reading/reader/sums/lines.ts'
-import type { Text } from '../change.ts'
 import type { DecideSection, Refusal } from '../operations.ts'
 import type { WorkingCopy } from '../workingCopy.ts'
 import { type PlacedSum, sumsOfPlan } from './sums.ts'
@@ -22,7 +21,7 @@ const sumsUnder = (text: PlanReading, heading: BlockId): PlacedSum[] =>
   )
 
 /** The section that holds a block. Its counted sums start ticked, and its undecided lines of a name and a price. */
-export function sectionSums(text: PlanReading & Pick<Text, 'front'>, block: BlockId): SectionSums | null {
+export function sectionSums(text: PlanReading, block: BlockId): SectionSums | null {
   const { plan, front } = text
   const { blocks } = text.text
   const headings = new Set(plan.sections.map((one) => one.block))

@@ -10,6 +10,7 @@ import { type Body, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
+import { openAnswers } from './heldAnswers.ts'
 import { hasEntryMarks, knownText, withoutEntryMarks } from './knownText.ts'
 import { isSameTree, versionerFor } from './mergePlans.ts'
 import { isRagged } from './revert.ts'
@@ -154,13 +155,12 @@ type Options = {
   verdicts?: Verdicts
 }
 
-/** The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`. */
-export function applyToPlan(
+function applyToWords(
   stored: readonly Change[],
   current: Tree,
-  { hasTodaysMarks, isPhrase, isSuggestion, verdicts = {} }: Options = {},
+  versioner: Versioner,
+  { hasTodaysMarks, isPhrase, isSuggestion, verdicts = {} }: Options,
 ): PlanChange {
-  const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
   const today = versioner.read(current)
   const changes = stored.map((change) => inTodaysCell(change, today))
   const words = applyChanges(changes, current.body, current.front)
@@ -189,4 +189,14 @@ export function applyToPlan(
   if (refusal && !(known && mayOverrule(refusal.outcome, changes)))
     return { ...refusal, forced: forced(application) }
   return applyByRows(application)
+}
+
+/** The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`. */
+export function applyToPlan(stored: readonly Change[], current: Tree, options: Options = {}): PlanChange {
+  const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
+  const { theirs, close } = openAnswers({ base: current, ours: current, theirs: current }, versioner)
+  const result = applyToWords(stored, theirs, versioner, options)
+  if ('tree' in result)
+    return { ...result, tree: result.outcome === 'unchanged' ? current : close(result.tree) }
+  return { ...result, forced: result.forced && close(result.forced) }
 }

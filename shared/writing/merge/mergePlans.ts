@@ -4,6 +4,7 @@ import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { changedKeys, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import type { ReadText } from '../workingCopy.ts'
+import { openAnswers } from './heldAnswers.ts'
 import { readVersions } from './replacements.ts'
 import { type Merged, mergeRows } from './rowMerge.ts'
 import { Versioner } from './version.ts'
@@ -30,10 +31,15 @@ function withNodesOf(base: Tree, side: Tree): Tree {
 /** `others` reached the server first, and holds wherever there is a conflict. `known` is any reading of the plan, and only saves time. */
 export function mergePlans(base: Tree, own: Tree, others: Tree, known?: ReadText): Merged {
   const [ours, theirs] = [withNodesOf(base, own), withNodesOf(base, others)]
-  const { bodies, ...words } = mergeTrees(base, ours, theirs)
-  if (isSameTree(base, ours) || isSameTree(base, theirs))
-    return { ...words, subjects: new Map(), isReplayed: false }
+  if (isSameTree(base, ours) || isSameTree(base, theirs)) {
+    const { tree, conflicts } = mergeTrees(base, ours, theirs)
+    return { tree, conflicts, subjects: new Map(), isReplayed: false }
+  }
   const versioner = new Versioner(seedOf([ours, theirs]), known)
-  const versions = readVersions(versioner, { base, ours, theirs }, bodies)
-  return mergeRows(mergeOf(versioner, versions, [versions.theirs, versions.ours]), words)
+  const { close, ...trees } = openAnswers({ base, ours, theirs }, versioner)
+  const { bodies, ...words } = mergeTrees(trees.base, trees.ours, trees.theirs)
+  const versions = readVersions(versioner, trees, bodies)
+  const merge = mergeOf(versioner, versions, [versions.theirs, versions.ours])
+  const merged = mergeRows(merge, words)
+  return { ...merged, tree: close(merged.tree, merge) }
 }

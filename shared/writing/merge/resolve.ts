@@ -7,6 +7,8 @@ import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { withVerdicts, writeVerdicts } from '#shared/text/verdicts.ts'
 import { applyToPlan, type PlanChange } from './applyToPlan.ts'
+import { heldByChoice } from './heldAnswers.ts'
+import { Versioner } from './version.ts'
 import { isAboutSum, sumChoiceOf } from './sumChoice.ts'
 
 /** `changed`: the words were edited since, which `force` overrides. `missing`: they are gone. Neither writes anything. */
@@ -36,14 +38,7 @@ function applyToSum(doc: Y.Doc, conflict: Conflict): ChoiceResult {
   return 'applied'
 }
 
-/** Applies one version of a conflict to the current text. `force` overwrites later edits to the same words. */
-export function applyChoice(
-  doc: Y.Doc,
-  conflict: Conflict,
-  choice: Side,
-  { force = false } = {},
-): ChoiceResult {
-  if (choice === 'theirs') return 'unchanged'
+function applyOurs(doc: Y.Doc, conflict: Conflict, force: boolean): ChoiceResult {
   if (isAboutSum(conflict) && conflict.ours === 'right') return applyToSum(doc, conflict)
   if (conflict.kind === 'front' && conflict.field !== null)
     return applyToFront(doc, conflict.field, conflict, force)
@@ -58,4 +53,19 @@ export function applyChoice(
   if ('forced' in result && !force) return 'changed'
   writeTree(doc, { ...tree, front: withVerdicts(tree.front, verdicts) })
   return 'applied'
+}
+
+/** Applies one version of a conflict to the current text. `force` overwrites later edits to the same words. */
+export function applyChoice(
+  doc: Y.Doc,
+  conflict: Conflict,
+  choice: Side,
+  { force = false } = {},
+): ChoiceResult {
+  if (choice === 'theirs') return 'unchanged'
+  const before = readTree(doc)
+  const outcome = applyOurs(doc, conflict, force)
+  if (outcome === 'applied')
+    doc.transact(() => writeVerdicts(doc, heldByChoice(before, readTree(doc), new Versioner(''))))
+  return outcome
 }

@@ -8,6 +8,7 @@ import { frontConflict } from '#shared/text/merge/merging/merge.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { isSumVerdictKey, withVerdicts } from '#shared/text/verdicts.ts'
 import { sumsOfPlan, sumsOfBlock } from '../costs/sums.ts'
+import { openAnswers } from './heldAnswers.ts'
 import { type Version, Versioner } from './version.ts'
 
 /** The two roles of a sum. `ours` is null if it only withdraws a decision, as some conflicts stored by 0.7 do. */
@@ -41,7 +42,10 @@ function editedSum(text: Version['text'], { block, sums = [] }: Conflict): Sum |
 /** The sum and the roles that a conflict is about; null if it is about anything else, or the sum is gone. */
 export function sumChoiceOf(tree: Tree, conflict: Conflict): SumChoice | null {
   if (!isAboutSum(conflict)) return null
-  const { text, verdicts } = new Versioner('').read(tree)
+  const versioner = new Versioner('')
+  const { text, verdicts } = versioner.read(
+    openAnswers({ base: tree, ours: tree, theirs: tree }, versioner).theirs,
+  )
   for (const { sum } of sumsOfPlan(text)) {
     const role = SUM_ROLES.find(
       (one) => withVerdicts({}, sumVerdicts(sum, one))[conflict.field ?? ''] === 'right',

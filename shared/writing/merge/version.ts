@@ -49,7 +49,7 @@ export const judgedIn = memoizeWeak(({ verdicts }: Version) => judgedBlocks(verd
 export const shownText = memoizeWeak(({ text, verdicts }: Version): ReadText => {
   if (isSameValue(text.front.verdicts ?? {}, verdicts)) return text
   const front = { ...text.front, verdicts }
-  return { ...text, front, ...text.reread(front, text.blocks) }
+  return { ...text, ...text.reread(front, text.blocks) }
 })
 
 export const isCostIn = (version: Version, { words }: PlacedSum): boolean =>
@@ -75,14 +75,15 @@ export class Versioner {
     this.blocks = new SharedBlocks([
       ...new Set([...(read?.blocks ?? []), ...sources.map(({ block }) => block)]),
     ])
-    this.texts = read ? [{ ...read, isWordsOnly: false, reread: this.reader }] : []
+    this.texts = read ? [{ ...read, isWordsOnly: false, answersLapse: true, reread: this.reader }] : []
   }
 
   readonly newId = (): BlockId => BlockId.parse(deriveId(`${this.seed} ${this.count++}`))
 
   private readText(front: Front, blocks: readonly Block[]): ReadText {
     const same = this.texts.find((one) => sameList(one.blocks, blocks) && isSameValue(one.front, front))
-    const text = same ?? { front, blocks, ...this.reader(front, blocks) }
+    // The merge ties answers to their lines only at its end (heldAnswers.ts).
+    const text = same ?? { blocks, answersLapse: true, ...this.reader(front, blocks) }
     if (same === undefined) this.texts = [text, ...this.texts.slice(0, KEPT_TEXTS - 1)]
     return text
   }
@@ -101,6 +102,10 @@ export class Versioner {
     const others = keys.filter((key) => !isSumKey(key) || !ofEntries.has(blockOfKey(key)))
     return { tree, verdicts, text: others.length === keys.length ? text : readWith(others) }
   }
+
+  /** A tree as its table shows it. */
+  readonly shown = ({ front, body }: Tree): ReadText =>
+    this.readText(frontOfValues(front), this.blocks.of(body))
 
   readonly withBody = ({ tree }: Version, body: Tree['body']): Version => this.read({ ...tree, body })
 

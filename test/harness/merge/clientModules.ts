@@ -8,6 +8,7 @@ export const { extensionsOf } = await import('../../../client/editor/extensions.
 export const { insertBlocks } = await import('../../../client/editor/paste/insertBlocks.ts')
 export const { pasteFragment } = await import('../../../client/editor/paste/fragment.ts')
 export const { Reader } = await import('../../../client/editor/readings/reader.ts')
+export const { carrierKey } = await import('../../../client/editor/readings/carryAnswers.ts')
 export const { readPasted } = await import('../../../client/editor/paste/readPasted.ts')
 export const { toggleList } = await import('../../../client/editor/commands/toggleList.ts')
 export const { LineReading, readLeftLines } = await import('../../../client/editor/input/lineReading.ts')

@@ -16,6 +16,7 @@ import {
   LineReading,
   MoveBlock,
   Reader,
+  carrierKey,
   extensionsOf,
   insertBlocks,
   pasteFragment,
@@ -98,7 +99,10 @@ export class HeadlessEditor {
     // In the app, the carets' provider keeps the id extension from giving ids when Yjs changes the text.
     Object.assign(Reflect.get(editor.storage, 'uniqueID') as object, { needsInitialIdGeneration: false })
     const views: ReturnType<NonNullable<Plugin['spec']['view']>>[] = []
-    for (const plugin of [ySyncPluginKey.get(view.state), yUndoPluginKey.get(view.state), ...patches])
+    for (const plugin of [
+      ...[ySyncPluginKey, yUndoPluginKey, carrierKey].map((key) => key.get(view.state)),
+      ...patches,
+    ])
       if (plugin?.spec.view) views.push(plugin.spec.view(view))
     Object.assign(undoManagerOf(view.state) ?? {}, { captureTimeout: Infinity })
     this.editor = editor

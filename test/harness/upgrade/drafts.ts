@@ -87,7 +87,8 @@ export function randomDraft(code: Code, plans: readonly PlanFile[], seed: number
   const edits: Operation[] = []
   for (let left = 1 + random.below(MAX_EDITS); left > 0; left--) {
     const { front, blocks } = code.blocksOfDoc(doc)
-    const text = { front, blocks, ...reread(front, blocks) }
+    // An earlier release’s reading has no `front`.
+    const text = Object.assign({ front, blocks }, reread(front, blocks))
     const operation = anyOperation(code, text, random, newId())
     const { change, refused } = code.write(text, [operation], newId)
     if (refused.size > 0) continue

@@ -19,7 +19,7 @@ const MEASURES = '2027年工会工作计划\n一、主要措施\n'
 const JULY = 'Plan 2027\nSchedule\nJuly\n- '
 
 const found = ({ front, blocks }: Text) =>
-  contradictionsOf({ front, ...makeReader()(front, blocks) }, ['Dev Patel', '陈静'])
+  contradictionsOf({ ...makeReader()(front, blocks) }, ['Dev Patel', '陈静'])
 const inShort = (text: Text): string[] =>
   found(text).map(({ field, stated, value }) => `${field} ${stated.join('+')} / ${value}`)
 const listed = (source: string): string[] => inShort(readSource(source, testId))

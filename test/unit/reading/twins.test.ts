@@ -24,7 +24,7 @@ function droppedEarlier(sentence: string, quote = sentence): ReadText {
     steps: [],
     verdicts: { [verdictKey({ block, quote })]: 'wrong' },
   })
-  return { front, blocks, ...text.reread(front, blocks) }
+  return { blocks, ...text.reread(front, blocks) }
 }
 
 function requested(text: ReadText, request: OperationRequest): ReadText {

@@ -79,7 +79,7 @@ function correctedEntries(
 ): Map<Reading, Reading | null> {
   const corrected = new Map<Reading, Reading | null>()
   const goals = Map.groupBy(plan.goals, ({ block }) => block)
-  for (const { found, claimants, entries, goal, role, line, isDecided, amount } of accounts) {
+  for (const { found, claimants, entries, goal, role, line, isDecided, isAsked, amount } of accounts) {
     const factor =
       role === 'counted' && entries.length === 0
         ? goals.get(found.sum.block)?.find((one) => isFactorOf(found.sum, one))
@@ -92,6 +92,11 @@ function correctedEntries(
     for (const entry of claimants) {
       if (!entries.includes(entry))
         corrected.set(entry, isBudgetLine(entry, line, verdicts) ? null : withoutBudget(entry))
+      else if (isAsked && typeof costOf(entry, plan) !== 'string')
+        corrected.set(entry, {
+          ...entry,
+          doubt: { reason: 'unclear-sum', readings: [entry.words?.budget ?? found.sum.quote] },
+        })
       else if (isDecided && typeof costOf(entry, plan) === 'string')
         corrected.set(entry, { ...entry, amount, doubt: isDoubtful(entry) ? null : entry.doubt })
     }
@@ -164,7 +169,8 @@ function budgetOf(accounts: readonly Account[], verdicts: Verdicts): Budget {
 export function accountsOf(plan: Plan, text: SumText, verdicts: Verdicts = {}): Account[] {
   const lines = linesWithSums(plan, text)
   const claims = claimsOf(plan, lines, withoutDuplicates(text))
-  const accounts = openAccounts(plan, lines, claims, text.conventions.currency, verdicts)
+  const all = openAccounts(plan, lines, claims, text.conventions.currency, verdicts)
+  const accounts = all.filter(({ isAsked }) => !isAsked)
   findStated(accounts, plan.period)
   settleParts(accounts)
   doubtLimits(accounts)
@@ -174,8 +180,8 @@ export function accountsOf(plan: Plan, text: SumText, verdicts: Verdicts = {}): 
   for (const scope of scopes) checkTotals(scope, accounts)
   for (const scope of scopes) doubtByTotals(scope)
   promoteGrandTotal(accounts)
-  settleOverruled(accounts, plan)
-  return accounts
+  settleOverruled(all, plan)
+  return all
 }
 
 /** The plan with its `costs` and `budget`, and with its entries as the account leaves them. */

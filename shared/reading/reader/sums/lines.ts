@@ -114,6 +114,8 @@ const unitIn = memoizeWeak(
 const topicOfSection = (kind: SectionKind, heading: Block): Topic =>
   kind === 'budget' && topicOf(heading) === 'none' ? 'budget' : kind === 'goals' ? 'none' : topicOf(heading)
 
+type Outline = Pick<Plan, 'sections' | 'review' | 'period'>
+
 type Opened = { topic: Topic; section?: Section }
 
 /** Where in the plan a block stands. */
@@ -171,7 +173,7 @@ class Place {
 }
 
 /** `blocks` are without struck words, and without those that a merge left twice. */
-function findLines(plan: Plan, blocks: readonly Block[], currency: string): Line[] {
+function findLines(plan: Outline, blocks: readonly Block[], currency: string): Line[] {
   const sections = new Map(plan.sections.map((one) => [one.block, one]))
   const reviewed = new Set(plan.review)
   const lines: Line[] = []
@@ -220,7 +222,7 @@ export const withoutDuplicates = ({ blocks, duplicates }: SumText): readonly Blo
 const linesOfText = new WeakMap<SumText, Line[]>()
 
 /** `plan` is the reading of `text`. The writer asks again for the lines that the reader has found. */
-export function linesWithSums(plan: Plan, text: SumText): Line[] {
+export function linesWithSums(plan: Outline, text: SumText): Line[] {
   const lines = linesOfText.get(text) ?? findLines(plan, withoutDuplicates(text), text.conventions.currency)
   linesOfText.set(text, lines)
   return lines

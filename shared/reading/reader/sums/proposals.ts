@@ -1,7 +1,15 @@
 /** The role that each sum has by its own words and place, or by a member's decision. */
+import { hasAnswer } from '#shared/plan/answers.ts'
 import type { Amount, Goal, Period, Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
-import { decidedRole, judgedBlocks, type SumRole, verdictKey, type Verdicts } from '#shared/plan/verdicts.ts'
+import {
+  askedReason,
+  decidedRole,
+  judgedBlocks,
+  type SumRole,
+  verdictKey,
+  type Verdicts,
+} from '#shared/plan/verdicts.ts'
 import { hasOwnField, type Reading } from '../fields/spans.ts'
 import { markerLength } from '../items/proseTask.ts'
 import { isListLine } from '../items/routine.ts'
@@ -10,7 +18,7 @@ import { toSimplified } from '../text/toSimplified.ts'
 import { balanceLabelOf } from './balanceLabels.ts'
 import type { Claims } from './claims.ts'
 import { costOf } from './entryCost.ts'
-import type { Line } from './lines.ts'
+import { isNameAndPrice, type Line } from './lines.ts'
 import { hasPeriod, isOtherTime, limitsAllSpending } from './stated.ts'
 
 type Found = Line['sums'][number]
@@ -24,6 +32,8 @@ export type Account = {
   /** Why it is left out. */
   reason: string
   isDecided: boolean
+  /** A member's answer does not hold any more, so it is left out until she answers again. */
+  isAsked: boolean
   /** The entries that the rules gave it to, and those of them that keep it. A counted sum without any is a cost. */
   claimants: readonly Reading[]
   entries: readonly Reading[]
@@ -125,12 +135,10 @@ export function openAccounts(
     if (typeof cost === 'string') return leftOut(isRate ? 'rate' : 'unclear')
     if (cost !== undefined) return COUNTED
     if (claims.repeats.has(found) && line.topic !== 'budget') return SUBTOTAL
-    const own = propose(
-      found,
-      line,
-      line.blocks.some(({ id }) => withItems.has(id)),
-      plan.period,
-    )
+    const hasEntry = line.blocks.some(({ id }) => withItems.has(id))
+    const own = propose(found, line, hasEntry, plan.period)
+    const isInCosts = line.section !== undefined && hasAnswer(verdicts, line.section.block, 'costs')
+    if (isInCosts && own.reason === 'unclear' && !goal && !hasEntry && isNameAndPrice(line)) return COUNTED
     const isTarget = goal && (line.topic !== 'budget' || isAuthored(goal, line, verdicts))
     return isTarget && own.reason !== 'overall' && found.shape !== 'total' ? leftOut('target') : own
   }
@@ -138,7 +146,8 @@ export function openAccounts(
     line.sums.map((found): Account => {
       const { sum } = found
       const [claimants = [], goal] = [claims.budgets.get(found), claims.targets.get(found)]
-      const decided = judged.has(sum.block) ? decidedRole(sum, verdicts) : undefined
+      const asked = judged.has(sum.block) ? askedReason(sum, verdicts) : undefined
+      const decided = judged.has(sum.block) && !asked ? decidedRole(sum, verdicts) : undefined
       const isTaken = (entry: Reading): boolean =>
         isBudgetLine(entry, line, verdicts) ||
         balanceLabelOf(sum.title) !== undefined ||
@@ -146,7 +155,7 @@ export function openAccounts(
         (decided === undefined && isOwnLimit(found, line) && !isAuthored(entry, line, verdicts)) ||
         (decided !== undefined && decided !== 'counted')
       const entries = claimants.filter((entry) => !isTaken(entry))
-      const { role, reason } = proposalFor(found, line, entries[0], goal)
+      const { role, reason } = asked ? leftOut(asked) : proposalFor(found, line, entries[0], goal)
       const amount =
         sum.amount.unit === '' && currency !== '' ? { ...sum.amount, unit: currency } : sum.amount
       return {
@@ -158,6 +167,7 @@ export function openAccounts(
         amount: decided === 'counted' || decided === 'stated' ? withoutRate(amount) : amount,
         role: decided ?? role,
         reason: reason || 'unclear',
+        isAsked: asked !== undefined,
         isDecided:
           decided !== undefined ||
           (goal !== undefined && reason === 'target' && isAuthored(goal, line, verdicts)),

@@ -1,0 +1,66 @@
+/** Stores a line's answers under the block to which her edit has taken its words, in the same undo step. */
+import type { Editor, EditorEvents } from '@tiptap/core'
+import { isChangeOrigin } from '@tiptap/extension-collaboration'
+import { type EditorState, Plugin, PluginKey, type Transaction } from '@tiptap/pm/state'
+import { ySyncPluginKey } from '@tiptap/y-tiptap'
+import { frontOf } from '#shared/text/fromDoc.ts'
+import { FRONT } from '#shared/text/schema.ts'
+import { answeredBlocks, carryAnswers, type Source } from '#shared/writing/answers/carry.ts'
+import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
+import { newBlockId } from '../schema/ids.ts'
+import { bindingOf, undoManagerOf } from '../yjs/binding.ts'
+import { labelledTextOf, readerOf, typedBlock } from './typedPlan.ts'
+
+/** So many lines that lost their words are remembered for a paste. Each keeps its reading of the plan. */
+const MAX_REMOVED = 20
+
+/** One key or an input method's letters, which move no words. */
+function isTyping(transaction: Transaction): boolean {
+  const step = typedBlock(transaction)?.step
+  return (
+    step !== undefined &&
+    (transaction.getMeta('composition') !== undefined || Math.max(step.to - step.from, step.slice.size) <= 1)
+  )
+}
+
+export const carrierKey = new PluginKey('carryAnswers')
+
+export function answerCarrier(editor: Editor): Plugin {
+  let removed: Source[] = []
+  const states = new WeakMap<Transaction, [before: EditorState, after: EditorState]>()
+  const onStart = ({ transaction, nextState }: EditorEvents['beforeTransaction']): void => {
+    if (transaction.docChanged && !isChangeOrigin(transaction) && !isTyping(transaction))
+      states.set(transaction, [editor.state, nextState])
+  }
+  const onEdit = ({ transaction }: EditorEvents['transaction']): void => {
+    const [own, doc, reader] = [states.get(transaction), bindingOf(editor.state)?.doc, readerOf(editor.state)]
+    if (!own || !doc || !reader) return
+    // The editor's copy of the front matter follows a moment later.
+    const front = frontOf(doc)
+    const answered = answeredBlocks(front.verdicts ?? {})
+    const [before, after] = answered.size === 0 ? [] : own.map(labelledTextOf)
+    if (!before || !after || after.isWordsOnly) return
+    const texts = new Map(after.blocks.map(({ id, text }) => [id, text]))
+    if (
+      removed.length === 0 &&
+      before.blocks.every(({ id, text }) => !answered.has(id) || texts.get(id) === text)
+    )
+      return
+    const carried = carryAnswers(reader.read({ ...before, front }), reader.read({ ...after, front }), removed)
+    // A long cut is kept whole.
+    removed = carried.removed.filter(({ text }, at) => at < MAX_REMOVED || text === carried.removed[0]?.text)
+    const { change } = carried
+    if (change === null) return
+    // A step's offsets are those of this text.
+    const steps = editor.state.doc === own[1].doc ? change.steps : []
+    undoManagerOf(editor.state)?.addToScope(doc.getMap(FRONT))
+    doc.transact(() => applyToDoc(doc, { ...change, steps }, newBlockId), ySyncPluginKey)
+  }
+  return new Plugin({
+    key: carrierKey,
+    view: () => {
+      editor.on('beforeTransaction', onStart).on('transaction', onEdit)
+      return { destroy: () => void editor.off('beforeTransaction', onStart).off('transaction', onEdit) }
+    },
+  })
+}

@@ -1,0 +1,58 @@
+/** A line that a member made a goal or a task stays one, however much of it is retyped. */
+import { hasAnswer } from '#shared/plan/answers.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { withoutLabelled } from '#shared/plan/fields.ts'
+import type { Mark } from '#shared/plan/marks.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { READ_AS, type ReadAs } from '#shared/plan/readAs.ts'
+import type { Verdicts } from '#shared/plan/verdicts.ts'
+import { markerLength } from './items/proseTask.ts'
+import type { Span } from './text/clauses.ts'
+
+type EntryMark = Mark & ReadAs
+type Kind = 'goal' | 'item'
+
+const KINDS: readonly Kind[] = ['goal', 'item']
+
+export const entryMarksOf = ({ marks = [] }: Block): EntryMark[] =>
+  marks.flatMap((mark) => (mark.name === READ_AS && mark.as !== 'checked' ? mark : []))
+
+/** Whether a line says nothing outside these words, apart from its number and its labelled fields. */
+export const isWholeLine = (text: string, { start, end }: Span): boolean =>
+  !/[\p{L}\p{N}]/u.test(
+    text.slice(Math.min(start, markerLength(text)), start) + withoutLabelled(`.${text.slice(end)}`),
+  )
+
+/** The mark that was put on all of a line. Edits may have left only pieces of it. Undefined if there are other marks. */
+export function lineMarkOf(block: Block): EntryMark | undefined {
+  const [first, ...others] = entryMarksOf(block)
+  return first && first.key < 0 && others.every(({ key }) => key === first.key) ? first : undefined
+}
+
+function withLineMark(block: Block, kind: Kind): Block {
+  const { text, marks = [] } = block
+  const own = lineMarkOf(block)
+  if (own ? isWholeLine(text, { start: own.from, end: own.to }) : entryMarksOf(block).length > 0) return block
+  const { as = kind, months = '' } = own ?? {}
+  const mark: Mark = { name: READ_AS, as, months, key: -1, from: markerLength(text), to: text.length }
+  return { ...block, marks: [...marks.filter(({ name }) => name !== READ_AS), mark] }
+}
+
+/** The same block gives the same object, so its cached reading holds. */
+const MARKED = {
+  goal: memoizeWeak((block: Block) => withLineMark(block, 'goal')),
+  item: memoizeWeak((block: Block) => withLineMark(block, 'item')),
+}
+
+const hasLineAnswers = memoizeWeak((verdicts: Verdicts): boolean =>
+  Object.keys(verdicts).some((key) => / is_(?:goal|item)$/u.test(key)),
+)
+
+/** Extends the mark of each answered line to all of its words. */
+export function withLineAnswers<T extends Block>(blocks: T[], verdicts: Verdicts | undefined): (T | Block)[] {
+  if (verdicts === undefined || !hasLineAnswers(verdicts)) return blocks
+  return blocks.map((block) => {
+    const kind = KINDS.find((one) => hasAnswer(verdicts, block.id, one))
+    return kind ? MARKED[kind](block) : block
+  })
+}

@@ -1,0 +1,140 @@
+/** Stores a line's answers under the line, once the writer or a merge has stored them under its present words. */
+import {
+  answersByBlock,
+  hasAnswer,
+  isResolvedKey,
+  LINE_ANSWERS,
+  lineKey,
+  type PartAnswer,
+  partKey,
+} from '#shared/plan/answers.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { isMarked } from '#shared/plan/readAs.ts'
+import { asReadKey, decidedRole, type Verdicts, withoutRejected } from '#shared/plan/verdicts.ts'
+import { hasVerdict, lapseOf } from '#shared/reading/reader/heldAnswers.ts'
+import { entryMarksOf, isWholeLine, lineMarkOf } from '#shared/reading/reader/lineAnswers.ts'
+import {
+  basisOf,
+  follow,
+  isAboutRow,
+  isAnswer,
+  type Part,
+  type RowPart,
+  rowParts,
+  sumParts,
+} from '#shared/reading/reader/lineParts.ts'
+import type { PlanReading } from '#shared/reading/reader/read.ts'
+import { linesWithSums } from '#shared/reading/reader/sums/lines.ts'
+
+export const pickVerdicts = (verdicts: Verdicts = {}, isKept: (key: string) => boolean): Verdicts =>
+  Object.fromEntries(Object.entries(verdicts).filter(([key]) => isKept(key)))
+
+/** A reading's verdicts as if each answer had just been given to the present words. The writer and the merge work on these. */
+export const wordVerdicts = (verdicts?: Verdicts): Verdicts =>
+  pickVerdicts(verdicts, (key) => !isResolvedKey(key))
+
+export type Holding = {
+  /** The text after the change, read with any verdicts. */
+  text: PlanReading & { blocks: readonly Block[] }
+  /** Has the lines' answers before the change. */
+  stored: Verdicts
+  /** The `wordVerdicts` after it. */
+  verdicts: Verdicts
+  /** The lines whose answers may have changed. */
+  blocks: ReadonlySet<string>
+  /** Whether the change itself answers this sum or row, which ends any question about it. */
+  isDecided?: (part: Part) => boolean
+  /** The answer that a sum or a row had in the line from which the change has moved it. */
+  moved?: (part: Part) => PartAnswer | undefined
+  /** The lines that it makes plain text. */
+  plain?: ReadonlySet<string>
+  /** The change is a program's that did not ask for its answers to hold. It only ends those that it replaces. */
+  answersLapse?: boolean
+}
+
+function answerOf(
+  part: Part,
+  old: PartAnswer | undefined,
+  { verdicts, answersLapse }: Holding,
+): PartAnswer['answer'] {
+  const none = 'sum' in part ? 'sum' : 'row'
+  if (!hasVerdict(part, verdicts)) return old?.answer ?? none
+  const given =
+    'sum' in part
+      ? decidedRole(part.sum, verdicts)
+      : withoutRejected([part.entry], verdicts).length === 0 && 'dropped'
+  return given && (!answersLapse || given === old?.answer) ? given : none
+}
+
+/** What is to be stored for a line's sums, or for its rows. An answer that is in question stays as it was. */
+function partAnswers(stored: PartAnswer[], parts: Part[], isPlain: boolean, holding: Holding): PartAnswer[] {
+  const { verdicts, isDecided, moved, answersLapse } = holding
+  const { answers, lost, unsure } = follow(stored, parts)
+  const isSettled = (part: Part): boolean =>
+    hasVerdict(part, verdicts) ||
+    moved?.(part) !== undefined ||
+    ('entry' in part && asReadKey(part.entry) in verdicts)
+  const open = (isPlain ? parts.filter((part) => !answers.has(part)) : unsure).filter(
+    (part) => !isSettled(part),
+  )
+  const now = parts
+    .filter((part) => !open.includes(part))
+    .map((part): PartAnswer => {
+      const [old, isNew] = [moved?.(part) ?? answers.get(part), isDecided?.(part)]
+      if (old && 'sum' in part && !isNew && lapseOf(old, part)) return old
+      const answer = answerOf(part, old, holding)
+      const hasBasis = (isNew ? !answersLapse : old?.basis) && (answer === 'counted' || answer === 'sum')
+      const { title, values, shape } = part
+      return { answer, title, values, shape, basis: hasBasis && 'sum' in part ? basisOf(part) : '' }
+    })
+  const all = [...now, ...(open.length > 0 ? lost : [])]
+  return all.some(isAnswer) ? all : []
+}
+
+/** What all of a line is now. A mark on only some of its words ends an earlier answer. */
+function lineAnswer(
+  block: Block,
+  rows: readonly RowPart[],
+  { stored, verdicts, plain, answersLapse }: Holding,
+): (typeof LINE_ANSWERS)[number] | undefined {
+  const [old] = LINE_ANSWERS.filter((one) => hasAnswer(stored, block.id, one))
+  const listed = withoutRejected(
+    rows.map(({ entry }) => entry),
+    verdicts,
+  )
+  const isRevived = rows.some(
+    (row) => listed.includes(row.entry) && (isMarked(row.entry) || hasVerdict(row, verdicts)),
+  )
+  if ((plain?.has(block.id) || hasAnswer(stored, block.id, 'plain')) && !isRevived) return 'plain'
+  if (entryMarksOf(block).length === 0) return old === 'plain' ? undefined : old
+  const mark = lineMarkOf(block)
+  if (mark === undefined || mark.as === 'checked') return undefined
+  const isNew = !answersLapse && isWholeLine(block.text, { start: mark.from, end: mark.to })
+  return isNew || (old && old !== 'plain') ? mark.as : undefined
+}
+
+/** The verdicts to add, so that the answers to these lines hold as they are now. */
+export function holdAnswers(holding: Holding): Verdicts {
+  const { text, stored, blocks } = holding
+  if (blocks.size === 0) return {}
+  const held = answersByBlock(stored)
+  const sums = sumParts(linesWithSums(text.plan, text.text), (block) => blocks.has(block))
+  const readings = new Map(text.sources().map(({ block, reading }) => [block.id, reading]))
+  const changes: Verdicts = {}
+  for (const block of text.blocks.filter(({ id }) => blocks.has(id))) {
+    const { id } = block
+    const [old = [], reading] = [held.get(id), readings.get(id)]
+    const rows = reading ? rowParts(reading) : []
+    const line = lineAnswer(block, rows, holding)
+    const ofSums = old.filter((one) => !isAboutRow(one))
+    const parts = [
+      ...partAnswers(ofSums, sums.get(id) ?? [], line === 'plain', holding),
+      ...(line === 'plain' ? [] : partAnswers(old.filter(isAboutRow), rows, false, holding)),
+    ]
+    const before = [...LINE_ANSWERS.map((one) => lineKey(id, one)), ...old.map((one) => partKey(id, one))]
+    const after = [...(line ? [lineKey(id, line)] : []), ...parts.map((one) => partKey(id, one))]
+    for (const key of before) if (stored[key] === 'right' && !after.includes(key)) changes[key] = 'wrong'
+    for (const key of after) if (stored[key] !== 'right') changes[key] = 'right'
+  }
+  return changes
+}

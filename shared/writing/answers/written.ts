@@ -1,0 +1,77 @@
+/** Which lines a list of operations answers. */
+import { answersByBlock, lineKey } from '#shared/plan/answers.ts'
+import { blockOfKey, isRejection, isSumKey, type Verdicts } from '#shared/plan/verdicts.ts'
+import { isWholeLine } from '#shared/reading/reader/lineAnswers.ts'
+import type { Part } from '#shared/reading/reader/lineParts.ts'
+import { budgetsIn, sumsAt, sumsOfPlan } from '../costs/sums.ts'
+import { fillsBlock } from '../deleteEntry.ts'
+import { entryIn } from '../fields/entry.ts'
+import type { Operation } from '../operations.ts'
+import type { WorkingCopy } from '../workingCopy.ts'
+import { holdAnswers } from './hold.ts'
+
+/** The block that an operation makes plain text as a whole. */
+function plainLine({ first }: WorkingCopy, operation: Operation): string[] {
+  if (operation.type === 'plain') {
+    const { of } = operation
+    return isWholeLine(first.blocks.find(({ id }) => id === of.block)?.text ?? '', of) ? [of.block] : []
+  }
+  const entry =
+    operation.type === 'drop' && operation.entry.kind !== 'cost' && entryIn(first, operation.entry)
+  return entry && !entry.span && fillsBlock(entry) ? [entry.block.id] : []
+}
+
+/** The sums that the author decided or entered, as they are after the last step. */
+function decidedSums(copy: WorkingCopy, operations: readonly Operation[]): Set<object> {
+  const text = copy.read()
+  const expected = copy.expectedSums
+    .filter(({ isOptional }) => !isOptional)
+    .flatMap(({ words, since }) => sumsAt(text, copy.passageNow(words, since)))
+  const budgets = operations.flatMap((one) => {
+    if (one.type !== 'set' || !one.changes.budget || one.entry.kind === 'cost') return []
+    const { block, kind, index } = one.entry
+    const entries = (kind === 'goal' ? text.plan.goals : text.plan.monthly).filter(
+      (entry) => entry.block === block,
+    )
+    const counted = entries[index] && budgetsIn(text).get(entries[index])
+    return counted ?? []
+  })
+  return new Set([...expected, ...budgets].map(({ sum }) => sum))
+}
+
+const isAboutMoney = (one: Operation): boolean => one.type === 'set' && Boolean(one.changes.budget)
+
+/** The verdicts that tie a change's answers to their lines. `stored` are the text's, and `added` the change's others. */
+export function heldByChange(
+  copy: WorkingCopy,
+  operations: readonly Operation[],
+  stored: Verdicts,
+  added: Verdicts,
+): Verdicts {
+  const { isWordsOnly, answersLapse = false, front } = copy.first
+  const held = answersByBlock(stored)
+  if (isWordsOnly || (answersLapse && held.size === 0)) return {}
+  const plain = new Set(answersLapse ? [] : operations.flatMap((one) => plainLine(copy, one)))
+  const blocks = new Set([
+    ...plain,
+    ...Object.keys(added).flatMap((key) =>
+      isSumKey(key) || isRejection(key, added[key]) || held.has(blockOfKey(key)) ? blockOfKey(key) : [],
+    ),
+    ...copy.steps.flatMap((step) => {
+      if (step.type === 'mark' || (step.type === 'copy' && held.has(step.source))) return step.block
+      return step.type === 'edit' && held.has(step.block) ? step.block : []
+    }),
+  ])
+  if (blocks.size + copy.expectedSums.length === 0 && !operations.some(isAboutMoney)) return {}
+  const [text, decided] = [copy.read(), decidedSums(copy, operations)]
+  for (const { sum } of sumsOfPlan(text)) if (decided.has(sum)) blocks.add(sum.block)
+  const isDecided = (part: Part): boolean => 'sum' in part && decided.has(part.sum)
+  const verdicts = { ...front.verdicts, ...added }
+  const sections = operations.flatMap((one) =>
+    one.type === 'sectionSums' ? lineKey(one.heading, 'costs') : [],
+  )
+  return {
+    ...holdAnswers({ text, stored, verdicts, blocks, isDecided, plain, answersLapse }),
+    ...Object.fromEntries(sections.map((key) => [key, 'right'])),
+  }
+}
