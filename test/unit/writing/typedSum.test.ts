@@ -1,5 +1,6 @@
 /** A sum that was only partly read is not counted until the author types what it comes to. */
 import { expect, test } from 'vitest'
+import { isSumKey } from '#shared/plan/verdicts.ts'
 import { totalBudget, uncountedSums } from '#shared/reading/budget/total.ts'
 import { decisionsOf } from '#shared/reading/table/decisions.ts'
 import type { DecideSum } from '#shared/writing/operations.ts'
@@ -35,7 +36,7 @@ test.each([
   expect(text.plan.budget?.leftOut.map(({ reason }) => reason).join()).toMatch(/^(?:partial|rate)$/u)
   const after = written(text, { ...counting(text), total: '960' })
   expect([linesIn(after).at(-1), costsOf(after), decisionsOf(after)]).toEqual([line, [`${title} 960`], []])
-  expect(after.front.verdicts).toBeUndefined()
+  expect(Object.keys(after.front.verdicts ?? {}).filter(isSumKey)).toEqual([])
 })
 
 test('such a cost is edited and deleted like any other', () => {
