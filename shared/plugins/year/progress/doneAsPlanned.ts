@@ -3,7 +3,10 @@ import { MAX_TICKS, type ProgressEvent, type ReportContent } from '#shared/recor
 import type { Row, Work } from './rows.ts'
 import type { Progress } from './rollUp.ts'
 
-export type Tick = { row: Row } & Pick<ReportContent, 'note' | 'sentence' | 'participants' | 'honour'>
+export type Tick = { row: Row } & Pick<
+  ReportContent,
+  'note' | 'sentence' | 'participants' | 'honour' | 'spent'
+>
 
 export const canTick = ({ kind, status }: Row): boolean => kind !== 'goal' && status !== 'done'
 
@@ -23,12 +26,13 @@ export function plannedDate(
   return previous > date ? previous : date
 }
 
-function detailsOf({ note, sentence, participants, honour }: Tick): Partial<ReportContent> | null {
+function detailsOf({ note, sentence, participants, honour, spent }: Tick): Partial<ReportContent> | null {
   const details = {
     ...(note?.trim() ? { note: note.trim() } : {}),
     ...(sentence ? { sentence } : {}),
     ...(participants === undefined ? {} : { participants }),
     ...(honour?.trim() ? { honour: honour.trim() } : {}),
+    ...(spent === undefined ? {} : { spent }),
   }
   return Object.keys(details).length > 0 ? details : null
 }

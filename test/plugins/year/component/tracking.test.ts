@@ -39,6 +39,36 @@ test('rows are ticked together with what was typed, in their planned months, and
     .toEqual([expect.stringMatching(/^5月 · 已完成\s+组织职工体检，新增肺部检查。/u)])
 })
 
+test('a row with a budget asks what was spent, and a later change replaces that figure', async () => {
+  const { progress } = await openYear()
+  const [walk, check] = [progress.line('健步走'), progress.line('体检')]
+  await progress.write('体检', '新增肺部检查')
+  expect(await check.field('支出').count()).toBe(0)
+  await progress.page.keyboard.press('Enter')
+
+  await progress.card('经费').click()
+  await progress.click('记一笔支出')
+  await progress.form.field('支出').fill('200')
+  await choose(progress.form.field('属于哪项工作'), /健步走/u)
+  await progress.form.submit()
+  await progress.card('1 / 4 项').click()
+  await progress.click('全部')
+  await progress.write('健步走', '环湖一周')
+  await walk.shows('已记支出200元')
+  await walk.field('支出').fill('1500')
+  await expectAccessible(progress)
+  await progress.page.keyboard.press('Enter')
+  await progress.card('1,700').waitFor()
+
+  await progress.write('健步走', '环湖一周')
+  expect(await walk.field('支出').inputValue()).toBe('1500')
+  await walk.shows('已记支出200元')
+  await walk.field('支出').fill('1600')
+  await progress.page.keyboard.press('Enter')
+  await walk.shows(/已支出1,?800元/u)
+  await progress.card('1,800').waitFor()
+})
+
 test('a year that tracks its table has one count, and folded work joins it once reported on', async () => {
   const text = YEAR_PLAN.replace('2026', '2024').replace(
     '每季度',

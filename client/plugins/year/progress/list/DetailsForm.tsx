@@ -1,13 +1,19 @@
 import { canTick } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import type { Row } from '#shared/plugins/year/progress/rows.ts'
+import { sum } from '#shared/plan/sum.ts'
 import { commonWords } from '../../../../i18n/common.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
+import { exactFigure } from '../../../../i18n/readings.ts'
 import { Button } from '../../../../ui/Button.tsx'
+import { useMe } from '../../../../ui/useMe.ts'
 import { NoteLine, ResultFields } from '../report/DetailFields.tsx'
 import type { Changes, ReportDraft } from '../report/draft.ts'
+import { FigureField } from '../report/FigureField.tsx'
 import { GoalFields, lacksAnswer } from '../report/GoalFields.tsx'
+import { reportToEdit } from '../report/newReport.ts'
 import { SentenceField } from '../report/SentenceField.tsx'
+import { useWords } from '../useWords.ts'
 import { listWords } from './messages.ts'
 
 type End = 'save' | 'discard'
@@ -27,11 +33,26 @@ const focusFirstField = (form: HTMLFormElement | null): void => {
   form.scrollIntoView({ block: 'nearest' })
 }
 
-/** The fields that open under a row: what was done or a goal's result, and the sentence that will be printed. */
+/** A rate such as 每人300元 gives the row no `budget`, but money is spent on it too. */
+const hasBudget = ({ budget, item, goal }: Row): boolean => budget !== null || Boolean((item ?? goal)?.amount)
+
+/** The fields that open under a row: what was done or a goal's result, what was spent, and the sentence that will be printed. */
 export function DetailsForm({ progress, row, draft, onChange, onEnd }: Props) {
   const list = useMessages(listWords)
   const { cancel, save } = useMessages(commonWords)
+  const { words, terms } = useWords()
+  const edited = reportToEdit(row, useMe())
   const { goal, title } = row
+  const { currency } = progress.baseline
+  const spentField = hasBudget(row) && (
+    <FigureField
+      label={terms.column.spent}
+      unit={currency}
+      value={draft.spent}
+      onChange={(spent) => onChange({ spent })}
+    />
+  )
+  const spentBefore = sum([row.spent, -(edited?.spent ?? 0)])
   const end = (form: HTMLFormElement | null, how: End): void => {
     form?.parentElement?.querySelector<HTMLElement>('.tracked-write')?.focus()
     onEnd(how)
@@ -41,6 +62,7 @@ export function DetailsForm({ progress, row, draft, onChange, onEnd }: Props) {
       ref={focusFirstField}
       className="compact tracked-details"
       data-goal={goal !== null}
+      data-budget={hasBudget(row)}
       aria-label={title}
       onSubmit={(event) => {
         event.preventDefault()
@@ -48,12 +70,19 @@ export function DetailsForm({ progress, row, draft, onChange, onEnd }: Props) {
       }}
     >
       {goal ? (
-        <GoalFields progress={progress} goal={goal} draft={draft} onChange={onChange} />
+        <>
+          <GoalFields progress={progress} goal={goal} draft={draft} onChange={onChange} />
+          {spentField}
+        </>
       ) : (
         <>
           <NoteLine details={draft} onChange={onChange} />
+          {spentField}
           <ResultFields details={draft} onChange={onChange} />
         </>
+      )}
+      {spentField && spentBefore > 0 && (
+        <p className="soft">{words.spentBefore(exactFigure(spentBefore, currency))}</p>
       )}
       <SentenceField row={row} draft={draft} lang={progress.baseline.lang} onChange={onChange} />
       <div className="row nowrap end">

@@ -11,6 +11,7 @@ import {
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import type { Row } from '#shared/plugins/year/progress/rows.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
+import { exactFigure } from '../../../../i18n/readings.ts'
 import { Button } from '../../../../ui/Button.tsx'
 import type { Changes, ReportDraft } from '../report/draft.ts'
 import { dotted, useWords } from '../useWords.ts'
@@ -34,9 +35,9 @@ type Props = {
 }
 
 /** What was reported and changed, in one line. */
-function Outcome({ row }: { row: Row }) {
+function Outcome({ row, currency }: { row: Row; currency: string }) {
   const { words, terms, lang } = useWords()
-  const { goal, status, reports, participants, honours, merged, origin, occurrences } = row
+  const { goal, status, reports, participants, honours, spent, merged, origin, occurrences } = row
   const list = useMessages(listWords)
   const postponed = occurrences.find((one) => one.status === 'postponed')
   const others = merged.map(({ title }) => title).filter((title) => !title.includes(row.title))
@@ -48,6 +49,7 @@ function Outcome({ row }: { row: Row }) {
       (!told?.sentence || participants !== told.participants) &&
       words.people(participants),
     ...honours.filter((honour) => !told?.sentence?.includes(honour)),
+    spent > 0 && terms.spent(exactFigure(spent, currency)),
     told?.sentence ?? told?.note,
     !row.hidden && formatChange(row, lang),
     others.length > 0 && list.includes([...new Set(others)].join(terms.separator)),
@@ -98,7 +100,8 @@ export const RowLine = memo(function RowLine({
       >
         <span className="soft progress-when">{when}</span>{' '}
         <span className="tracked-text">
-          <span className="tracked-name">{title}</span> <Outcome row={row} />
+          <span className="tracked-name">{title}</span>{' '}
+          <Outcome row={row} currency={progress.baseline.currency} />
         </span>{' '}
         <span className="soft tracked-state">
           {(status !== 'unreported' || !canReport) && (

@@ -2,7 +2,6 @@ import { useState } from 'react'
 import { canTick, doneAsPlanned } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import { faultInReport, type ProgressEvent, ReportContent } from '#shared/record/progress/events.ts'
 import type { Row } from '#shared/plugins/year/progress/rows.ts'
-import type { Report } from '#shared/record/progress/state.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
 import { today } from '../../../../lib/dates.ts'
 import { joinWords } from '../../../../lib/joinWords.ts'
@@ -17,7 +16,7 @@ import {
   sentenceOf,
   wordsOf,
 } from '../report/draft.ts'
-import { firstKey, newReport, reportToReopen } from '../report/newReport.ts'
+import { firstKey, newReport, reportToEdit } from '../report/newReport.ts'
 import type { ProgressView } from '../watchProgress.ts'
 import { listWords } from './messages.ts'
 
@@ -25,7 +24,7 @@ type Typed = ReadonlyMap<string, Changes>
 
 const NOTHING_TYPED: Typed = new Map()
 
-const TYPED = ['note', 'sentence', 'participants', 'honour', 'value', 'outOf', 'rating'] as const
+const TYPED = ['note', 'sentence', 'participants', 'honour', 'spent', 'value', 'outOf', 'rating'] as const
 const isFilled = (draft: Changes): boolean => TYPED.some((name) => (draft[name] ?? '') !== '')
 
 /** The ticked rows, and the details that are being typed. */
@@ -67,14 +66,11 @@ export function useTicks(view: ProgressView) {
       return next
     })
 
-  /** The fields of a row that is done already change the report that has its details. */
-  const reportToEdit = (row: Row): Report | undefined =>
-    row.goal || canTick(row) ? undefined : reportToReopen(row, me)
   /** The report that the row's open fields would send. */
   const draftFor = (row: Row): ReportDraft | undefined => {
     const changes = typed.get(row.key)
     if (changes === undefined) return undefined
-    const report = reportToEdit(row)
+    const report = reportToEdit(row, me)
     const base = report ? draftOf(row, report, lang) : newReport(progress, row, firstKey(row))
     return { ...base, ...(canTick(row) && { status: 'done' }), ...changes }
   }
@@ -92,7 +88,7 @@ export function useTicks(view: ProgressView) {
   }
   /** Reports a goal's result, or adds the details to a row that is done already. */
   const saveDetails = (row: Row): void => {
-    const [draft, report] = [draftFor(row), reportToEdit(row)]
+    const [draft, report] = [draftFor(row), reportToEdit(row, me)]
     const content = draft && { ...draft, sentence: sentenceOf(row, draft, lang) }
     if (content && (report ? TYPED.some((name) => content[name] !== report[name]) : isFilled(content)))
       sendReport(view, row, draft, report?.id)

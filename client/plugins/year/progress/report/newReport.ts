@@ -1,5 +1,5 @@
 import { mayCorrect } from '#shared/record/progress.ts'
-import { plannedDate } from '#shared/plugins/year/progress/doneAsPlanned.ts'
+import { canTick, plannedDate } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import { isOpen } from '#shared/plugins/year/progress/due.ts'
 import type { ReportContent } from '#shared/record/progress/events.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
@@ -49,3 +49,7 @@ export function reportToReopen(
   )
   return told ?? own.find((one) => one === statusReport)
 }
+
+/** The fields under a row that is done already change the report that has its details. */
+export const reportToEdit = (row: Row, me: Me): Report | undefined =>
+  row.goal || canTick(row) ? undefined : reportToReopen(row, me)

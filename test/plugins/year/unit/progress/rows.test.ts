@@ -72,12 +72,13 @@ test('ticked rows are done in their planned months, never in the future, with on
 
 test('a tick carries its details, outranks an earlier status, and is undone whole or alone', () => {
   const begun = reported({ work: key('健步走'), status: 'under-way', date: '2026-11-05' })
-  const details = { note: '沿河五公里', participants: 86, honour: '区优秀组织奖' }
+  const details = { note: '沿河五公里', participants: 86, honour: '区优秀组织奖', spent: 1800 }
   const [told] = doneAsPlanned(fresh, [{ row: row(after(begun), '健步走'), ...details }], '2026-12-10')
   expect(row(after(begun, ...(told ? [told] : [])), '健步走')).toMatchObject({
     status: 'done',
     participants: 86,
     honours: ['区优秀组织奖'],
+    spent: 1800,
   })
   const ticks = tickAll(fresh, '2026-12-10')
   const one = row(after(...ticks), '体检').statusReport?.id ?? eventId(9)
