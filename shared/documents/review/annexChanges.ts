@@ -84,9 +84,19 @@ function withTitle({ text }: ReviewedFile, { block }: EntryRef, before = '', aft
   return [text.stored, text.restore(text.body, wanted)]
 }
 
+/** A short title may lack a clause of its sentence, so only the clauses that differ are looked for. */
+function changedClauses(before: string, after: string): [before: string, after: string] {
+  const [old = [], now = []] = [before, after].map((title) => title.split(/(?=[，,；;])/u))
+  const canDrop = (at: number): boolean => Math.min(old.length, now.length) > 1 && old.at(at) === now.at(at)
+  while (canDrop(0)) for (const clauses of [old, now]) clauses.shift()
+  while (canDrop(-1)) for (const clauses of [old, now]) clauses.pop()
+  return [old.join(''), now.join('')]
+}
+
 /** A title's capital may be the annex's own. A new first word is taken as it was typed, because it may be a name. */
 function titlesInText(entry: Entry | undefined, before = '', after = ''): [before: string, after: string] {
-  if (!entry?.quote.includes(uncapitalised(before)) || entry.quote.includes(before)) return [before, after]
+  if (!entry || entry.quote.includes(before)) return [before, after]
+  if (!entry.quote.includes(uncapitalised(before))) return changedClauses(before, after)
   const hasSameStart = before.split(/\b/u)[0] === after.split(/\b/u)[0]
   return [uncapitalised(before), hasSameStart ? uncapitalised(after) : after]
 }

@@ -46,8 +46,9 @@ function rowsOf(texts: readonly string[][], columns: readonly AnnexColumn[]): (R
     const { number = '', ...cells }: RowCells = Object.fromEntries(
       columns.map((name, column) => [name, squeeze(row[column] ?? '')]),
     )
-    // A total has a name in place of a number.
-    return { place, number, cells: /\p{L}/u.test(number) && !/\d/u.test(number) ? { title: number } : cells }
+    // A total has a name in place of a number, and the costs' working spans its row.
+    const isNamed = row.length === 1 || (/\p{L}/u.test(number) && !/\d/u.test(number))
+    return { place, number, cells: isNamed ? { title: number } : cells }
   })
 }
 

@@ -1,6 +1,9 @@
-import { type Amount, ceilingOf } from '#shared/plan/plan.ts'
+import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
+import { uncountedSums } from '../budget/total.ts'
 import { showSums } from '../budget/words.ts'
 import { sumsOf } from '../reader/sums/add.ts'
+import { balanceKindOf } from '../reader/sums/balance.ts'
+import { currencyKey } from '../reader/values/currencies.ts'
 import {
   ANNEX_COLUMNS,
   annexCellId,
@@ -8,27 +11,26 @@ import {
   type AnnexIndex,
   COMPACT_ANNEX_ID,
 } from '../render/annex.ts'
-import { moneyWithUnit } from '../render/notes.ts'
+import { moneyWithUnit, showAmount } from '../render/notes.ts'
 import type { Table } from '../render/tree.ts'
-import { boundNote, PRINTED_WORDS, printedRows } from '../table/printedRows.ts'
-import { shortTitle } from '../table/shortTitle.ts'
+import { sumWords } from '../table/costRows.ts'
+import { boundNote, costNote, PRINTED_WORDS, printedRows } from '../table/printedRows.ts'
+import { capitalised, shortTitle } from '../table/shortTitle.ts'
 import type { TaskTable } from '../table/table.ts'
 import { TABLE_WORDS } from '../table/words.ts'
+import { releasedTitle } from './releasedTitle.ts'
 import { taskGrid } from './taskGrid.ts'
 
-/** A title may start in the middle of its sentence. A name such as iPad keeps its spelling. */
-const capitalised = (title: string): string =>
-  title.replace(/^[a-z](?![a-z]*[A-Z])/u, (letter) => letter.toUpperCase())
+/** How each compact form shortens a title. */
+const TITLES = { compact: shortTitle, releasedCompact: releasedTitle }
 
 type SumRow = { name: string; amount: Amount; note: string }
 
 /** The text already lists the costs, so they get one line here. Without it, an empty column would say that there are none. */
-function sumRows(
-  { rows, totals, costs, combination, lang }: TaskTable,
-  uncounted: number,
-  stated: Amount | undefined,
-): SumRow[] {
+function sumRows({ rows, totals, costs, combination, lang }: TaskTable, plan: Plan): SumRow[] {
   const words = PRINTED_WORDS[lang]
+  // A plan that 0.6 or earlier froze has no `budget`, and did not print its total.
+  const [uncounted, stated] = [uncountedSums(plan).length, plan.budget?.stated?.amount]
   const entries = sumsOf(rows.flatMap(({ cost }) => cost ?? []))
   const others = sumsOf(costs.map(({ amount }) => amount))
   const named = (name: string, sums: readonly Amount[], notes: readonly string[] = []): SumRow[] =>
@@ -49,23 +51,40 @@ function sumRows(
     : named(words.subtotal, entries, [words[combination](showSums(others, lang)), ...notes])
 }
 
+/** How the costs add up to their figure in the annex, for each currency in which the text does not state it; or ''. */
+function costsWorking({ costs, lang }: TaskTable, { budget }: Plan): string {
+  const words = PRINTED_WORDS[lang]
+  const totals = [...(budget?.subtotals ?? []), budget?.stated].flatMap((total) =>
+    total && !balanceKindOf(total) ? total.amount : [],
+  )
+  const workings = sumsOf(costs.map(({ amount }) => amount)).flatMap((sum) => {
+    const isInCurrency = ({ unit }: Amount): boolean => currencyKey(unit) === currencyKey(sum.unit)
+    const parts = costs.filter(({ amount }) => isInCurrency(amount))
+    const isStated =
+      totals.some((total) => isInCurrency(total) && ceilingOf(total) === ceilingOf(sum)) ||
+      (parts.length === 1 && parts.every((cost) => costNote(cost, lang) === ''))
+    const terms = parts.map((cost) => words.aside(cost.title, sumWords(cost)))
+    return isStated ? [] : words.equation(terms, showAmount(sum, lang))
+  })
+  return workings.length > 0 ? words.costsWorking + workings.join(words.separator) : ''
+}
+
 /**
- * The annex's table: each entry once, in the text's order, and a total for each currency. `uncounted` is the number of
- * the text's other sums that are still undecided. `stated` is the total budget, which a plan that an earlier release
- * froze did not print. A compact annex has short titles and no empty column.
+ * The annex's table: each entry once, in the text's order, and a total for each currency. A compact annex has short
+ * titles, no empty column, and the working of its costs. That of 0.8 lacks the working.
  */
 export function annexTable(
   table: TaskTable,
-  uncounted = 0,
-  stated?: Amount,
-  isCompact = false,
+  plan: Plan,
+  form?: keyof typeof TITLES,
 ): { table: Table; index: AnnexIndex } {
   const { rows, lang } = table
-  const sums = sumRows(table, uncounted, stated)
+  const isCompact = form !== undefined
+  const sums = sumRows(table, plan)
   const totals = sumsOf(sums.map(({ amount }) => amount))
   const words = PRINTED_WORDS[lang]
   const printed = printedRows(
-    isCompact ? rows.map((row) => ({ ...row, cells: { ...row.cells, title: shortTitle(row) } })) : rows,
+    isCompact ? rows.map((row) => ({ ...row, cells: { ...row.cells, title: TITLES[form](row) } })) : rows,
     lang,
   )
   const hasTargets = printed.some(({ title, target }) => !title.includes(target))
@@ -78,7 +97,7 @@ export function annexTable(
   const lines: Partial<Record<AnnexColumn, string | number>>[] = [
     ...printed.map((row) => ({
       ...row,
-      title: lang === 'en' ? capitalised(row.title) : row.title,
+      title: capitalised(row.title, lang),
       budget: row.cost ? figure(row.cost) : '',
     })),
     ...sums.map(({ name, amount, note }) => ({ number: name, budget: figure(amount), notes: note })),
@@ -94,6 +113,7 @@ export function annexTable(
     rows: lines.map((line) => columns.map((column) => line[column] ?? '')),
     sums: { rows: sums.map((_, at) => rows.length + at), column: columns.indexOf('budget') },
     hasNotes: columns.includes('notes'),
+    footer: form === 'compact' ? costsWorking(table, plan) : '',
   })
   const named = grid.rows.map((cells, row) =>
     cells.map((cell) => ({ ...cell, id: annexCellId(row, columns[cell.column] ?? 'notes') })),

@@ -8,10 +8,10 @@ import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
-import { uncountedSums } from '../budget/total.ts'
 import { readPlan } from '../reader/read.ts'
 import { withoutStruck } from '../reader/text/struck.ts'
 import type { AnnexIndex, PrintedText } from '../render/annex.ts'
+import { issuerLines } from '../render/issuerLines.ts'
 import { type BlockContext, NO_CONTEXT, renderNode } from '../render/nodes.ts'
 import { correctionNote } from '../render/notes.ts'
 import { entriesByBlock } from '../render/printedFields.ts'
@@ -83,16 +83,20 @@ function renderBody(nodes: readonly NodeJson[], contexts: readonly BlockContext[
 /** A plan's paper, with the typed plan that was read on the way. */
 export type RenderedPlan = PrintedText & { plan: Plan; annex?: AnnexIndex | undefined }
 
-/** `placement` replaces the plan's own setting, and `read` and `signatureOf` today's rules. Does not change `doc`. */
+/**
+ * `placement` replaces the plan's own setting, and `read` today's reader. `asReleased` prints the signature and the
+ * annex as 0.8 did. Does not change `doc`.
+ */
 export function renderPlan(
   doc: Y.Doc,
   placement?: FieldPlacement,
   read = readPlan,
-  signatureOf = signatureLines,
+  asReleased = false,
 ): RenderedPlan {
   const { front, blocks } = blocksOfDoc(doc)
   const plan = read(front, blocks)
   const { lang, title } = plan
+  const signatureOf = asReleased ? issuerLines : signatureLines
   const [nodes, contexts] = [storedNodes(doc), blockContexts(front, blocks, plan, signatureOf)]
   const top = missingTitle(title, blocks)
   const typed = [...top, ...renderBody(nodes, contexts)]
@@ -108,12 +112,8 @@ export function renderPlan(
       : { document: { ...head, blocks: [...top, ...renderBody(printed, contexts)] }, plan, typed }
   // The annex shows corrected owners and amounts, so the text needs no notes.
   const withoutNotes = contexts.map((context) => ({ ...context, note: '' }))
-  const { table, index } = annexTable(
-    taskTableOf(plan, withoutStruck(blocks)),
-    uncountedSums(plan).length,
-    plan.budget?.stated?.amount,
-    front.annexForm === 'compact',
-  )
+  const form = front.annexForm && (asReleased ? 'releasedCompact' : front.annexForm)
+  const { table, index } = annexTable(taskTableOf(plan, withoutStruck(blocks)), plan, form)
   const body = withAnnex([...top, ...renderBody(printed, withoutNotes)], table, lang)
   return { document: { ...head, blocks: body }, plan, typed, annex: index }
 }

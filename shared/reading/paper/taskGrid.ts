@@ -10,6 +10,8 @@ export type TaskGrid = {
   sums: { rows: readonly number[]; column: number }
   /** Whether the last column has notes. It does by default. */
   hasNotes?: boolean
+  /** The words of a last row that spans all columns. */
+  footer?: string
 }
 
 function cell(column: number, text: string, align: TextBlock['align'], isBold = false): TableCell {
@@ -21,7 +23,7 @@ function cell(column: number, text: string, align: TextBlock['align'], isBold = 
 }
 
 /** A sum's name spans the columns before its figure. */
-export function taskGrid({ columns, rows, sums, hasNotes = true }: TaskGrid): Table {
+export function taskGrid({ columns, rows, sums, hasNotes = true, footer }: TaskGrid): Table {
   const sumRows = new Set(sums.rows)
   const cells = rows.map((row, index) =>
     row.flatMap((value, column) => {
@@ -35,5 +37,6 @@ export function taskGrid({ columns, rows, sums, hasNotes = true }: TaskGrid): Ta
     }),
   )
   const header = columns.map((text, column) => ({ ...cell(column, text, 'center'), header: true }))
-  return { type: 'table', columns: columns.length, rows: [header, ...cells] }
+  const last = footer ? [[{ ...cell(0, footer, 'left'), columnSpan: columns.length }]] : []
+  return { type: 'table', columns: columns.length, rows: [header, ...cells, ...last] }
 }

@@ -20,6 +20,9 @@ const SIMPLIFIED = {
   /** The note beside the total, if only the text has costs. */
   allInText: '各项经费见正文',
   statedInText: '总预算（见正文）',
+  /** Starts the annex's last row, which adds the costs up. */
+  costsWorking: '正文所列经费：',
+  equation: (terms: readonly string[], sum: string) => `${terms.join('＋')}＝${sum}`,
   /** The note beside the entries' sum, if the costs are not added to it. */
   included: (costs: string) => `已包括在正文所列的${costs}之内`,
   undecided: (costs: string) => `正文另列${costs}，是否重复待定`,
@@ -45,6 +48,7 @@ export const PRINTED_WORDS: Record<Lang, typeof SIMPLIFIED> = {
     costsInText: '其他經費（見內文）',
     allInText: '各項經費見內文',
     statedInText: '總預算（見內文）',
+    costsWorking: '內文所列經費：',
     included: (costs) => `已包括在內文所列的${costs}之內`,
     undecided: (costs) => `內文另列${costs}，是否重複待定`,
     uncounted: (count) => `另有${count}筆未計入`,
@@ -60,6 +64,8 @@ export const PRINTED_WORDS: Record<Lang, typeof SIMPLIFIED> = {
     costsInText: 'Other costs (see the text)',
     allInText: 'The costs are listed in the text',
     statedInText: 'Total budget (see the text)',
+    costsWorking: 'Costs in the text: ',
+    equation: (terms, sum) => `${terms.join(' + ')} = ${sum}`,
     included: (costs) => `Part of the ${costs} listed in the text`,
     undecided: (costs) => `The text also lists ${costs}, which may overlap`,
     uncounted: (count) => `${count} other ${count === 1 ? 'sum' : 'sums'} not counted`,

@@ -1,40 +1,115 @@
 /** A row's title without the words that its other columns repeat. */
+import type { Plan } from '#shared/plan/plan.ts'
 import { PHRASES } from '../reader/fields/spans.ts'
+import { EVENT_VERBS } from '../reader/items/workWords.ts'
+import { ROLES } from '../reader/phrases/people.ts'
+import { pattern, withFlags } from '../reader/text/patterns.ts'
+import { toSimplified } from '../reader/text/toSimplified.ts'
+import { BUDGET_WORD, NAMES_BUDGET, TOTAL } from '../reader/values/budgetWords.ts'
 import type { TaskRow } from './table.ts'
 
-/** A shorter rest says too little: 完成. */
-const MIN_LENGTH = 3
+type Row = Pick<TaskRow, 'entry' | 'cells' | 'cost' | 'leftOut'>
 
-const literal = (words: string): string => words.replace(/[$()*+.?[\\\]^{|}]/gu, '\\$&')
+/** Noncharacters that stand for each character of a column's value, so that the same patterns serve every row. */
+const MASK = { name: '\ufdd0', onlySum: '\ufdd1', oneSum: '\ufdd2', deadline: '\ufdd3', time: '\ufdd4' }
 
-/** The phrases that give a value and say nothing else, where they start or end a title. */
-function repeatsOf({ entry: { words = {}, fixed }, cells, cost }: TaskRow): string[] {
-  // After a correction, the sentence and the column may differ.
-  if (fixed.length > 0) return []
-  const inTitle = (value = ''): string => (cells.title.includes(value) ? literal(value) : '')
-  const [owners, budget] = [inTitle(cells.owners), cost ? inTitle(words.budget) : '']
+const NAME = pattern`${MASK.name}+`
+const NAMES = pattern`${NAME}(?:(?:[、和及与/]| and | & )${NAME})*`
+const TIME = pattern`[${MASK.deadline}${MASK.time}]+`
+const LEADS = pattern`(?:具体|全面|共同)?(?:负责|牵头|承办|主办)`
+/** Words that say only who is responsible. */
+const OWNER_PHRASE = pattern`
+  由?${NAMES}(?:${LEADS}(?:组织|落实|实施)?|组织|协助|配合|协办)|(?:负责|责任|牵头)人[为是]?${NAMES}|
+  (?:led|run|organi[sz]ed) by ${NAMES}|${NAMES} (?:is|are) (?:responsible|in charge)|${ROLES}: ${NAMES}`
+/** Words that say only what it costs. */
+const SUM_PHRASE = pattern`
+  (?:所需|预计|计划|活动|with a |at a )?(?:${TOTAL}${BUDGET_WORD}?|${NAMES_BUDGET}(?:[为需]|[共预]计?)?|costing )
+  [${MASK.onlySum}${MASK.oneSum}]+`
+/** One of several sums belongs to the words beside it. */
+const BARE_VALUE = pattern`${NAMES}|${MASK.onlySum}+`
+const VALUE = pattern`${[OWNER_PHRASE, SUM_PHRASE, BARE_VALUE]}`
+/** The comma of 14,500 ends no clause. */
+const BREAK = pattern`\s*(?:[，；;|｜\t]|(?<!\d),|,(?= )|——| [-–—] )\s*`
+const SUBJECT = pattern`^由?${NAMES}(?:, ${NAMES})*`
+
+/** What can go without harm to the words that stay. */
+const REPEATS = [
+  pattern`${BREAK}${VALUE}$`,
+  // In "Rents (Ann) and keys (Tom)", each bracket belongs to its own words.
+  pattern`
+    \s?[（(\[](?<![)）\]] ?(?:[，,、；;和及]|and ).*)
+    ${[VALUE, TIME]}(?:(?:[，,；;] ?| )${[VALUE, TIME]})*[）)\]]$`,
+  pattern`${BREAK}${OWNER_PHRASE}(?=[，,；;])| ?[（(]${OWNER_PHRASE}[）)](?=[，,；;])`,
+  pattern`(?<=\p{Script=Han}) +${[OWNER_PHRASE, SUM_PHRASE]}$| (?=with a |at a )${SUM_PHRASE}$`,
+  // These would leave half a clause of a longer title: 举办运动会，奖品：3000元.
+  pattern`(?=[:：])(?<=^[^，,；;:：]+)[:：] ?${BARE_VALUE}$`,
+  pattern`(?= )(?<=^[^，,；;:：\s]*\p{Script=Han})(?: +${BARE_VALUE})+$`,
+  pattern`由(?<=^[^，,；;:：]+由)(?<!(?:[并且均都将要应须需交改]|具体|统一|全部)由)${NAMES}${LEADS}$`,
+  pattern`[，,][于在]?${TIME}(?:完成)?$|,? by ${TIME}$`,
+  // A shorter rest says too little: 完成.
+  pattern`^(?:By ${TIME}, |[在于]?${MASK.deadline}+(?![${MASK.deadline}的后夕])，?)(?=[^，]{3})`,
+  pattern`${SUBJECT}${LEADS}(?:[，,]|(?![人者方任地并和与及、，,]|制(?![作定订])|单位|部门|${EVENT_VERBS}?[的了过]))`,
+  pattern`${SUBJECT}(?:[:：] ?|(?=${EVENT_VERBS}[^的，,]{2,}(?:[，,]|$)))`,
+  pattern`${SUBJECT} (?:will|to|(?:is|are) (?:responsible for|in charge of)) (?!(?:not|never|also|then|be)\b)`,
+  pattern`${SUBJECT} (?:lead|run|organi[sz]e)s? (?=(?:the|an?|our) (?!.*(?:,| and )))`,
+].map((repeat) => withFlags('i', repeat))
+
+/** Without the names, these words would lack their subject, or say that somebody else leads. */
+const NEEDS_NAMES = /负责(?!人)|牵头|\b(?:will|responsible|he|she|they|his|her|their)\b/iu
+const MIN_LENGTH = 2
+
+/** Each value that a column shows as the title has it, with its mask. A correction makes the two differ. */
+function valuesOf({
+  entry: { words = {}, fixed },
+  cells,
+  cost,
+  leftOut,
+}: Row): [value: string, mask: string][] {
+  const { budget, due } = words
+  const values: [string, string][] = []
+  const sums = budget && !fixed.includes('amount') ? PHRASES.budget(cells.title).length : 0
+  // The notes give a sum that is left out.
+  if (budget && sums === 1 && (cost ?? leftOut)) values.push([budget, MASK.onlySum])
+  if (budget && sums > 1 && cost) values.push([budget, MASK.oneSum])
+  const isTimeFixed = ['months', 'part', 'deadline'].some((field) => fixed.includes(field))
   // In a title with two dates, each belongs to its own words.
-  const isOnlyTime =
-    words.due !== undefined && cells.time.includes(words.due) && PHRASES.due(cells.title).length === 1
-  const due = isOnlyTime ? inTitle(words.due) : ''
-  return [
-    owners && `[，,](?:由?${owners}(?:负责|負責|牵头|牽頭)|[负負][责責]人[为為是]?${owners})$`,
-    owners && `, (?:led|run|organi[sz]ed) by ${owners}$`,
-    budget && `(?:[，,](?:经费|經費|预算|預算)[为為]?|, (?:with a budget of|budget) )${budget}$`,
-    due && `(?:[，,][于於在]?${due}(?:完成)?|,? by ${due})$`,
-    due && `^(?:By ${due}, |${due}(?<=前)(?![的后後夕])，?)`,
-  ].filter(Boolean)
+  if (due && !isTimeFixed && cells.time.includes(due) && PHRASES.due(cells.title).length === 1)
+    values.push([due, due.endsWith('前') ? MASK.deadline : MASK.time])
+  return values
+}
+
+function withoutValues(title: string, values: readonly [value: string, mask: string][]): string {
+  const masked = toSimplified(
+    values.reduce((text, [value, mask]) => text.replaceAll(value, mask.repeat(value.length)), title),
+  )
+  if (!Object.values(MASK).some((mask) => masked.includes(mask))) return title
+  for (const repeat of REPEATS) {
+    const match = repeat.exec(masked)
+    const rest = match ? title.slice(0, match.index) + title.slice(match.index + match[0].length) : ''
+    if (rest.length >= MIN_LENGTH) return withoutValues(rest, values)
+  }
+  return title
 }
 
 /**
- * "Open 2 lounges by June 30, led by Zhou" becomes "Open 2 lounges". Only the ends are cut, so an import or a review
- * still finds the title in its sentence.
+ * "Open 2 lounges by June 30, led by Zhou" becomes "Open 2 lounges". Each clause that stays is unchanged, so an import
+ * or a review still finds it in its sentence.
  */
-export function shortTitle(row: TaskRow): string {
-  const repeats = repeatsOf(row).map((source) => new RegExp(source, 'u'))
-  const shorten = (title: string): string => {
-    const rest = repeats.reduce((left, repeat) => left.replace(repeat, ''), title)
-    return rest === title || rest.length < MIN_LENGTH ? title : shorten(rest)
-  }
-  return shorten(row.cells.title)
+export function shortTitle(row: Row): string {
+  const { title } = row.cells
+  const values = valuesOf(row)
+  const names = row.entry.owners.filter((name) => name !== '' && title.includes(name))
+  // 李明 must not mask a part of 李明华.
+  const masks = names
+    .toSorted((a, b) => b.length - a.length)
+    .map((name): [string, string] => [name, MASK.name])
+  const rest = withoutValues(title, [...values, ...masks])
+  const stays = (name: string): boolean => rest.split(name).length === title.split(name).length
+  // Of several owners, the title may say who does what.
+  const isClean = names.every(stays) || !(names.some(stays) || NEEDS_NAMES.test(toSimplified(rest)))
+  return isClean ? rest : withoutValues(title, values)
 }
+
+/** A title may start in the middle of its sentence. A name such as iPad keeps its spelling. */
+export const capitalised = (title: string, lang: Plan['lang']): string =>
+  lang === 'en' ? title.replace(/^[a-z](?![a-z]*[A-Z])/u, (letter) => letter.toUpperCase()) : title

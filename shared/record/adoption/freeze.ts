@@ -2,16 +2,14 @@ import type * as Y from 'yjs'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
-import { issuerLines } from '#shared/reading/render/issuerLines.ts'
-import { signatureLines } from '#shared/reading/render/signatures.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { canonical } from '../journal.ts'
 import { fingerprintOf, FROZEN_HEADER, type FrozenPlan } from './frozen.ts'
 
 export type FrozenText = { canonical: string; fingerprint: string }
 
-export function frozenPlanOf(doc: Y.Doc, read = readPlan, signatureOf = signatureLines): FrozenPlan {
-  const { plan, ...text } = renderPlan(doc, undefined, read, signatureOf)
+export function frozenPlanOf(doc: Y.Doc, read = readPlan, isReleased = false): FrozenPlan {
+  const { plan, ...text } = renderPlan(doc, undefined, read, isReleased)
   const { front, blocks } = blocksOfDoc(doc)
   return { ...FROZEN_HEADER, ...text, plan: withSourceOffsets(plan, front, blocks) }
 }
@@ -45,8 +43,8 @@ function textOf(frozen: unknown): FrozenText {
 export function freeze(doc: Y.Doc, expected?: string): FrozenText {
   const current = textOf(frozenPlanOf(doc))
   if (expected === undefined || current.fingerprint === expected) return current
-  const frozen = frozenPlanOf(doc, readPlan, issuerLines)
-  const earlier = frozen.plan.budget ? frozenPlanOf(doc, readWithoutSums, issuerLines) : frozen
+  const frozen = frozenPlanOf(doc, readPlan, true)
+  const earlier = frozen.plan.budget ? frozenPlanOf(doc, readWithoutSums, true) : frozen
   return (
     [frozen, earlier, asReleased(earlier)].map(textOf).find(({ fingerprint }) => fingerprint === expected) ??
     current

@@ -19,8 +19,8 @@ export type Annex = { lang: Plan['lang']; unit: string; rows: RowCells[] }
 
 export const ANNEX_LABEL = /^(?:附\s?件\s?(\d{1,2})?|Annex)$/u
 const NOTE = /^附\s?件\s?[:：]\s*/u
-/** A title may be a sentence without its labelled fields, so only its start is looked for. */
-const TITLE_START = 8
+/** A title may be a sentence without its labelled fields or its owner's clause, so only its start is looked for. */
+const startOf = (title = ''): string => bareWords(title.split(/[，,；;]/u)[0] ?? '').slice(0, 8)
 
 /** 附件：任务分解表, or 2. 任务分解表 below the author's own attachments. */
 export const isAnnexNote = (line: string, name: string): boolean =>
@@ -42,7 +42,7 @@ function readTable(table: readonly Cell[][], lang: Plan['lang']): Annex | null {
   // A compact annex leaves out its empty columns.
   const isCompact = columns[0] === 'number' && columns[1] === 'title' && !columns.includes(undefined)
   if (!isFull && !isCompact) return null
-  const { total, subtotal, costsInText, statedInText, separator } = PRINTED_WORDS[lang]
+  const { total, subtotal, costsInText, statedInText, costsWorking, separator } = PRINTED_WORDS[lang]
   const sums = [total, subtotal, costsInText, statedInText]
   const rows = grid.flatMap((cells): RowCells[] => {
     const row: Partial<Record<AnnexColumn, string>> = {}
@@ -55,7 +55,8 @@ function readTable(table: readonly Cell[][], lang: Plan['lang']): Annex | null {
     const { number = '', ...own } = { ...row, notes: [...added, row.notes].filter(Boolean).join(separator) }
     // Words in place of a number are those of a cell that was merged across the row.
     const title = own.title || (/\p{L}/u.test(number) ? number : '')
-    return sums.includes(title) || Object.values({ ...own, title }).join('') === '' ? [] : [{ ...own, title }]
+    const isSum = sums.includes(title) || title.startsWith(costsWorking)
+    return isSum || Object.values({ ...own, title }).join('') === '' ? [] : [{ ...own, title }]
   })
   return { lang, unit: unitIn(header[columns.indexOf('budget')] ?? ''), rows }
 }
@@ -109,7 +110,7 @@ export function takeAnnex(document: DocumentText): { document: DocumentText; ann
           .map((cell) => cell.words)
           .join(''),
     )
-    const found = annex.rows.filter((row) => words.includes(bareWords(row.title ?? '').slice(0, TITLE_START)))
+    const found = annex.rows.filter((row) => words.includes(startOf(row.title)))
     if (found.length * 2 < annex.rows.length) continue
     const note = noteOf(lines.slice(0, label), PRINTED_WORDS[annex.lang].name, head?.[1])
     const from = above(label) + 1

@@ -8,8 +8,6 @@ import { sealStructure, STRUCTURE_NAMESPACE, writeStructure } from '#shared/read
 import { JSON_HEADER } from '#shared/reading/inputs/planJson.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { asTyped } from '#shared/reading/render/annex.ts'
-import { issuerLines } from '#shared/reading/render/issuerLines.ts'
-import { signatureLines } from '#shared/reading/render/signatures.ts'
 import type { RenderedBlock, RenderedDocument } from '#shared/reading/render/tree.ts'
 import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
@@ -121,8 +119,8 @@ export async function writeAdoptedDocx(
 ): Promise<Uint8Array> {
   // A device may hold edits that missed the freeze, which must not travel with the file.
   const frozen = canonical(asTyped(adopted.frozen).blocks)
-  const isFrozenText = [signatureLines, issuerLines].some(
-    (signatureOf) => canonical(asTyped(renderPlan(doc, undefined, undefined, signatureOf)).blocks) === frozen,
+  const isFrozenText = [false, true].some(
+    (asReleased) => canonical(asTyped(renderPlan(doc, undefined, undefined, asReleased)).blocks) === frozen,
   )
   if (!isFrozenText) return writeFrozenDocx(adopted, document, requested)
   // The code covers the plan's own red head and 文号, so an export can only add what is missing.

@@ -146,7 +146,7 @@ const releasedNames = (names: string): string[] =>
 /** The people who lead or help, as the rows of adopted plans have them. */
 export const statedPeopleIn = (text: string): People => peopleAt(text, markedSpans(text), releasedNames)
 
-const ROLES = words`
+export const ROLES = words`
   [Cc]hair(?:man|woman|person)? [Ss]ecretary [Tt]reasurer [Pp]resident [Oo]fficer [Cc]o-?ordinator [Oo]rgani[sz]er
   [Cc]onven[eo]r [Cc]lerk [Cc]ontact [Rr]ep`
 const PERSON =

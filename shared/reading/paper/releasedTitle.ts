@@ -1,0 +1,36 @@
+/** The titles of a compact annex as 0.8 printed them. The codes of its plans depend on this result. */
+import { PHRASES } from '../reader/fields/spans.ts'
+import type { TaskRow } from '../table/table.ts'
+
+/** A shorter rest says too little: 完成. */
+const MIN_LENGTH = 3
+
+const literal = (words: string): string => words.replace(/[$()*+.?[\\\]^{|}]/gu, '\\$&')
+
+/** The phrases that give a value and say nothing else, where they start or end a title. */
+function repeatsOf({ entry: { words = {}, fixed }, cells, cost }: TaskRow): string[] {
+  // After a correction, the sentence and the column may differ.
+  if (fixed.length > 0) return []
+  const inTitle = (value = ''): string => (cells.title.includes(value) ? literal(value) : '')
+  const [owners, budget] = [inTitle(cells.owners), cost ? inTitle(words.budget) : '']
+  // In a title with two dates, each belongs to its own words.
+  const isOnlyTime =
+    words.due !== undefined && cells.time.includes(words.due) && PHRASES.due(cells.title).length === 1
+  const due = isOnlyTime ? inTitle(words.due) : ''
+  return [
+    owners && `[，,](?:由?${owners}(?:负责|負責|牵头|牽頭)|[负負][责責]人[为為是]?${owners})$`,
+    owners && `, (?:led|run|organi[sz]ed) by ${owners}$`,
+    budget && `(?:[，,](?:经费|經費|预算|預算)[为為]?|, (?:with a budget of|budget) )${budget}$`,
+    due && `(?:[，,][于於在]?${due}(?:完成)?|,? by ${due})$`,
+    due && `^(?:By ${due}, |${due}(?<=前)(?![的后後夕])，?)`,
+  ].filter(Boolean)
+}
+
+export function releasedTitle(row: TaskRow): string {
+  const repeats = repeatsOf(row).map((source) => new RegExp(source, 'u'))
+  const shorten = (title: string): string => {
+    const rest = repeats.reduce((left, repeat) => left.replace(repeat, ''), title)
+    return rest === title || rest.length < MIN_LENGTH ? title : shorten(rest)
+  }
+  return shorten(row.cells.title)
+}
