@@ -5,13 +5,13 @@ import {
   MAX_YEAR,
   MIN_YEAR,
   ReportFormat,
+  SHEET_GROUPINGS,
 } from '#shared/documents/export/formats.ts'
 import { LOSS_MESSAGES } from '#shared/documents/export/losses.ts'
 import { FIELD_PLACEMENTS } from '#shared/plan/block.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { MAX_EXPORT_ROWS } from '#shared/plan/limits.ts'
 import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
-import { GROUPINGS } from '#shared/reading/table/groups.ts'
 import { runExportJob, type StoredPlan } from '../features/export/exportJob.ts'
 import { loadForExport } from '../features/export/loadPlan.ts'
 import { planOfFile } from '../features/export/planOfFile.ts'
@@ -37,7 +37,7 @@ const OPTIONS = {
 function invalidOption(field: PropertyKey | undefined): string {
   const formats = ExportFormat.options.join('|')
   if (field === 'format') return tr(`请指定格式：--to ${formats}`, `Choose a format: --to ${formats}`)
-  const [reportFormats, groupings] = [ReportFormat.options.join('|'), GROUPINGS.join('|')]
+  const [reportFormats, groupings] = [ReportFormat.options.join('|'), SHEET_GROUPINGS.join('|')]
   if (field === 'report')
     return tr(
       `任务分解表的写法：--report tasks --to ${reportFormats}`,

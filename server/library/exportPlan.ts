@@ -16,7 +16,7 @@ type ExportOptions = {
   /** Word, Excel and HTML: the task table instead of the plan. */
   report?: 'tasks' | undefined
   /** How the task table's rows are grouped; by month by default. */
-  group?: 'month' | 'owner' | 'section' | undefined
+  group?: 'month' | 'owner' | 'section' | 'none' | undefined
   /** An English plan: the region of the dates that the file adds, such as en-US. The default is en-GB. */
   locale?: string | undefined
 }

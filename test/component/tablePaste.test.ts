@@ -1,6 +1,8 @@
 /** Rows that come back from a spreadsheet with their titles. */
 import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
+import { FRONT } from '#shared/text/roots.ts'
+import { annexDoc } from '../fixtures/review/annexPlan.ts'
 import { cellsOfText, fromWorkbook } from '../fixtures/workbook.ts'
 import { violations } from '../harness/axe.ts'
 import { type MountedPlan, NARROW } from './harness/mount.ts'
@@ -216,6 +218,24 @@ test('the exported workbook comes back with its numbers, headings and totals, or
   await table.paste(fromWorkbook(edited(rows, { 200: '250' }).filter((row) => row.includes('李明'))))
   await table.pastePreview.submit()
   await expectLines(plan, before, { '700元': '750元', 约200元: '250元' })
+})
+
+test('the workbook of a compact annex is in its order, and its short titles still name their rows', async () => {
+  const doc = annexDoc(
+    '2027年工作计划\n一、月度安排\n九月份：\n1、跳绳比赛，周敏负责，1200元\n三月份：\n1、跳绳比赛，李明负责，800元',
+  )
+  doc.getMap(FRONT).set('annexForm', 'compact')
+  const plan = await mountTable(doc)
+  const { table, editor, materials } = plan
+  const before = await editor.lines()
+  const [sheet] = await readExcelFile(await materials.downloadTasks('Excel'))
+  const rows = (sheet?.data ?? []).map((row) => row.map((cell) => String(cell ?? '')))
+  expect(rows.slice(2, 4).map((row) => row.slice(0, 3).join())).toEqual(['1,跳绳比赛,9月', '2,跳绳比赛,3月'])
+  await table.openTab()
+  await table.row('周敏').select('title')
+  await table.paste(fromWorkbook(edited(rows, { 800: '850' })))
+  await table.pastePreview.submit()
+  await expectLines(plan, before, { '800元': '850元' })
 })
 
 test('what a colleague does before the paste or during its preview misdirects nothing', async () => {

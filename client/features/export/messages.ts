@@ -36,9 +36,9 @@ export const exportWords = messages({
     recoverable:
       '草稿的 Word 文件里存有导出时全文的加密副本。在 Word 里删掉的文字，知道本计划网址的人仍能还原。',
     tasks: {
-      hint: 'Excel 表格。谁做什么、何时完成、经费多少，带小计和合计',
+      hint: 'Excel 表格。谁做什么、何时完成、经费多少，带合计',
       grouping: '分组',
-      groupings: { month: '按月份', owner: '按负责人', section: '按章节' },
+      groupings: { none: '不分组', month: '按月份', owner: '按负责人', section: '按章节' },
     },
     more: '其他格式',
     year: '看不出计划的起止时间。它从哪一年开始？',
@@ -106,7 +106,7 @@ export const exportWords = messages({
     tasks: {
       hint: 'For Excel. Who does what, when and with what money, with sums',
       grouping: 'Grouping',
-      groupings: { month: 'By month', owner: 'By owner', section: 'By section' },
+      groupings: { none: 'None', month: 'By month', owner: 'By owner', section: 'By section' },
     },
     more: 'Other formats',
     year: 'The plan’s period is not clear. In which year does it start?',

@@ -1,10 +1,14 @@
 /** The plan itself: its Word file, its task table, and the other formats. */
 import { Braces, CalendarDays, FileSpreadsheet, FileText, Globe, Hash, Printer, Table } from 'lucide-react'
 import { useState, useSyncExternalStore } from 'react'
-import { type DownloadRequest, ExportOptions, type ReportFormat } from '#shared/documents/export/formats.ts'
+import {
+  type DownloadRequest,
+  ExportOptions,
+  type ReportFormat,
+  type SheetGrouping,
+} from '#shared/documents/export/formats.ts'
 import { MATERIAL_NAMES } from '#shared/documents/papers/materials.ts'
 import { MASTHEAD_FIELDS, MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
-import type { Grouping } from '#shared/reading/table/groups.ts'
 import { codeOf } from '#shared/record/adoption/code.ts'
 import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
@@ -131,9 +135,9 @@ function TaskTableRow({ onExport }: Pick<Props, 'onExport'>) {
   const { noted } = useMessages(commonWords)
   const { formats } = useMessages(materialWords)
   const names = useMessages(MATERIAL_NAMES)
-  const [group, setGroup] = useState<Grouping>('month')
+  const [group, setGroup] = useState<SheetGrouping>('none')
   const download = (format: ReportFormat): void =>
-    onExport({ format, report: 'tasks', group, annexNumbers: true })
+    onExport({ format, report: 'tasks', group, annexNumbers: true, annexTitles: true })
   const menu = (['docx', 'html'] as const).map((format) => (
     <MenuItem key={format} onClick={() => download(format)}>
       {formats[format]}

@@ -5,7 +5,6 @@ import { planRange } from '#shared/plan/calendar/spans.ts'
 import type { FileContent, FileContents, FileHash } from '#shared/plan/files/file.ts'
 import { type KeptBudgets, withYearBudgets } from '#shared/reading/budget/kept.ts'
 import { type RenderedPlan, renderPlan } from '#shared/reading/paper/render.ts'
-import { asTyped } from '#shared/reading/render/annex.ts'
 import { entriesByBlock } from '#shared/reading/render/printedFields.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
@@ -192,7 +191,7 @@ export async function exportPlan(
   const kept = source.adoption && hasFigures({ ...options, format }) ? source.kept : null
   const costed = withYearBudgets(rendered, kept)
   if (options.report === 'tasks') {
-    const text = { plan: costed, document: asTyped(rendered), annex }
+    const text = { ...rendered, plan: costed }
     const file = await writeTaskTable(text, editionOf(source), ReportFormat.parse(format), options)
     return { ...file, mediaType: MEDIA_TYPES[format], bytes: new Uint8Array(file.bytes) }
   }

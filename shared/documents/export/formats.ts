@@ -39,6 +39,9 @@ function isTimeZone(timeZone: string): boolean {
 }
 
 /** Parses JSON, query strings and command-line values alike. */
+export const SHEET_GROUPINGS = ['month', 'owner', 'section', 'none'] as const satisfies (Grouping | 'none')[]
+export type SheetGrouping = (typeof SHEET_GROUPINGS)[number]
+
 export const ExportOptions = z.object({
   year: z.coerce
     .number()
@@ -92,14 +95,22 @@ export const ExportOptions = z.object({
     .optional()
     .describe('Exports this report instead of the plan: `scores` as docx, the others as docx, xlsx or html.'),
   group: z
-    .enum(['month', 'owner', 'section'] satisfies Grouping[])
+    .enum(SHEET_GROUPINGS)
     .optional()
-    .describe('The task table: how its rows are grouped. By month by default.'),
+    .describe(
+      'The task table: how its rows are grouped. `none` keeps the order of the text and its annex. By month by default.',
+    ),
   annexNumbers: z
     .union([z.boolean(), z.stringbool()])
     .optional()
     .describe(
       'The task table: whether its rows keep their numbers in the plan’s annex, if it has one; the groups are then named as on the screen. By default rows are counted from the top.',
+    ),
+  annexTitles: z
+    .union([z.boolean(), z.stringbool()])
+    .optional()
+    .describe(
+      'The task table: whether its rows have their titles in the plan’s annex, if that is compact. By default they have the text’s words in full.',
     ),
 })
 export type ExportOptions = z.infer<typeof ExportOptions>

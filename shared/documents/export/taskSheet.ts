@@ -4,14 +4,16 @@ import { sum } from '#shared/plan/sum.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { sumsOf } from '#shared/reading/reader/sums/add.ts'
 import { budgetLines, keptLines } from '#shared/reading/budget/words.ts'
-import type { AnnexIndex } from '#shared/reading/render/annex.ts'
-import type { RenderedDocument } from '#shared/reading/render/tree.ts'
-import { type Grouping, groupRows } from '#shared/reading/table/groups.ts'
+import type { RenderedPlan } from '#shared/reading/paper/render.ts'
+import { type AnnexIndex, asTyped, isCompactAnnex } from '#shared/reading/render/annex.ts'
+import { textOf } from '#shared/reading/render/walk.ts'
+import { groupRows } from '#shared/reading/table/groups.ts'
 import { PRINTED_WORDS, type PrintedRow, printedRows } from '#shared/reading/table/printedRows.ts'
 import { type TaskRow, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
 import { groupName, TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { MATERIAL_NAMES } from '../papers/materials.ts'
 import { columnWidth } from './characters.ts'
+import type { ExportOptions, SheetGrouping } from './formats.ts'
 import { LABELS } from './labels.ts'
 import { remarksOf } from './rows.ts'
 import type { Formula, SheetTable } from './sheetTable.ts'
@@ -55,13 +57,29 @@ function inAnnexOrder(rows: readonly TaskRow[], annex: AnnexIndex): TaskRow[] {
   return rows.toSorted((a, b) => placeOf(a) - placeOf(b))
 }
 
+/** The titles are taken from the paper, because an adopted plan keeps those that its release printed. */
+function withAnnexTitles(table: TaskTable, { document, annex }: RenderedPlan): TaskTable {
+  const printed = document.blocks.findLast((block) => block.type === 'table')
+  if (!annex || !printed || !isCompactAnnex(printed)) return table
+  const column = annex.columns.indexOf('title')
+  const titles = new Map(annex.rows.map((row, at) => [keyOf(row), printed.rows[at + 1]?.[column]?.blocks]))
+  const rows = table.rows.map((row) => {
+    const title = titles.get(keyOf(row))
+    return title ? { ...row, cells: { ...row.cells, title: textOf(title) } } : row
+  })
+  return { ...table, rows }
+}
+
 /** Each entry is listed once, under its first month or owner. A second owner's heading refers to it. */
-function groupLines(table: TaskTable, grouping: Grouping, annex?: AnnexIndex): Line[] {
+function groupLines(table: TaskTable, grouping: SheetGrouping, annex?: AnnexIndex): Line[] {
   const { lang } = table
-  const groups = groupRows(table, grouping)
-  const rows = annex ? inAnnexOrder(table.rows, annex) : groups.flatMap(({ counted }) => counted)
+  const groups = grouping === 'none' ? null : groupRows(table, grouping)
+  const rows = annex
+    ? inAnnexOrder(table.rows, annex)
+    : (groups?.flatMap(({ counted }) => counted) ?? table.rows)
   const printed = printedRows(rows, lang)
   const lineOf = new Map(rows.map((row, at) => [row, printed[at] && rowLine(printed[at], row, lang)]))
+  if (groups === null) return rows.flatMap((row) => lineOf.get(row) ?? [])
   return groups.flatMap((group) => {
     const counted = new Set(group.counted)
     const joined = group.kind === 'owner' ? group.rows.filter((row) => !counted.has(row)) : []
@@ -116,18 +134,22 @@ export type TaskSheet = Required<Omit<SheetTable, 'title' | 'summary'>> & {
   portraitWidths: number[]
 }
 
-/** Given `annex`, the rows keep its numbers, and the groups are named as on the screen. */
 export function taskSheet(
-  plan: Plan,
-  document: RenderedDocument,
-  grouping: Grouping,
-  annex?: AnnexIndex,
+  rendered: RenderedPlan,
+  {
+    group = 'month',
+    annexNumbers,
+    annexTitles,
+  }: Pick<ExportOptions, 'group' | 'annexNumbers' | 'annexTitles'>,
 ): TaskSheet {
+  const { plan, annex } = rendered
   const { lang } = plan
   const words = PRINTED_WORDS[lang]
-  const table = taskTableOf(plan, tableBlocksOf(document, plan))
-  const grouped = groupLines(table, grouping, annex)
-  const lines = [...grouped, ...closingLines(table, plan, grouped)]
+  const read = taskTableOf(plan, tableBlocksOf(asTyped(rendered), plan))
+  const table = annexTitles ? withAnnexTitles(read, rendered) : read
+  const grouped = groupLines(table, group, annexNumbers ? annex : undefined)
+  const parts = group === 'none' ? grouped : grouped.filter(({ isSum }) => isSum)
+  const lines = [...grouped, ...closingLines(table, plan, parts)]
   const amounts = [...table.totals, ...table.costs.map(({ amount }) => amount), table.stated ?? []].flat()
   const [currency, second] = sumsOf(amounts)
   const columns = COLUMNS.filter(

@@ -63,17 +63,12 @@ function costLines(table: TaskTable): Line[] {
 }
 
 /** The lines between the entries' groups and the total, and those that the total adds. */
-function partLines(table: TaskTable, groups: readonly Line[]): { lines: Line[]; terms: Line[] } {
+function partLines(table: TaskTable, parts: readonly Line[]): { lines: Line[]; terms: Line[] } {
   const { lang, rows, combination } = table
   const costs = costLines(table)
-  if (combination === 'added') return { lines: costs, terms: sumsIn([...groups, ...costs]) }
+  if (combination === 'added') return { lines: costs, terms: [...parts, ...sumsIn(costs)] }
   const words = TASK_WORDS[lang]
-  const entries = sumLines(
-    words.entries,
-    sumsOf(rows.flatMap(({ cost }) => cost ?? [])),
-    sumsIn(groups),
-    table,
-  )
+  const entries = sumLines(words.entries, sumsOf(rows.flatMap(({ cost }) => cost ?? [])), parts, table)
   // The column still adds up if what the costs include is taken off again.
   const repeated = (combination === 'included' ? entries : []).map((line, at): Line => ({
     ...line,
@@ -104,11 +99,11 @@ function statedLines(table: TaskTable, total: readonly Line[]): Line[] {
   return [budget, { ...figure, number, budget: Math.abs(excess), terms: { plus, minus } }]
 }
 
-/** All that follows the entries' `groups`. */
-export function closingLines(table: TaskTable, plan: Plan, groups: readonly Line[]): Line[] {
+/** All that follows the entries. `parts` add up to their sum: the groups' headings, or else the rows. */
+export function closingLines(table: TaskTable, plan: Plan, parts: readonly Line[]): Line[] {
   const { lang, rows, costs, totals, combination } = table
   const words = PRINTED_WORDS[lang]
-  const { lines, terms } = partLines(table, groups)
+  const { lines, terms } = partLines(table, parts)
   const name = withCount(words.total, rows.length + costs.length, lang)
   const uncounted = uncountedSums(plan).length
   const total: Line[] =

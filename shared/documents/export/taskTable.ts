@@ -35,13 +35,14 @@ function smallGrid(sheet: TaskSheet, isPortrait: boolean): Table {
 type Written = { name: string; bytes: Uint8Array; losses: Loss[] }
 
 export async function writeTaskTable(
-  { plan, document, annex }: RenderedPlan,
+  rendered: RenderedPlan,
   edition: Edition,
   format: ReportFormat,
-  { group = 'month', locale, annexNumbers }: ExportOptions = {},
+  { locale, ...options }: ExportOptions = {},
 ): Promise<Written> {
+  const { document } = rendered
   const { lang, version } = document
-  const sheet = taskSheet(plan, document, group, annexNumbers ? annex : undefined)
+  const sheet = taskSheet(rendered, options)
   // The groups' headings count too.
   checkRowCount(format, () => sheet.rows.length)
   const isPortrait = sheet.rows.length <= MAX_PORTRAIT_ROWS

@@ -42,7 +42,9 @@ export const MaterialsRequest = ExportOptions.pick({
   letterhead: true,
   documentNumber: true,
   locale: true,
+  group: true,
   annexNumbers: true,
+  annexTitles: true,
 }).extend({
   kind: MaterialKind.optional().describe(
     'One paper, or the binder. Without it, a zip of every file but the bundle and the binder.',

@@ -98,8 +98,14 @@ export async function writeMaterials(
     }
     if (material.kind === 'tasks') {
       if (source.lacksBudgets || !hasTasks(source.doc, text.plan)) return null
-      const { format = 'docx', annexNumbers } = request
-      const file = await exportPlan(source, format, { report: 'tasks', locale, annexNumbers })
+      const { format = 'docx', group, annexNumbers, annexTitles } = request
+      const file = await exportPlan(source, format, {
+        report: 'tasks',
+        locale,
+        group,
+        annexNumbers,
+        annexTitles,
+      })
       return { ...file, short: exportFileName(label, format) }
     }
     if (material.kind === 'bundle')

@@ -17,7 +17,10 @@ export const TABLE_PLAN = `2027年工会工作计划
 全年总预算10000元。`
 
 /** Creates a plan, and opens its 任务表 tab. */
-export async function mountTable(source = TABLE_PLAN, options?: MountOptions): Promise<MountedPlan> {
+export async function mountTable(
+  source: Parameters<typeof mount>[0] = TABLE_PLAN,
+  options?: MountOptions,
+): Promise<MountedPlan> {
   const plan = await mount(source, options)
   await plan.table.openTab()
   return plan

@@ -1,11 +1,17 @@
 import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
+import { exportPlan } from '#shared/documents/export/exportPlan.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
+import { COSTS_INCLUDE_ENTRIES } from '#shared/plan/verdicts.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { textOf } from '#shared/reading/render/walk.ts'
+import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
+import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
+import { canonical } from '#shared/record/journal.ts'
 import { FRONT } from '#shared/text/roots.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
+import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { annexDoc, CHINESE, ENGLISH, exportDraft } from '../../fixtures/review/annexPlan.ts'
 import { adoptedDocx } from '../../harness/adoptedDocx.ts'
 import { inTurn, setCell, storedText, TITLE } from '../../harness/annexFile.ts'
@@ -58,6 +64,126 @@ test.each([
   expect(rowsOf(compact(annexDoc(goal(words))))[1]?.split('|')[1]).toBe(title)
 })
 
+const task = (words: string): string =>
+  /\p{Script=Han}/u.test(words)
+    ? `2027年工作计划\n一、月度安排\n三月份：\n1、${words}`
+    : `Work plan 2027\nCalendar\nMarch:\n1. ${words}`
+
+const titleOf = (doc: Y.Doc): string | undefined => rowsOf(doc)[1]?.split('|')[1]
+
+test.each([
+  ['跳绳比赛，周敏负责，1200元', '跳绳比赛'],
+  ['跳繩比賽，周敏牽頭，費用約1200元', '跳繩比賽'],
+  ['春游（周敏负责）', '春游'],
+  ['棋赛（3月8日，文体部承办，经费600元）', '棋赛'],
+  ['拔河比赛，周敏、李明负责，赵强协助，预算不超过1.2万元', '拔河比赛'],
+  ['举办棋赛，由周敏负责，全员参加，经费3000元', '举办棋赛，全员参加'],
+  ['中秋慰问，每人200元，共8000元', '中秋慰问，每人200元'],
+  ['中秋慰问，200元×40人', '中秋慰问'],
+  ['生活委员负责采购图书', '采购图书'],
+  ['春游由周敏负责', '春游'],
+  ['Paint the fence (Olive)', 'Paint the fence'],
+  ['Annual meeting (Ann)', 'Annual meeting'],
+  ['Hire a van (£140)', 'Hire a van'],
+  ['Order bulbs, about £1,200', 'Order bulbs'],
+  ['Quiz night (Maria Lopez, £200)', 'Quiz night'],
+  ['Audit (Treasurer: Anne Wright)', 'Audit'],
+  ['Buy a mower at a cost of £260', 'Buy a mower'],
+  ['Anna Berg is responsible for the newsletter', 'The newsletter'],
+])('the task %s is listed as %s', (words, title) => {
+  expect(titleOf(compact(annexDoc(task(words))))).toBe(title)
+})
+
+test.each([
+  '举办棋赛，奖品：3000元',
+  '举办棋赛，经费3000元，其中奖品1000元',
+  '举办棋赛，周敏负责宣传，李明负责场地',
+  '举办棋赛，奖品由周敏负责',
+  '周敏负责场地，其余由各组自行负责',
+  '购买图书2000元',
+  'Open day, £90 for drinks',
+  'Fees (Olive) and keys (Tom)',
+  'The quiz is led by Tom',
+  'Book the hall (£50) and the band (£100)',
+])('the task %s cannot be cut cleanly, and stays whole', (words) => {
+  expect(titleOf(compact(annexDoc(task(words))))).toBe(words)
+})
+
+test('a sum that a label overrides stays in the title', () => {
+  expect(titleOf(compact(annexDoc(task('春游，3000元（经费：4000元）'))))).toBe('春游，3000元')
+})
+
+const REPEATING = `2027年工作计划
+一、月度安排
+九月份：
+1、跳绳比赛，周敏负责，1200元
+2、举办棋赛，由李明负责，全体会员参加
+三月份：
+1、生活委员负责采购图书
+二、经费预算
+1、办公费：1500元
+2、慰问品：50元×50人`
+
+function withAddedCosts(source = REPEATING): Y.Doc {
+  const doc = compact(annexDoc(source))
+  writeVerdicts(doc, { [COSTS_INCLUDE_ENTRIES]: 'wrong' })
+  return doc
+}
+
+test('[R14] the last row adds up the costs, unless the text states their sum', () => {
+  expect(rowsOf(withAddedCosts()).slice(-3)).toEqual([
+    '其他经费（见正文）|4,000',
+    '合计|5,200',
+    '正文所列经费：办公费（1500元）＋慰问品（50元×50人）＝4000元',
+  ])
+  expect(rowsOf(withAddedCosts(`${REPEATING}\n合计：4000元`)).at(-1)).toBe('合计|5,200')
+  expect(rowsOf(withAddedCosts(REPEATING.replace(/\n2、慰问品.*/u, ''))).at(-1)).toBe('合计|2,700')
+  expect(rowsOf(compact(annexDoc(`${task('Quiz')}\nBudget\nWater: £90\nPrinting: £35`))).at(-1)).toBe(
+    'Costs in the text: Water (£90) + Printing (£35) = £125',
+  )
+  expect(rowsOf(annexDoc(REPEATING)).join()).not.toContain('＝')
+})
+
+test('[V7] a plan that 0.8 adopted keeps its annex, its code and the titles of its task table', async () => {
+  const doc = withAddedCosts()
+  const frozen = frozenPlanOf(doc, undefined, true)
+  expect(textOf(frozen.document.blocks.slice(-1))).toMatch(/跳绳比赛，周敏负责，1200元.*合计\s*5,200\s*$/su)
+  const fingerprint = fingerprintOf(canonical(frozen))
+  expect(freeze(doc).fingerprint).not.toBe(fingerprint)
+  expect(freeze(doc, fingerprint).fingerprint).toBe(fingerprint)
+  const source = { id: 'plan', doc, frozen, now: new Date(0) }
+  const { bytes } = await exportPlan(source, 'xlsx', { report: 'tasks', annexTitles: true })
+  expect((await readExcelFile(Buffer.from(bytes)))[0]?.data.flat()).toContain('跳绳比赛，周敏负责，1200元')
+})
+
+test('without groups, the task table has the annex’s order, numbers and titles, and formulas that add its rows', async () => {
+  const options = { report: 'tasks', group: 'none', annexNumbers: true, annexTitles: true } as const
+  const { bytes } = await exportDoc(withAddedCosts(), 'xlsx', options)
+  const [sheet] = await readExcelFile(Buffer.from(bytes))
+  expect(sheet?.data.slice(2).map((row) => row.filter(Boolean).join('|'))).toEqual([
+    '1|跳绳比赛|9月|周敏|1200',
+    '2|举办棋赛，全体会员参加|9月|李明',
+    '3|采购图书|3月|生活委员',
+    '其他经费（2项）|4000',
+    '4|办公费|1500',
+    '5|慰问品|2500|50元×50人',
+    '合计（5项）|5200',
+  ])
+  const formulas = zipEntry(bytes, 'xl/worksheets/sheet1.xml').matchAll(/<f>(.*?)</gu)
+  expect(Array.from(formulas, ([, formula]) => formula)).toEqual(['SUM(E7:E8)', 'SUM(E3:E6)'])
+})
+
+test('a reviewer edits a title that lacks a clause of its sentence', async () => {
+  const doc = withAddedCosts()
+  const [file, before] = [await exportDraft(doc), storedText(doc)]
+  const plan = new ReviewedPlan(doc, false)
+  plan.import(
+    editPart(file, inTurn(setCell(2, TITLE, '举办棋赛，全体职工参加'), setCell(3, TITLE, '采购报刊'))),
+  )
+  expect(plan.acceptAll()).toEqual(['applied', 'applied'])
+  expect(storedText(plan.doc)).toBe(before.replace('会员', '职工').replace('图书', '报刊'))
+})
+
 test('the adopted file verifies, and its last three entries share a page with the total', async () => {
   const { bytes, code } = await adoptedDocx(compact(annexDoc(PLAN)))
   expect(verifyDocx(bytes, TextDecoder, code).answer).toBe('same')
@@ -66,20 +192,26 @@ test('the adopted file verifies, and its last three entries share a page with th
   expect((await importOf(bytes, '')).front.annexForm).toBe('compact')
 })
 
-test.each([PLAN, CHINESE, ENGLISH, goal('发展会员20人'), goal('By June, open 2 lounges, led by Zhou')])(
-  'plan %# has the same annex after it was saved in Word and imported',
-  async (source) => {
-    const doc = compact(annexDoc(source))
-    const { front, blocks, nodes } = await importOf(
-      editPart(await exportDraft(doc), (xml) => `${xml} `),
-      '',
-    )
-    const copy = new Y.Doc()
-    writeBlocks(copy, front, blocks, nodes)
-    expect(rowsOf(compact(copy))).toEqual(rowsOf(doc))
-    expect(storedText(copy)).not.toMatch(/序号|No\./u)
-  },
-)
+test.each([
+  PLAN,
+  CHINESE,
+  ENGLISH,
+  REPEATING,
+  task('举办棋赛，由李明负责，全体会员参加'),
+  task('Hire a van (£140)'),
+  goal('发展会员20人'),
+  goal('By June, open 2 lounges, led by Zhou'),
+])('plan %# has the same annex after it was saved in Word and imported', async (source) => {
+  const doc = compact(annexDoc(source))
+  const { front, blocks, nodes } = await importOf(
+    editPart(await exportDraft(doc), (xml) => `${xml} `),
+    '',
+  )
+  const copy = new Y.Doc()
+  writeBlocks(copy, front, blocks, nodes)
+  expect(rowsOf(compact(copy))).toEqual(rowsOf(doc))
+  expect(storedText(copy)).not.toMatch(/序号|No\.|正文所列/u)
+})
 
 test('a reviewer edits a short title and an owner', async () => {
   const doc = compact(annexDoc(PLAN))

@@ -5,7 +5,7 @@ import { Dialog } from '../../../ui/Dialog.tsx'
 import { usePlanLang } from '../../../ui/planLang.ts'
 import { Select } from '../../../ui/Select.tsx'
 import type { ShownRow } from '../rows.ts'
-import { type CellValue, wordsIn } from './cellValues.ts'
+import { type CellValue, exportedTitle, wordsIn } from './cellValues.ts'
 import type { Destination, MatchedRow } from './matchSheet.ts'
 import { commandWords } from './messages.ts'
 import { previewWords } from './previewMessages.ts'
@@ -57,14 +57,16 @@ function Question({ paste, row, free, changes, onAnswer }: QuestionProps) {
   // A long table is listed only for the question that she turns to.
   const [isUsed, setUsed] = useState(false)
   const likely = [guess, to].filter((one) => typeof one === 'object').filter((one) => free.includes(one))
-  const namesakes = free.filter(({ cells }) => cells.title === title)
+  const hasTitle = (one: ShownRow): boolean =>
+    one.cells.title === title || (paste.isExport && exportedTitle(one, paste.typed) === title)
+  const namesakes = free.filter(hasTitle)
   const offered = new Set([...likely, ...(isUsed ? [...namesakes, ...free] : [])])
   const options = [
     { value: 'new', label: kind === 'goals' || kind === 'costs' ? words.add[kind] : words.add.row },
     { value: 'skip', label: words.skip },
     ...[...offered].map((one) => ({
       value: one.id,
-      label: words[one.cells.title === title ? 'same' : 'rename'](nameOf(one)),
+      label: words[hasTitle(one) ? 'same' : 'rename'](nameOf(one)),
     })),
   ]
   return (

@@ -6,6 +6,7 @@ import { parseMoney } from '#shared/reading/reader/values/money.ts'
 import { isOpenAnswer } from '#shared/reading/reader/values/open.ts'
 import { parseTime, spellTime } from '#shared/reading/reader/values/time.ts'
 import { onOneLine } from '#shared/reading/table/cells.ts'
+import { capitalised, shortTitle } from '#shared/reading/table/shortTitle.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { conventionsOf } from '../../fieldEditor/openEntry.ts'
 import type { DataColumn } from '../cursor.ts'
@@ -51,6 +52,14 @@ export function typedForm(value: string, column: DataColumn, typed: TypedPlanSta
   const isBare =
     whole !== undefined && (sign === '' || isPlanCurrency(parseMoney(words)?.unit ?? sign, typed))
   return isBare ? Number(whole.replaceAll(',', '') + decimals).toString() : words
+}
+
+/** A row's title in a compact annex, and so in a downloaded task table. */
+export function exportedTitle({ entry, cells, cost, leftOut }: ShownRow, typed: TypedPlanState): string {
+  const title = entry
+    ? capitalised(shortTitle({ entry, cells, cost, leftOut }), typed.plan.lang)
+    : cells.title
+  return typedForm(title, 'title', typed)
 }
 
 const withoutSpaces = (words: string): string => words.replace(/\s/gu, '')

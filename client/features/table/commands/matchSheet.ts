@@ -5,10 +5,10 @@ import { matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRow
 import type { DataColumn } from '../cursor.ts'
 import { linesOf, rowsOf } from '../lines.ts'
 import type { ShownGroup, ShownRow } from '../rows.ts'
-import { type Copied, copyOf, typedForm } from './cellValues.ts'
+import { type Copied, copyOf, exportedTitle, typedForm } from './cellValues.ts'
 import type { CopiedCell } from './clipboardFormats.ts'
 import type { Command } from './runCommand.ts'
-import type { SheetRow } from './sheetColumns.ts'
+import type { SheetRow, TitledSheet } from './sheetColumns.ts'
 
 /** Where a pasted row goes. */
 export type Destination = ShownRow | 'new' | 'skip'
@@ -43,7 +43,12 @@ const pastedRow = (own: SheetRow): Pasted => ({
 })
 
 /** The table's rows as the sheet knows them. A colleague may have renamed, moved or deleted one since it was copied. */
-function knownRows({ grid, typed }: Command, pasted: readonly Pasted[], copied: Copied | null): Known[] {
+function knownRows(
+  { grid, typed }: Command,
+  pasted: readonly Pasted[],
+  copied: Copied | null,
+  isExport: boolean,
+): Known[] {
   const columns = [...new Set(pasted.flatMap(({ own }) => own.values.map(({ column }) => column)))]
   const titles = new Set(pasted.map(({ own }) => own.title))
   const known = (row: ShownRow | undefined, copy?: ReadonlyMap<DataColumn, CopiedCell>): Known => {
@@ -52,6 +57,7 @@ function knownRows({ grid, typed }: Command, pasted: readonly Pasted[], copied: 
       const { words = '', sum } = copy?.get(column) ?? (row ? copyOf(row, column, typed) : {})
       cells[column] = sum?.toString() ?? comparable(typedForm(words, column, typed), column)
     }
+    if (row && isExport && !titles.has(cells.title ?? '')) cells.title = exportedTitle(row, typed)
     return { row, cells, title: cells.title ?? '' }
   }
   const copies = new Map(
@@ -111,12 +117,12 @@ const isUnnamed = ({ own }: Pasted): boolean => own.title === '' || isTotalRow(o
 /** At the ＋ of `group` she means to add rows, so there only a title names an existing one. */
 export function matchSheet(
   command: Command,
-  sheet: readonly SheetRow[],
+  { rows: sheet, isExport }: Pick<TitledSheet, 'rows' | 'isExport'>,
   group: ShownGroup | null,
   copied: Copied | null,
 ): SheetMatch {
   const all = sheet.map(pastedRow)
-  const known = knownRows(command, all, copied)
+  const known = knownRows(command, all, copied, isExport)
   const byTitle = Map.groupBy(known, ({ title }) => title)
   const pasted = withoutRepeats(all, byTitle)
   // Any row can be named by its title, but only an expected one is taken to be reworded.

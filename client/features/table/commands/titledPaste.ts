@@ -6,7 +6,7 @@ import { openEntry } from '../../fieldEditor/openEntry.ts'
 import { linesOf, rowsOf } from '../lines.ts'
 import type { ShownGroup, ShownRow } from '../rows.ts'
 import { newRowIn } from '../useCellEditing.tsx'
-import { type CellValue, type Copied, isAsCopied, isSameValue, wordsIn } from './cellValues.ts'
+import { type CellValue, type Copied, exportedTitle, isAsCopied, isSameValue, wordsIn } from './cellValues.ts'
 import { type MatchedRow, matchSheet, type SheetMatch } from './matchSheet.ts'
 import { commandWords } from './messages.ts'
 import { type Command, Refused, type RowOperation } from './runCommand.ts'
@@ -43,7 +43,7 @@ export function preparePaste(
   if (rows.length === 0) throw new Refused(messagesNow(commandWords).noCells)
   const { typed, grid } = command
   const table = rowsOf(linesOf(grid.groups))
-  const match = matchSheet(command, rows, group, copied)
+  const match = matchSheet(command, { ...sheet, rows }, group, copied)
   const paste = { ...sheet, ...match, typed, table, group, copied: isOwn ? null : copied }
   // No answer in the preview would mend a value in the wrong column.
   const check = valueCheck(command)
@@ -53,9 +53,13 @@ export function preparePaste(
   return paste
 }
 
-/** An export has only the figure that counts: 200 for 约200元, and nothing for 300元/人. Its times may have a comma. */
+/**
+ * An export has only the figure that counts: 200 for 约200元, and nothing for 300元/人. Its times may have a comma, and
+ * its titles may be short.
+ */
 function isAsExported({ row, column, value }: CellValue, typed: TypedPlanState): boolean {
   const { cost, cells } = row
+  if (column === 'title') return value === exportedTitle(row, typed)
   if (column === 'time')
     return isSameValue(value, { words: `${cells.time}, ${cells.frequency}` }, column, typed)
   return column === 'budget' && Number(value) === (cost ? ceilingOf(cost) : 0) && (value !== '') === !!cost
