@@ -168,6 +168,18 @@ export const Goal = z
         'The target, or the lower end of a range: 90 for 90%. It is 0 for `zero`, and null for `all` or a target without a figure.',
       ),
     valueMax: z.number().nullable().describe('The upper end of a range; otherwise null.'),
+    strict: z
+      .literal(true)
+      .optional()
+      .describe(
+        'Set if the bound `<=` or `>=` excludes `value`: under 20, 超过20人. Absent if 0.8 or earlier froze the plan.',
+      ),
+    targetEntered: z
+      .literal(true)
+      .optional()
+      .describe(
+        'Set if the target was entered as a field. The task table then shows `words.target` as it is.',
+      ),
     unit: z.string().nullable().describe('The unit of `value`, such as %, 人 or £.'),
     per: z.string().optional().describe('What a labelled target is for: 学期 in 每学期2次.'),
     change: z

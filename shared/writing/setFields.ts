@@ -3,7 +3,7 @@ import { fieldsIn } from '#shared/plan/fields.ts'
 import { corrected, parseFix } from '#shared/plan/fix.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
-import { verdictKey } from '#shared/plan/verdicts.ts'
+import { enteredKey, verdictKey } from '#shared/plan/verdicts.ts'
 import { overlap } from '#shared/reading/reader/fields/spans.ts'
 import { parseField } from '#shared/reading/reader/fields/values.ts'
 import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
@@ -77,6 +77,9 @@ export function setFields(
   const { id } = result.entry.block
   const confirmed = needsVerdict(result) && foundAfter(copy, result.entry)
   if (confirmed) copy.answers.push({ about: confirmed, keyOf: verdictKey, verdict: 'right' })
+  const entered = changes.target && foundAfter(copy, result.entry)
+  if (entered)
+    copy.answers.push({ about: entered, keyOf: (now) => enteredKey(now, 'target'), verdict: 'right' })
   const owners = readingOf(result.entry)?.owners ?? []
   const former = isGuessed(entry, 'owners') ? [] : (readingOf(entry)?.owners ?? [])
   copy.formerOwners.push(...former.filter((name) => !owners.includes(name)))

@@ -8,7 +8,7 @@ import { releasedJson } from '../harness/released.ts'
 
 /** Each reason, and the differences that it allows. A changed default or meaning never belongs here. */
 const CORRECTIONS: Record<string, RegExp> = {
-  'titles without labelled fields, whole budgets and kept ones are new readings': /\.reading: 6 → 10$/u,
+  'titles without labelled fields, whole budgets and kept ones are new readings': /\.reading: 6 → 11$/u,
   'an event’s title leaves its tail to the description':
     /\/ics \.body: [-+] SUMMARY:(?:跳绳比赛|组织职工体检和健康咨询|举办趣味运动会|组织暑期疗休养)(?:（负责人：.+）)?\r$/u,
   'an adopted plan’s notice names no draft':

@@ -5,7 +5,7 @@ import { isSymbol, type readingWords } from '../../i18n/readings.ts'
 
 export type ReadingWords = (typeof readingWords)['en']
 
-type Target = Pick<Goal, 'comparator' | 'value' | 'valueMax' | 'unit' | 'per' | 'change'>
+type Target = Pick<Goal, 'comparator' | 'strict' | 'value' | 'valueMax' | 'unit' | 'per' | 'change'>
 
 function figureWords(goal: Target, words: ReadingWords): string | null {
   if (goal.comparator === 'zero') return words.zero
@@ -14,9 +14,9 @@ function figureWords(goal: Target, words: ReadingWords): string | null {
   const figure = sign + words.figure(goal.value, goal.unit)
   switch (goal.comparator) {
     case '>=':
-      return words.atLeast(figure)
+      return goal.strict ? words.over(figure) : words.atLeast(figure)
     case '<=':
-      return words.atMost(figure)
+      return goal.strict ? words.under(figure) : words.atMost(figure)
     case 'about':
       return words.about(figure)
     case 'range':

@@ -7,6 +7,7 @@ import { emptyField, type FieldValues, parseField } from '#shared/reading/reader
 import { isClock } from '#shared/reading/reader/fields/readFields.ts'
 import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
 import { type Rewrite, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
+import { cellsOf } from '#shared/reading/table/cells.ts'
 import { isMovedBy } from '#shared/writing/fields/writeField.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { type BlockReading, readBlock } from '#shared/reading/reader/readBlock.ts'
@@ -122,9 +123,14 @@ function readInPlan({ typed: { front, plan } }: OpenedEntry, entry: Entry): Read
   return (entry.kind === 'goal' ? goals : monthly).find(({ start }) => start === own?.start) ?? own
 }
 
-/** Whether entering a field's present words says something: they are in doubt, or the item is under another month. */
-const isUnsettled = ({ reading, entry }: OpenedEntry, name: FieldName, words: string): boolean =>
-  (words !== '' && isMovedBy(entry, name, words)) || doubtedField(reading) === name
+/**
+ * Whether entering a field's present words says something: they are in doubt, the item is under another month, or the
+ * table shows the target in other words.
+ */
+const isUnsettled = ({ reading, entry, typed }: OpenedEntry, name: FieldName, words: string): boolean =>
+  (words !== '' && isMovedBy(entry, name, words)) ||
+  doubtedField(reading) === name ||
+  (name === 'target' && reading !== undefined && cellsOf(reading, typed.plan.lang).target !== words)
 
 /** The part of a draft that needs no rewriting, for changes in bulk. */
 export function writtenWords(

@@ -35,6 +35,7 @@ export function correctGoals(goals: readonly Goal[], fix: Fix): Goal[] {
     const doubt = figure.value === undefined ? goal.doubt : null
     const result = { ...goal, ...pick(figure, figureFields), ...pick(fix, blockFields), doubt, fixed }
     if (blockFields.includes('deadline')) delete result.time
+    if (figure.value !== undefined || figure.comparator !== undefined) delete result.strict
     return result
   })
 }

@@ -24,6 +24,7 @@ import {
 } from '#shared/plan/verdicts.ts'
 import { type BlockRun, type PlanText, readRun, type SectionCounts } from './blockRun.ts'
 import { droppedIn } from './dropped.ts'
+import { withEnteredTargets } from './enteredTargets.ts'
 import { withDates } from './entryDates.ts'
 import { hasOwnField, type Reading } from './fields/spans.ts'
 import { formerRejections } from './formerRejections.ts'
@@ -192,7 +193,7 @@ function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan
       signedOnIn(frontMatterLines(blocks, (block) => cells.has(block) || startsRow(block))) ??
       issuedOn(title, lines),
     sections: outline.sections,
-    goals: settled(hasLostDash ? doubtLostDashes(goals) : goals),
+    goals: withEnteredTargets(settled(hasLostDash ? doubtLostDashes(goals) : goals), verdicts),
     monthly: settled(flagAmbiguousMonths(monthly, blocks, labels)),
     ...(dropped.length > 0 && { dropped }),
     ...(outline.review && { review: outline.review }),

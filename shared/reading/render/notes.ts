@@ -61,9 +61,10 @@ export function formatMonths(months: readonly number[], part: Deadline['part'], 
 export const formatDeadline = (deadline: Deadline | null | undefined, lang: Plan['lang']): string =>
   formatMonths(deadline?.month ? [deadline.month] : [], deadline?.part ?? null, lang)
 
-/** A target as written, if its figure alone would say something else: 区级先进, 每学期2次, +20%. */
-export function targetInWords({ value, comparator, per, change, words, fixed }: Goal): string | null {
-  const isPlain = (value !== null || comparator === 'zero' || comparator === 'all') && !per && !change
+/** A target as written, if its figure alone would say something else: 区级先进, 每学期2次, +20%, under 20. */
+export function targetInWords({ value, comparator, per, change, strict, words, fixed }: Goal): string | null {
+  const isPlain =
+    (value !== null || comparator === 'zero' || comparator === 'all') && !per && !change && !strict
   return isPlain || fixed.includes('value') ? null : (words?.target ?? null)
 }
 

@@ -33,11 +33,12 @@ function needsWords({ comparator, value, unit, quote }: Goal, written: string): 
 }
 
 function targetOf(goal: Goal, lang: Lang): string {
-  const { comparator, value, valueMax, unit, per, change, words, fixed } = goal
+  const { comparator, value, valueMax, unit, per, change, strict, targetEntered, words, fixed } = goal
   const written = fixed.includes('value') ? undefined : words?.target
   if (comparator === 'zero') return written ?? '0'
   if (value === null) return written ?? (comparator === 'all' ? ALL[lang] : '')
-  if (written !== undefined && (per || change || needsWords(goal, written))) return written
+  if (written !== undefined && (per || change || strict || targetEntered || needsWords(goal, written)))
+    return written
   // Prose may state the bound apart from the figure.
   const bound = comparator === 'all' ? '=' : comparator
   return showAmount({ comparator: bound, value, valueMax, unit: unit ?? '' }, lang)

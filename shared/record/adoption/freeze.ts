@@ -25,9 +25,15 @@ function asReleased({ plan, ...rest }: FrozenPlan): unknown {
   return { ...rest, plan: { ...plan, ...entries } }
 }
 
+/** Releases up to 0.8 printed every target in its usual form: "up to 20" for "under 20". */
+const readUsualTargets: typeof readPlan = (...text) => {
+  const plan = readPlan(...text)
+  return { ...plan, goals: plan.goals.map(({ strict: _strict, targetEntered: _entered, ...goal }) => goal) }
+}
+
 /** Releases up to 0.6 did not account for the text's sums, in the typed plan or in the annex. */
 const readWithoutSums: typeof readPlan = (...text) => {
-  const { costs: _costs, budget: _budget, ...earlier } = readPlan(...text)
+  const { costs: _costs, budget: _budget, ...earlier } = readUsualTargets(...text)
   return earlier
 }
 
@@ -43,7 +49,7 @@ function textOf(frozen: unknown): FrozenText {
 export function freeze(doc: Y.Doc, expected?: string): FrozenText {
   const current = textOf(frozenPlanOf(doc))
   if (expected === undefined || current.fingerprint === expected) return current
-  const frozen = frozenPlanOf(doc, readPlan, true)
+  const frozen = frozenPlanOf(doc, readUsualTargets, true)
   const earlier = frozen.plan.budget ? frozenPlanOf(doc, readWithoutSums, true) : frozen
   return (
     [frozen, earlier, asReleased(earlier)].map(textOf).find(({ fingerprint }) => fingerprint === expected) ??

@@ -22,7 +22,7 @@ export type Criterion = z.infer<typeof Criterion>
 export type { DateSpan }
 
 /** Rises when the same text gives other rows or budgets. See "Closed years" in docs/develop/formats.md. */
-export const READING = 10
+export const READING = 11
 /** That of release 0.3. Years that it and 0.2 closed are still read this way. */
 export const RELEASED_READING = 5
 

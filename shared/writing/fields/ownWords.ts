@@ -71,13 +71,7 @@ export function replacements(text: string, spans: Spans, { name, words }: Wanted
     if (head + own + rest !== words || own === '') return []
     const [first = ''] = /^[a-z]+ /u.exec(own) ?? []
     const isRepeated = text.slice(0, span.start).endsWith(` ${first}`)
-    // The article of "the May 16 meeting" is the meeting's.
-    const article = /^\p{Lu}/u.test(own) ? /^[Tt]he (?=\p{Lu})/u.exec(text.slice(span.start, span.end)) : null
-    return {
-      from: span.start + (article?.[0].length ?? 0),
-      to: span.end,
-      text: isRepeated ? own.slice(first.length) : own,
-    }
+    return { from: span.start, to: span.end, text: isRepeated ? own.slice(first.length) : own }
   })
 }
 

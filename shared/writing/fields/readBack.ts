@@ -132,7 +132,7 @@ export function isWritten(before: Entry, after: Entry, name: FieldName, words: s
   if (span.label !== undefined) return shown === words && (!isBlank(words) || !hasField(now.reading, name))
   // The sentence's own "by", and a budget's working, are outside the span.
   const isWhole =
-    [shown, shown.replace(/^[Tt]he /u, '')].includes(words) ||
+    shown === words ||
     (name === 'budget' && after.text.startsWith(words, span.start)) ||
     (words.endsWith(shown) && after.text.slice(0, span.end).endsWith(words))
   // Prose may give a shorter unit or wording, and only a goal block has a day.

@@ -103,7 +103,8 @@ export function formatGoal(goal: GoalProgress, lang: Lang): string {
     words.target(written ?? formatAmount({ comparator, value, valueMax, unit: unit ?? '' }, lang)),
   ]
   if (actual !== null) parts.push(words.actual(formatFigure(actual, unit, lang)))
-  if (actual !== null && goal.verdict === 'short' && goal.measure === 'sum')
+  // Reaching the figure of 超过20家 is not enough, so the difference would mislead.
+  if (actual !== null && goal.verdict === 'short' && goal.measure === 'sum' && !goal.strict)
     parts.push(words.shortBy(formatFigure(sum([value, -actual]), unit, lang)))
   return parts.join(words.comma)
 }

@@ -29,7 +29,8 @@ export type GoalResult = {
 const ABOUT_TOLERANCE = 0.1
 const RATING_SHARES: Record<Rating, number> = { met: 1, 'mostly-met': 0.75, 'not-met': 0 }
 
-function verdictOf({ comparator, valueMax }: CountedGoal, target: number, actual: number): Verdict {
+function verdictOf({ comparator, strict, valueMax }: CountedGoal, target: number, actual: number): Verdict {
+  if (strict && actual === target) return comparator === '<=' ? 'not-met' : 'short'
   if (comparator === 'zero' || comparator === '<=' || (comparator === '=' && target === 0))
     return actual <= target ? 'met' : 'not-met'
   const margin = comparator === 'about' ? target * ABOUT_TOLERANCE : 0
@@ -51,8 +52,10 @@ export function goalResult(goal: CountedGoal, reports: readonly Report[]): GoalR
     const { id, outOf, value: actual = 0 } = units
     const share = actual / outOf
     // 90%的企业建会 asks for that share of the units; any other target asks for all.
-    const needed = /[%％]/u.test(goal.unit ?? '') ? (goal.value ?? 100) : 100
-    return { actual, outOf, verdict: actual * 100 >= needed * outOf ? 'met' : 'short', share, sources: [id] }
+    const isShare = /[%％]/u.test(goal.unit ?? '')
+    const surplus = actual * 100 - (isShare ? (goal.value ?? 100) : 100) * outOf
+    const isEnough = isShare && goal.strict && goal.comparator === '>=' ? surplus > 0 : surplus >= 0
+    return { actual, outOf, verdict: isEnough ? 'met' : 'short', share, sources: [id] }
   }
   const counted = goal.measure === 'latest' ? [latest] : relevant
   const sources = counted.map(({ id }) => id)

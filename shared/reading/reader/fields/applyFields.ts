@@ -55,7 +55,14 @@ const withoutLabelledLines = (task: string): string =>
     .filter((line, index) => index === 0 || !hasOtherLabel(line.trim()))
     .join('\n')
 
-/** Adds `title`, `words` and the day of a goal's deadline. */
+/** Whether a goal's words give its bound, and exclude its figure. */
+function isStrict(reading: Reading, { target = '' }: FieldWords): boolean {
+  if (!('metric' in reading) || (reading.comparator !== '<=' && reading.comparator !== '>=')) return false
+  const said = parseField('goal', 'target', target)
+  return said?.strict === true && said.comparator === reading.comparator
+}
+
+/** Adds `title` and `words`, and what a goal's words say of its day and its bound. */
 export function described({ reading, spans, tails }: Placed, text: string): Reading {
   const words: FieldWords = { ...reading.words }
   for (const name of FIELD_NAMES) if (spans[name]?.length) words[name] = wordsAt(text, spans[name])
@@ -66,7 +73,13 @@ export function described({ reading, spans, tails }: Placed, text: string): Read
     'metric' in reading &&
     reading.source === 'block' &&
     (reading.time ?? parseField('goal', 'due', words.due ?? '')?.time)
-  return { ...reading, ...(time && { time }), title, ...(Object.keys(words).length > 0 && { words }) }
+  return {
+    ...reading,
+    ...(time && { time }),
+    ...(isStrict(reading, words) && { strict: true }),
+    title,
+    ...(Object.keys(words).length > 0 && { words }),
+  }
 }
 
 /** A task keeps its fields' words. So does a quote in prose, by which members' verdicts are stored. */

@@ -24,7 +24,7 @@ export function isTimeInName(text: string, { start, end }: Span): boolean {
     text.slice(start, end),
     text.slice(end, end + 8),
   ].map((part) => toSimplified(part))
-  if (/^(?:[Tt]he )?\p{Lu}\p{Ll}+$/u.test(words))
+  if (/^\p{Lu}\p{Ll}+$/u.test(words))
     return /^ \p{Lu}\p{Ll}/u.test(after) && /\b(?:the|an?|our|for) \S+$/iu.test(before + words)
   return (
     /^[一二三四五六七八九十]{1,2}月$/u.test(words) &&

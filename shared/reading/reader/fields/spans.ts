@@ -113,6 +113,12 @@ function bareOwner(text: string, reading: Reading): Span[] {
   return owner && index >= 0 ? [{ start, end: start + owner.length }] : []
 }
 
+/** The article of "the July meeting" is the meeting's. */
+function withoutArticle(text: string, { start, end }: Span): Span {
+  const isNouns = /^[Tt]he \p{Lu}/u.test(text.slice(start, end)) && /^ \p{L}/u.test(text.slice(end, end + 2))
+  return { start: isNouns ? start + 'the '.length : start, end }
+}
+
 /** The spans of the values that the rules read in a text without labelled fields. */
 export function statedSpans(text: string, reading: Reading): FieldSpans {
   const quote = quoteSpan(reading)
@@ -132,7 +138,8 @@ export function statedSpans(text: string, reading: Reading): FieldSpans {
     const own = name === 'target' ? targetAmong(inside, text, reading) : inside[0]
     const nearest =
       own ?? found.findLast(({ end }) => end <= quote.start) ?? (inside.length > 0 ? undefined : found[0])
-    if (nearest !== undefined) spans[name] = name === 'owners' ? found : [nearest]
+    if (nearest !== undefined)
+      spans[name] = name === 'owners' ? found : [name === 'due' ? withoutArticle(text, nearest) : nearest]
   }
   return spans
 }

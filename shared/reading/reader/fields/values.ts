@@ -77,7 +77,7 @@ export const parseField = (
 /** The values that a field gives when it is empty. */
 export const emptyField = (kind: EntryKind, name: FieldName): FieldValues =>
   ({
-    target: { comparator: '=' as const, value: null, valueMax: null, unit: null },
+    target: { comparator: '=' as const, strict: undefined, value: null, valueMax: null, unit: null },
     due: kind === 'goal' ? { deadline: null, time: null } : { months: [], part: null, time: null },
     frequency: { recurrence: null },
     status: { pending: false },

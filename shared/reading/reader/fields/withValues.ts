@@ -28,10 +28,10 @@ function otherRoles(
     .filter((span) => labelled.every((other) => !overlap(span, other)))
 }
 
-/** A goal has no key for a day or a budget that it lacks. */
+/** A goal has no key for a day, a budget or a strict bound that it lacks. */
 function goalWith(goal: Goal, values: FieldValues): Goal {
-  const { time, amount, ...rest } = { ...goal, ...values }
-  return { ...rest, ...(time && { time }), ...(amount && { amount }) }
+  const { time, amount, strict, ...rest } = { ...goal, ...values }
+  return { ...rest, ...(time && { time }), ...(amount && { amount }), ...(strict && { strict }) }
 }
 
 /** A labelled date replaces an item's day and keeps its hour; `clock` does the opposite. */

@@ -91,13 +91,19 @@ export function measureOf(low: string, high?: string): Measure | null {
   return other === undefined ? { comparator: 'range', value: scaled, valueMax } : null
 }
 
+/** The bounds that exclude their figure. */
+const ABOVE = [words`> 超过? [高多大]于 逾`, /\b(?:(?:more|higher|greater) than|over|above)/u]
+const BELOW = [words`< [少小低]于 不[到足]`, /\b(?:(?:less|fewer|lower) than|under|below)/u]
+export const STRICT_BOUND = whole(ABOVE, BELOW)
+
 /** Each comparator's words before a figure, and after it. */
 const BOUNDS: readonly [Measure['comparator'], Part, Part][] = [
   [
     '>=',
     [
-      words`>= [≥≧⩾>] 至少 最[少低] 起[码碼] 不[得能应]?[少小低]于 不下于? 超过? [高多大]于 逾`,
-      /\b(?:at least|not? (?:less|fewer) than|(?:a )?min(?:imum|\.)?(?: of)?|(?:more|higher|greater) than|over|above)/u,
+      words`>= [≥≧⩾] 至少 最[少低] 起[码碼] 不[得能应]?[少小低]于 不下于?`,
+      /\b(?:at least|not? (?:less|fewer) than|(?:a )?min(?:imum|\.)?(?: of)?)/u,
+      ABOVE,
     ],
     [
       /(?:\(含\)|[及或])?以上(?:\(含\))?|起(?![一-鿿])|\+(?! ?[a-z一-鿿£$€¥￥\d])/u,
@@ -107,9 +113,10 @@ const BOUNDS: readonly [Measure['comparator'], Part, Part][] = [
   [
     '<=',
     [
-      words`<= [≤≦⩽<] 至多 (?:最[多高])?不[得能应]?(?:超过?|[多高大]于|突破) 最[多高] [少小低]于 不[到足] 上限 限额`,
-      /\b(?:at most|up to|not? more than|not (?:to exceed|exceeding|over)|(?:less|fewer|lower) than)/u,
-      /\b(?:(?:a )?max(?:imum|\.)?(?: of)?|under|below|within|capped at)/u,
+      words`<= [≤≦⩽] 至多 (?:最[多高])?不[得能应]?(?:超过?|[多高大]于|突破) 最[多高] 上限 限额`,
+      /\b(?:at most|up to|not? more than|not (?:to exceed|exceeding|over))/u,
+      /\b(?:(?:a )?max(?:imum|\.)?(?: of)?|within|capped at)/u,
+      BELOW,
     ],
     [
       /(?:\(含\)|及)?(?:以[内下]|之内)(?:\(含\))?|内(?![一-鿿])|封顶|为限/u,

@@ -18,6 +18,7 @@ import {
   RATE_AFTER,
   RATE_BEFORE,
   ratesIn,
+  STRICT_BOUND,
   whole,
   withBounds,
 } from './numbers.ts'
@@ -25,7 +26,7 @@ import { CURRENCY_AFTER, HAS_CURRENCY, PREFIX } from './currencies.ts'
 import { beforeRemarks } from './remarks.ts'
 import { MONTH, MONTH_NUMBER } from './time/months.ts'
 
-export type Quantity = Pick<Goal, 'comparator' | 'value' | 'valueMax' | 'unit' | 'per' | 'change'>
+export type Quantity = Pick<Goal, 'comparator' | 'strict' | 'value' | 'valueMax' | 'unit' | 'per' | 'change'>
 
 const ALL = whole(words`全部 全员?覆盖 全员(?:参[与加])? 所有 all everyone`)
 const ZERO = whole(/零(?![点星散售])\p{Script=Han}{0,4}|无|none(?: at all)?|zero(?: [a-z]+)?/u)
@@ -151,6 +152,7 @@ function wholeQuantity(written: string): Quantity | null {
   const unit = money?.unit || unitOf(noun, bounded.value === 1)
   return {
     ...bounded,
+    ...(bounds.length > 0 && bounds.every((one) => STRICT_BOUND.test(one.trim())) && { strict: true }),
     unit: unit && asWritten(written, unit),
     ...(rates.length > 0 && { per: rates.map((one) => asWritten(written, one)).join('/') }),
     ...(change !== undefined && { change: increase === undefined ? 'decrease' : 'increase' }),

@@ -22,7 +22,7 @@ import { type Baseline, READING, type TrackedItem } from '#shared/record/progres
 import { amendCriteria, criteriaOf } from '../scores/criteria.ts'
 import { KEPT_BUDGETS, statedBudget, undecidedBudget, WHOLE_VALUES } from './budget.ts'
 import { carryKeys, numberer } from './carryKeys.ts'
-import { goalsOf, isPerUnit, measureOf, repeatsItem } from './goals.ts'
+import { goalsOf, isPerUnit, measureOf, repeatsItem, STRICT_BOUNDS } from './goals.ts'
 import { withKeptBudgets } from './keptBudgets.ts'
 import { type Line, linesOf, reviewedIn } from './lines.ts'
 import { measuresOf } from './measures.ts'
@@ -132,6 +132,8 @@ function readVersion(
   const track = (kind: string, block: string) => ({ key: number(`${kind}${index}.${block}`), removed: false })
   const sectionAt = (offset: number) => sections.findLast(({ start }) => start <= offset)
   const typedGoals = new Set(plan.goals.map(({ block }) => block))
+  // An amendment does not change how an earlier year is scored.
+  const keepsStrict = index === 0 || (root.reading ?? 0) >= STRICT_BOUNDS
   const itemsIn = Map.groupBy(monthly, ({ block }) => block)
   return {
     version: 1,
@@ -166,11 +168,12 @@ function readVersion(
       const review = reviewed.has(item.block) ? { inReview: true, budget: null } : {}
       return { ...item, ...tracked, section: section?.block ?? null, title, occurrences, budget, ...review }
     }),
-    goals: goals.map((goal, at) => {
+    goals: goals.map(({ strict, ...goal }, at) => {
       const day = dueDay(goal, range)
       const due = day && isoDate(day)
       return {
         ...goal,
+        ...(keepsStrict && strict && { strict }),
         ...track('g', goal.block),
         section: sectionAt(goal.start)?.block ?? null,
         due,

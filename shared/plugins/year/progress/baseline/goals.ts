@@ -4,6 +4,9 @@ import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
 import type { TrackedGoal } from '#shared/record/progress/baseline.ts'
 import type { Line } from './lines.ts'
 
+/** The reading from which a reported 20 does not meet "under 20". */
+export const STRICT_BOUNDS = 11
+
 const RATE_UNIT = /[%％﹪‰]|百分|^分$|percent/iu
 /** Figures that describe a state, so that two reports of them cannot be added. */
 const LEVEL =

@@ -68,9 +68,10 @@ test('a year that omits measures has only the annex’s rows, and the keys of an
   expect(baseline).toEqual({ ...other, measures: other.measures.map((one) => ({ ...one, proposed: false })) })
 })
 
+const measuresOf = (...versions: Parameters<typeof buildBaseline>) =>
+  progressOf(buildBaseline(...versions), []).rows.filter(({ kind }) => kind === 'measure')
+
 test('the first version decides whether a year omits measures', () => {
-  const measuresOf = (...versions: Parameters<typeof buildBaseline>) =>
-    progressOf(buildBaseline(...versions), []).rows.filter(({ kind }) => kind === 'measure')
   expect(measuresOf(onlyTable, plain)).toHaveLength(0)
   expect(measuresOf(byTable, onlyTable)).toHaveLength(3)
   expect(measuresOf(plain, onlyTable)).toHaveLength(3)
