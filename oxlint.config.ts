@@ -14,7 +14,7 @@ const LAYERS: Record<string, string> = {
     schema readings layout yjs messages`,
   'client/sync': 'plans holdings account session status merge recovery record files transport storage yjs',
 
-  shared: 'wire documents record writing reading text plan',
+  shared: 'wire documents record questions writing reading text plan',
   'shared/record': 'reminders+search .+adoption+consultation+progress',
   'shared/reading': 'proofreading paper table budget inputs typing render reader',
   'shared/reading/reader': '. gaps lines sums repairs fields items goals front phrases values text',

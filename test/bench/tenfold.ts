@@ -1,5 +1,5 @@
 /** The processor time of the task table and its edits, where one list, paragraph or cell grows to ten times its size. */
-import { decisionsOf } from '#shared/reading/table/decisions.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
 import { editedCopy, nameOf, scheduleOf, type TaskEdit } from '../harness/longCell.ts'
 import { textOf } from '../harness/operations.ts'
 import { acceptLate, mergeOnReturn } from '../harness/rows/product.ts'
@@ -23,7 +23,7 @@ const newName = (): string => nameOf(serial++)
 
 function openTable(body: string): Times {
   const [text, reading] = timed(() => textOf(`2027年工会工作计划\n${body}`))
-  const [, table] = timed(() => decisionsOf(text))
+  const [, table] = timed(() => openQuestions(text))
   return { reading, 'the table and its questions': table }
 }
 

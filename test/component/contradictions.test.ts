@@ -1,8 +1,7 @@
 /** Sentences that state another value than their entry has, and values that draw no question. */
 import { expect, test } from 'vitest'
 import { expectAccessible, violations } from '../harness/axe.ts'
-import { hasFocus, isReachable } from '../pages/controls.ts'
-import { mount, PHONE } from './harness/mount.ts'
+import { mount } from './harness/mount.ts'
 import { mountTable } from './harness/table.ts'
 
 const PLAN = `2027年工会工作计划
@@ -13,44 +12,24 @@ const PLAN = `2027年工会工作计划
 3、体检（负责人：李红）`
 const SUMS = '经费是“2050元”，正文却写着“2000元”'
 
-test('[R16] a row names what its sentence still states, until both are declared right for everybody', async () => {
+test('[R16] 检查 names what a sentence still states, until both are declared right for everybody', async () => {
   const plan = await mountTable(PLAN)
   const colleague = await plan.openAs('member')
   await colleague.check.open()
+  await plan.check.open()
   const row = plan.table.row('植树')
   const message = '负责人是“王芳”，正文却写着“李红”'
   await row.set('owners', '王芳')
-  await row.text(message).waitFor()
   await colleague.check.text(message).waitFor()
   expect(await violations(plan.page)).toEqual([])
 
-  await row.button('两处都对').click()
+  await plan.check.button(/^两处都对：李红带队/u).click()
   await colleague.check.text(message).waitFor({ state: 'detached' })
-  await expect.poll(() => hasFocus(row.root)).toBe(true)
-  await plan.press('ControlOrMeta+z')
-  await row.button('两处都对').click()
-  await row.text(message).waitFor({ state: 'detached' })
-
   await row.set('owners', '陈静')
-  await row.text('负责人是“陈静”，正文却写着“李红”').waitFor()
-  await colleague.check.button(/^两处都对：李红带队/u).click()
-  await row.button('两处都对').waitFor({ state: 'detached' })
+  await colleague.check.text('负责人是“陈静”，正文却写着“李红”').waitFor()
 })
 
-test('[soak][R16] on a phone, a row leads to its sentence, and rewording that settles it', async () => {
-  const plan = await mountTable(PLAN, PHONE)
-  const row = plan.table.row('春游')
-  await row.text(SUMS).waitFor()
-  await expect.poll(() => isReachable(row.button('两处都对'))).toBe(true)
-  await row.button('改句子').tap()
-  await expect.poll(() => plan.editor.hasFocus()).toBe(true)
-  await plan.replace('车费', '2000', '2050')
-  await plan.table.openTab()
-  await row.text('车费2050元').waitFor()
-  await expect.poll(() => row.button('改句子').count()).toBe(0)
-})
-
-test('[R16] the last look lists each contradiction, and takes back an answer', async () => {
+test('[R16] the last look shows a contradiction, and takes back an answer', async () => {
   const { adoption } = await mount(PLAN)
   const { form } = adoption
   await adoption.openRecordForm()

@@ -34,8 +34,8 @@ test('[J11] an internal thread offers only writers to mention, needs no answer, 
   await adoption.openForm()
   await adoption.form.shows('还有 1 条内部意见或建议没有处理')
   await expect.poll(() => adoption.form.root.getByRole('img', { name: '须先处理' }).count()).toBe(0)
-  await adoption.form.item('内部意见，关于“工会组织”：@李老师').click('查看')
-  await comments.activeThread.shows('李老师')
+  await adoption.form.item('内部意见或建议').click('查看')
+  await comments.thread('李老师').shows('内部')
 })
 
 test('[J11] a comment and a draft in 建议模式 keep the audience shown through a change of stage and a reload', async () => {

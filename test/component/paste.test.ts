@@ -210,8 +210,6 @@ test('[T13][T7] marks and links survive a paste, also in tables and lists; headi
   const plan = await mountEmpty()
   const { editor } = plan
   await editor.paste({ html: FORMATTED })
-  await plan.table.leftovers.root.waitFor()
-  await plan.table.showText()
   await editor.find('td', '妇女节').waitFor()
   await expect
     .poll(() => marksOf(editor))

@@ -159,8 +159,8 @@ test('a deleted row’s card strikes out only its own clause, whoever deleted it
 
 test('a sum that one member dismissed and the other counted is one card, which names the sum', async () => {
   const { chair, cards } = await editApart(
-    (table) => table.leftover('上级补助').click('不列入'),
-    (table) => table.leftover('上级补助').click('经费'),
+    (table) => table.decideSum('5000元', '不计入'),
+    (table) => table.decideSum('5000元', '计入合计'),
   )
   const card = cards.card('上级补助 5000元')
   await expect.poll(() => card.inserted.allInnerTexts()).toEqual(['不计入', '计入经费'])

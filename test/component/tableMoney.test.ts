@@ -97,19 +97,28 @@ test('Enter after a new cost opens the next, and the costs are added to the task
     .toContain('报刊：600元,尚未安排的经费：16400元')
 })
 
-test('[soak] costs that are too small to include the tasks may still repeat one', async () => {
-  const { table } = await mountTable(BOTH.replace('经费：3000元', '经费：16000元'))
-  await table.button('有，去删掉重复的').click()
-  await expect.poll(() => table.grid.locator(':focus').textContent()).toContain('其他经费')
+test('[R14] costs that repeat a task are ticked, stay in the text, and are counted once', async () => {
+  const plan = await mountTable(BOTH.replace('经费：3000元', '经费：16000元'))
+  const { table } = plan
+  const lines = await plan.editor.lines()
+  await table.button('有，选出重复的…').click()
+  const dialog = plan.page.getByRole('dialog')
+  await dialog.getByRole('checkbox', { name: '活动室器材' }).check()
+  await dialog.getByText('合计28,000元').waitFor()
+  expect(await violationsInBoth(dialog)).toEqual([])
+  await dialog.getByRole('button', { name: '不重复计入' }).click()
+  await expect.poll(() => table.total.textContent()).toContain('已安排 28,000元')
+  expect(await plan.editor.lines()).toEqual(lines)
+  await plan.press('ControlOrMeta+z')
   await table.button('没有重复，合计31,000元').click()
   await expect.poll(() => table.total.textContent()).toContain('已安排 31,000元')
   expect(await table.button('更改').count()).toBe(0)
 })
 
-test('[soak] a sum that was only partly read is typed in its offer', async () => {
+test('[soak] a sum that was only partly read is typed from the list', async () => {
   const plan = await mountTable('2027年工作计划\n一、经费预算\n饮水：80元/5桶/周')
   const { table } = plan
-  await table.button('填写总额…').click()
+  await table.decideSum('80元', '填写总额…')
   const input = table.popover.root.getByRole('textbox')
   await input.press('Enter')
   await table.popover.root.getByText('请写一个确定的金额').waitFor()
@@ -119,42 +128,25 @@ test('[soak] a sum that was only partly read is typed in its offer', async () =>
   expect((await plan.editor.lines()).join()).toContain('饮水：80元/5桶/周（经费：960元）')
 })
 
-test('bare figures are counted or typed in their offers, and a wrong result is corrected', async () => {
-  const plan = await mountTable(
-    '2027年工作计划\n一、月度安排\n3月：插花课，花材600\n4月：春游，每人80\n二、经费预算\n车票：20张×40元=900元',
-  )
+test('a wrong result is corrected in the row of its cost', async () => {
+  const plan = await mountTable('2027年工作计划\n一、经费预算\n车票：20张×40元=900元')
   const { table } = plan
-  const text = () => expect.poll(async () => (await plan.editor.lines()).join())
-  await table.button('计入600元').click()
-  await text().toContain('花材600（经费：600元）')
-  await table.button('计入600元').waitFor({ state: 'detached' })
-  await table.button('填写总额…').click()
-  await table.popover.root.getByRole('textbox').fill('2400元')
-  await plan.press('Enter')
-  await text().toContain('每人80（经费：2400元）')
-  await table.button('改为800元').click()
-  await text().toContain('20张×40元=800元')
-  await table.root.locator('.leftovers').waitFor({ state: 'detached' })
+  await table.row('车票').answer('改为800元')
+  await expect.poll(async () => (await plan.editor.lines()).join()).toContain('20张×40元=800元')
+  await expect.poll(() => table.row('车票').answers()).toEqual([])
 })
 
 test('[soak] a sum in an unknown currency is counted only by typing it, also after it was left out', async () => {
-  const plan = await mountTable(
-    'Plan 2027\nSchedule\nMay: Quiz, ₦800\nBudget\nPrizes: £50\nHall: KSh 5,000',
-    {
-      language: 'en',
-    },
-  )
+  const plan = await mountTable('Plan 2027\nBudget\nPrizes: £50\nHall: KSh 5,000', { language: 'en' })
   const { table } = plan
-  const notes = table.root.getByText('may be in another currency')
-  await expect.poll(() => notes.count()).toBe(2)
-  expect(await table.button(/^(?:Count |Cost$)/u).count()).toBe(0)
-  for (const left of [1, 0]) {
-    await table.button('Leave out').first().click()
-    await expect.poll(() => notes.count()).toBe(left)
-  }
+  await table.shows('may be in another currency')
+  await table.decideSum('5,000', 'Not counted')
   await table.root.locator('.settled-sums summary').click()
-  expect(await table.button('Count it').count()).toBe(0)
-  await table.button('Enter the total…').click()
+  await table.settledSum('Hall').click('Change…')
+  const total = plan.page.getByRole('menuitem', { name: 'Enter the total…' })
+  await total.waitFor()
+  expect(await plan.page.getByRole('menuitemradio').allInnerTexts()).toEqual(['Not counted'])
+  await total.click()
   await table.popover.root.getByRole('textbox').fill('30')
   await plan.press('Enter')
   await expect.poll(() => table.total.textContent()).toContain('£80')
@@ -165,9 +157,8 @@ test('[soak] a sum in an unknown currency is counted only by typing it, also aft
 test('[soak] a task’s sum that was only partly read is typed in its row', async () => {
   const plan = await mountTable('Plan 2027\nSchedule\nMay: Audit, £3 200', { language: 'en' })
   const { table } = plan
-  expect(await table.row('Audit').answers()).toEqual(['Enter the total…', 'Do not count'])
-  await table.row('Audit').answer('Enter the total…')
-  await plan.correction.input('amount').fill('£3,200')
+  await table.decideSum('£3', 'Enter the total…')
+  await table.popover.root.getByRole('textbox').fill('£3,200')
   await plan.press('Enter')
   await expect.poll(() => table.total.textContent()).toContain('£3,200')
   expect((await plan.editor.lines()).join()).toContain('Audit, £3 200 (Budget: £3,200)')
@@ -176,9 +167,9 @@ test('[soak] a task’s sum that was only partly read is typed in its row', asyn
 
 test('[soak] counting a sum leaves its wrong arithmetic open until that is answered', async () => {
   const { table } = await mountTable('2027年工作计划\n一、其他事项\n车票：20张×40元=900元')
-  await table.button(/^经费$/u).click()
+  await table.decideSum('900元', '计入合计')
   await table.button('合计没错').click()
-  await table.root.locator('.leftovers').waitFor({ state: 'detached' })
+  await table.button(/处待确认/u).waitFor({ state: 'detached' })
   expect(await table.total.textContent()).toContain('900元')
 })
 
@@ -204,15 +195,15 @@ test('the total budget is typed and cleared in the head, and overspending leads 
   await table.row('春游').root.waitFor()
 })
 
-test('[soak] a sum that may be the budget is offered once, and the head leads to it', async () => {
+test('[soak] a sum that may be the budget is asked about once, and the head leads to it', async () => {
   const plan = await mountTable(
     '2027年工作计划\n一、总体要求\n女工委全年预算1.5万元。\n二、月度安排\n三月份：\n1、春游（经费：3000元）',
   )
   const { table } = plan
-  await table.leftover('1.5万元').root.waitFor()
-  expect((await table.root.textContent())?.match(/1\.5万元|15,000元/gu)).toHaveLength(1)
+  await table.shows('1处待确认')
   await table.button('确认总预算').click()
   await plan.press('Enter')
+  await plan.page.getByRole('menuitemradio', { name: '总预算' }).click()
   await expect.poll(() => table.total.textContent()).toBe('已安排 3,000元 / 总预算15,000元 还剩12,000元')
 })
 

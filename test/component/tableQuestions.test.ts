@@ -47,28 +47,11 @@ test('[soak][R5][R9] two figures of one block are settled apart, by a button and
   await text(plan).toContain('完成调研3—5项，编印简报6期')
 })
 
-test('[soak][R5] a heading that may start with a list number, and a missing month, take one click each', async () => {
+test('[soak][R5] a heading that may start with a list number takes one click', async () => {
   const plan = await mountTable(`${SCHEDULE}三、四月份：\n1、春游\n五月份：\n1、劳动竞赛\n2、体检`)
   const { table } = plan
   await table.row('春游').answer('4月')
   await expect.poll(() => table.group('4月').titles()).toEqual(['春游'])
-  for (const title of ['劳动竞赛', '体检']) await table.row(title).checkbox.click()
-  await table.setSelected('month', '未定月份')
-  await table.row('劳动竞赛').answer('9月')
-  await expect.poll(() => table.group('9月').titles()).toEqual(['劳动竞赛'])
-  await table.row('体检').answer('待定')
-  await table.button(/处待确认/u).waitFor({ state: 'detached' })
-})
-
-test('[soak][R5] a line that names another time is moved, divided or kept in one click', async () => {
-  const { table } = await mountTable(
-    `${SCHEDULE}三月：\n1、5月中旬举办歌会\n2、暑期开办托管班\n3、举办讲座，10月组织登山\n四月：\n1、棋赛`,
-  )
-  await table.row('歌会').text('这项工作列在3月，句中却写了“5月中旬”。').waitFor()
-  await table.row('歌会').answer('移到5月')
-  await table.row('托管班').answer('保持原样')
-  await table.row('讲座').answer('分成两项')
-  await expect.poll(() => table.group('10月').titles()).toEqual(['组织登山'])
   await table.button(/处待确认/u).waitFor({ state: 'detached' })
 })
 
@@ -82,49 +65,17 @@ test('[soak][R12] a row that reads like a remark is dropped or kept in one click
   await text(plan).toContain('家属也可以来')
 })
 
-test('[soak][R12] a sentence that gave a goal and an item keeps either row, or both', async () => {
-  const { table } = await mountTable(
-    '2027年工作计划\n一、重点工作\n3月底前建成两间休息室。4月底前购置图书300册。5月底前新建3个书屋。',
-  )
-  for (const [at, answer] of ['只算工作', '只算目标', '两行都留'].entries()) {
-    await table.button(answer).first().click()
-    await expect.poll(() => table.button(answer).count()).toBe(2 - at)
-  }
-  expect(await table.group('3月').titles()).toEqual(['建成两间休息室'])
-  expect(await table.group('4月').titles()).toEqual([])
-  expect(await table.group('5月').titles()).toEqual(['新建3个书屋'])
-  expect(await table.group('目标').titles()).toEqual(['4月底前购置图书300册', '5月底前新建3个书屋'])
-  await table.button(/处待确认/u).waitFor({ state: 'detached' })
-})
-
-test('[R12] choosing between a goal and an item cannot lose their sum', async () => {
-  const { table } = await mountTable(
-    'Plan 2027\nPriorities\nBy June, we will plant 40 trees, costing £200.',
-    { language: 'en' },
-  )
-  expect(await table.row('costing').answers()).toEqual(['Only work', 'Keep both rows'])
-})
-
-test('[soak][R5] one answer settles all empty date cells of a table', async () => {
-  const { table } = await mountTable(
-    'Plan 2027\nMonth | Task | Lead\nMarch | Quiz | Ann\n | Walk | Raj\n | Dance | Raj',
-    { language: 'en' },
-  )
-  expect(await table.row('Walk').answers()).toEqual(['Same as above', 'Date not decided'])
-  expect(await table.row('Dance').answers()).toEqual([])
-  await table.row('Walk').answer('Same as above')
-  await table.button(/to decide/u).waitFor({ state: 'detached' })
-})
-
-test('[R14] one click counts a sum that may be an item’s budget, or leaves it out', async () => {
+test('[R14] the sum menu in a row counts a sum that may be its budget, or leaves it out', async () => {
   const { table } = await mountTable(
     'Plan 2027\n## Schedule\nMarch:\n1. AGM in the hall. Hall hire is £45.\n2. Picnic (Budget: £5 a head)',
     { language: 'en' },
   )
-  expect(await table.row('Picnic').answers()).toEqual(['Enter the total…', 'Count £5', 'Do not count'])
-  await table.row('AGM').answer('Count £45')
+  await table.row('Picnic').text('may be a rate').waitFor()
+  expect(await table.leftovers.root.count()).toBe(0)
+  await table.decideSum('£45', 'Counts')
+  await expect.poll(() => table.focused()).toMatch(/^AGM.* title$/u)
   await expect.poll(() => table.total.textContent()).toContain('Planned £45')
-  await table.row('Picnic').answer('Do not count')
+  await table.decideSum('£5', 'Not counted')
   await table.shows('Sums that are not in the total (1)')
   await table.button(/to decide/u).waitFor({ state: 'detached' })
 })
@@ -188,12 +139,39 @@ test('the badge, 检查, the table and the last look give one count, and 检查 
   await focus(plan).toBe('体检 title')
   await table.shows('3处待确认')
   await check.quote('上级补助').click()
-  await expect.poll(() => plan.focusedText()).toBe('不列入')
-  await plan.press('Enter')
+  await expect.poll(() => plan.focusedText()).toBe('5000元计入吗？')
+  await table.decideSum('5000元', '不计入')
   await check.text('2 处建议核对').waitFor()
   await table.shows('2处待确认')
   await adoption.openRecordForm()
-  await adoption.form.shows('“检查”中共有 2 处建议核对')
+  await adoption.form.shows('还有 1 笔金额没有确定')
+  await adoption.form.item('有 1 项可以有几种读法').click('去任务表')
+  await focus(plan).toBe('春游 title')
+})
+
+test('[R12] 检查 folds away a line that gave no row, and does not count it', async () => {
+  const { check } = await mount('2027年工作计划\n一、文体活动\n4/9 举办棋赛')
+  await check.open()
+  await check.text('没有发现矛盾或漏写的地方').waitFor()
+  expect(await check.quote('举办棋赛').count()).toBe(0)
+  await check.text('识别说明').click()
+  await check.quote('举办棋赛').waitFor()
+})
+
+test('[R14] the last look begins with money, and has one line for each kind', async () => {
+  const { adoption } = await mount(
+    `${SCHEDULE}三月：\n1、家属也可以来\n2、会员可以借书\n3、春游，车费200元（经费：250元）\n4、棋赛，奖品300元（经费：350元）\n三、经费来源\n上级补助5000元。\n行政拨款3000元。`,
+  )
+  await adoption.openRecordForm()
+  await expect
+    .poll(async () =>
+      (await adoption.form.root.locator('.last-look-row > .grow').allInnerTexts()).slice(0, 3),
+    )
+    .toEqual([
+      '还有 4 笔金额没有确定，合计可能不全',
+      expect.stringMatching(/^经费是“250元”.*（同类的还有 1 处）$/u),
+      '有 2 项可能不是工作，如“家属也可以来”',
+    ])
 })
 
 test.each([/^检查/u, /^意见/u])(
@@ -238,22 +216,4 @@ test('[R5] 检查 offers the plan’s years for a masked one, and one answer fil
   await text(plan).toMatch(/继续抓好2026年的教师培训工作.*2026年办好食堂/su)
   await plan.press('ControlOrMeta+z')
   await text(plan).toContain('继续抓好20xx年的教师培训工作')
-})
-
-test('[soak][R14] the unclear sums of ticked rows are counted in one step, but not a grant that is left unticked or a rate', async () => {
-  const plan = await mountTable(
-    `${SCHEDULE}三月份：\n1、插花1200元\n2、申请补助2万元\n3、观鸟800元\n4、慰问职工，每人200元\n5、棋赛（经费：500元）`,
-  )
-  const { table } = plan
-  const total = () => expect.poll(() => table.total.textContent())
-  await total().toContain('500元')
-  for (const title of ['插花', '观鸟', '慰问职工', '棋赛']) await table.row(title).checkbox.click()
-  await plan.page.getByRole('button', { name: '计入2笔金额' }).click()
-  await total().toContain('2,500元')
-  expect(await table.row('观鸟').answers()).toEqual([])
-  expect(await table.row('申请补助').answers()).toContain('不计入')
-  expect(await table.row('慰问职工').answers()).toContain('填写总额…')
-  await plan.press('ControlOrMeta+z')
-  await total().not.toContain('2,500元')
-  expect(await table.row('观鸟').answers()).toContain('不计入')
 })

@@ -128,7 +128,6 @@ export class TaskTable extends Screen {
   readonly pastePreview = new PastePreview(this.page)
   /** The list below the rows, and its heading with the answers for the ticked lines. */
   readonly leftovers = new Screen(this.root.locator('.leftovers'))
-  readonly leftoversHead = new Screen(this.root.locator('.leftovers-head'))
   readonly head = this.root.locator('.task-head')
   /** Opens the groupings and 年历. */
   readonly viewButton = this.root.locator('.task-view')
@@ -194,7 +193,7 @@ export class TaskTable extends Screen {
   }
 
   leftover(words: string): Screen {
-    return new Screen(this.leftovers.root.getByRole('listitem').filter({ hasText: words }))
+    return new Screen(this.leftovers.root.locator('li.leftover').filter({ hasText: words }))
   }
 
   leftoverWords(): Promise<string[]> {
@@ -206,11 +205,13 @@ export class TaskTable extends Screen {
     return new Screen(this.root.locator('.settled-sums li', { hasText: words }))
   }
 
-  /** A role's button for a column of a doubtful table of the text. */
-  columnRole(column: string, role: string): Locator {
-    return this.leftovers.root
-      .getByRole('group', { name: column, exact: true })
-      .getByRole('button', { name: role, exact: true })
+  /** Opens the menu of an undecided sum, in its row or in the list, and gives an answer. */
+  async decideSum(sum: string, answer: string): Promise<void> {
+    await this.root
+      .locator('[data-action=sum], .leftovers [aria-haspopup=menu]')
+      .filter({ hasText: sum })
+      .click()
+    await this.page.getByRole('menu').getByText(answer, { exact: true }).click()
   }
 
   groupNames(): Promise<string[]> {

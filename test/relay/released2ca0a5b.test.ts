@@ -5,7 +5,7 @@ import { readRecordState } from '../../server/store/record/recordState.ts'
 import { verifyBundle } from '#shared/documents/bundle/verify.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { contradictionsOf } from '#shared/reading/proofreading/contradictions/contradictions.ts'
-import { decisionsOf } from '#shared/reading/table/decisions.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
 import { READING } from '#shared/record/progress/baseline.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { applyChoice } from '#shared/writing/merge/resolve.ts'
@@ -57,8 +57,9 @@ test.each(['decided', 'english'])(
     const { doc } = await releasedApp().store.texts.load(plan)
     expect(factsIn(doc)).toEqual(expected.facts[plan])
     const text = readText(blocksOfDoc(doc))
-    expect([...decisionsOf(text), ...contradictionsOf(text)].map(({ kind }) => kind)).toEqual(
-      expected.questions[plan],
+    expect([...openQuestions(text), ...contradictionsOf(text)].map(({ kind }) => kind)).toEqual(
+      // The table no longer offers lines.
+      expected.questions[plan].filter((kind: string) => kind !== 'lines'),
     )
   },
 )

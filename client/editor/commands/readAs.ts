@@ -2,28 +2,14 @@ import type { Editor } from '@tiptap/core'
 import type { EditorState } from '@tiptap/pm/state'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
-import type { Gap } from '#shared/reading/reader/gaps/gap.ts'
 import type { ChangeKind } from '#shared/writing/operations.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
-import { asOneUndo } from '../yjs/undo.ts'
 import { linesByBlock } from './fixPlaces.ts'
 import { runOperations } from './write.ts'
 
 type Range = { from: number; to: number }
 
 const KINDS = { goal: 'goal', item: 'monthlyItem' } as const
-
-/** Stores column roles in a table's header cells, as one undo step. */
-export function setRoles(editor: Editor, roles: Extract<Gap, { kind: 'column' }>['roles']): void {
-  const { tr, doc } = editor.state
-  const wanted = new Map<unknown, string>(roles.map(({ cell, role }) => [cell, role]))
-  doc.descendants((node, position) => {
-    const role = wanted.get(node.attrs['id'])
-    if (role !== undefined && 'columnRole' in node.attrs) tr.setNodeAttribute(position, 'columnRole', role)
-    return !node.isTextblock
-  })
-  asOneUndo(editor, () => editor.view.dispatch(tr))
-}
 
 /** The selected words of each paragraph. Selected table cells are separate ranges. */
 function selectedRanges({ selection, doc }: EditorState): Range[] {

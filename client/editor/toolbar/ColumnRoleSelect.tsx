@@ -3,9 +3,8 @@ import { columnWords } from '../messages/columns.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { optionsOf, SelectField } from '../../ui/Select.tsx'
 
-export const ROLES = ['month', 'task', 'owner', 'amount', 'other'] as const
-export const roleOf = (value: string | undefined): ColumnRole =>
-  ROLES.find((role) => role === value) ?? 'other'
+const ROLES = ['month', 'task', 'owner', 'amount', 'other'] as const
+const roleOf = (value: string | undefined): ColumnRole => ROLES.find((role) => role === value) ?? 'other'
 
 type Props = {
   label: string

@@ -1,21 +1,21 @@
 import { type ReactNode, useMemo } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
+import type { Question } from '#shared/questions/question.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { budgetLines } from '#shared/reading/budget/words.ts'
-import type { Decision } from '#shared/reading/table/decisions.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { usePaged } from '../../ui/usePaged.tsx'
 
-type Props = { plan: Plan; decisions: readonly Decision[]; onGo: (block: BlockId) => void }
+type Props = { plan: Plan; questions: readonly Question[]; onGo: (block: BlockId) => void }
 
 /** What the budgets come to. It is no finding: a budget may rightly be left out. */
-export default function BudgetSummary({ plan, decisions, onGo }: Props): ReactNode {
+export default function BudgetSummary({ plan, questions, onGo }: Props): ReactNode {
   const budget = useMemo(() => totalBudget(plan), [plan])
   const [total, ...lines] = budgetLines(budget, useLanguage())
   // A sum that the table asks about is listed above already.
-  const isUndecided = decisions.some(({ kind }) => kind === 'combination')
-  const asked = new Set([...decisions, ...(isUndecided ? (plan.costs ?? []) : [])].map(({ block }) => block))
+  const isUndecided = questions.some(({ kind }) => kind === 'combination')
+  const asked = new Set([...questions, ...(isUndecided ? (plan.costs ?? []) : [])].map(({ block }) => block))
   const notes = budget.notes.map(({ block }, index) => ({ block, line: lines[index] }))
   const { shown, moreButton } = usePaged(notes.filter(({ block }) => !asked.has(block)))
   if (total === undefined) return null

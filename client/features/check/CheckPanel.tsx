@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { useMemo, useRef, useSyncExternalStore } from 'react'
 import type { Finding } from '#shared/plan/check.ts'
 import type { BlockId, UserId } from '#shared/plan/ids.ts'
-import { listPlaces, type Places, placesToCheck } from '#shared/reading/proofreading/placesToCheck.ts'
+import { listPlaces, type Places, placesToCheck } from '#shared/questions/placesToCheck.ts'
 import { amountWords } from '../../editor/readings/targetWords.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { conflictWords } from '../conflicts/messages/conflicts.ts'
@@ -14,9 +14,10 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { ConflictList } from '../conflicts/ConflictList.tsx'
 import { exactWords } from '../fieldEditor/readingText.ts'
-import { DecisionList } from './DecisionList.tsx'
-import { decisionWords } from './decisionMessages.ts'
 import { FindingRow } from './FindingRow.tsx'
+import { QuestionList } from './QuestionList.tsx'
+import { questionWords } from './questionMessages.ts'
+import { ReaderNotes } from './ReaderNotes.tsx'
 import { renumber } from './quickFixes.ts'
 import type { TableTarget } from './tableTarget.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -52,17 +53,17 @@ export function CheckPanel(props: CheckPanelProps) {
   const { title } = useMessages(conflictWords)
   const conflicts = useSyncExternalStore(session.conflicts.subscribe, session.conflicts.get)
   const proofs = useProofreading(typed, session.doc)
-  const { overspent } = useMessages(decisionWords)
+  const { overspent } = useMessages(questionWords)
   const isFrozen = useStage(session).round !== null
   // A frozen plan's table asks nothing, and has the totals that were voted on.
   const places = useMemo(
     (): Places =>
       isFrozen
-        ? { overspending: null, decisions: [], findings: props.findings, proofs: proofs.open }
+        ? { overspending: null, questions: [], findings: props.findings, proofs: proofs.open }
         : placesToCheck(typed, props.findings, proofs.open),
     [isFrozen, typed, props.findings, proofs.open],
   )
-  const { overspending, decisions, findings } = places
+  const { overspending, questions, findings } = places
   const count = listPlaces(places).length + conflicts.length
   const summary = useRef<HTMLParagraphElement>(null)
   const [status, setStatus] = useToast()
@@ -105,7 +106,7 @@ export function CheckPanel(props: CheckPanelProps) {
           />
         </details>
       )}
-      <DecisionList decisions={decisions} onGo={onGoToTable} />
+      <QuestionList questions={questions} onGo={(question) => onGoToTable({ kind: 'question', question })} />
       {[...Map.groupBy(findings, ({ kind }) => kind)].map(([kind, found]) => (
         <details
           key={kind}
@@ -148,7 +149,8 @@ export function CheckPanel(props: CheckPanelProps) {
           onDone={onDone}
         />
       )}
-      <BudgetSummary plan={typed.plan} decisions={decisions} onGo={onGo} />
+      <BudgetSummary plan={typed.plan} questions={questions} onGo={onGo} />
+      {!isFrozen && !typed.front.summary && <ReaderNotes {...{ typed, onGo }} />}
       <div className="check-status">
         <Toast text={status} />
       </div>

@@ -1,4 +1,4 @@
-/** Sentences that state another value than their entry has, for 检查, the task table and the last look. */
+/** Sentences that state another value than their entry has, for 检查 and the last look. */
 import type { Finding } from '#shared/plan/check.ts'
 import {
   type Contradiction,
@@ -10,7 +10,7 @@ import { findingWords } from './messages.ts'
 
 const cache = new WeakMap<TypedPlanState, { names: string; found: readonly Contradiction[] }>()
 
-/** The badge, the panel and the table share one search of each published plan. */
+/** The badge and the panel share one search of each published plan. */
 export function contradictionsIn(
   typed: TypedPlanState,
   members: readonly string[],

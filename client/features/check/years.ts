@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { maskedYearIn, proposedYears, yearsNamed } from '#shared/plan/maskedYear.ts'
-import type { ReadPlan } from '#shared/reading/table/leftovers.ts'
+import type { ReadPlan } from '#shared/questions/question.ts'
 import { planYear } from '../../lib/planYear.ts'
 
 /** The years that fit the mask in `quote`: those that the plan names, or else those around today. */

@@ -1,7 +1,7 @@
 import { type DragEvent, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { importLimit } from '#shared/reading/inputs/importLimit.ts'
-import { needsReview } from '#shared/reading/table/decisions.ts'
+import { needsReview } from '#shared/questions/questions.ts'
 import { isSelectedByDefault, type ReadPart, type ReadParts } from '#shared/writing/import/readParts.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { Slot } from '../../plugins/Slot.tsx'

@@ -9,22 +9,24 @@ import { excerpt, Row } from './Row.tsx'
 
 type Props = { facts: TextReview['facts']; onGo: (block: BlockId) => void }
 
-/** A row for each fault that proofreading found, and one for each other kind of doubtful fact. */
+/** One line for each kind of doubtful fact. */
 export function FactRows({ facts, onGo }: Props) {
   const words = useMessages(lastLookWords)
   const language = useLanguage()
-  const groups = Map.groupBy(facts, (fact) => ('places' in fact ? fact.key : fact.kind))
+  const groups = Map.groupBy(facts, ({ kind }) => kind)
   return [...groups].map(([key, [first, ...rest]]) => {
     if (first === undefined) return null
-    // 检查 asks once about a block's doubts.
-    const count =
-      first.kind === 'doubt' ? new Set([first, ...rest].map(({ block }) => block)).size : rest.length + 1
     const message =
       'places' in first
         ? proofMessage(first, language)
-        : words.quoting(FINDING_TITLES[language][first.kind](count), excerpt(first.quote))
+        : words.quoting(FINDING_TITLES[language][first.kind](rest.length + 1), excerpt(first.quote))
     return (
-      <Row key={key} tone="warn" action={{ name: words.verify, run: () => onGo(first.block) }}>
+      <Row
+        key={key}
+        tone="warn"
+        more={'places' in first ? rest.length : 0}
+        action={{ name: words.verify, run: () => onGo(first.block) }}
+      >
         {message}
       </Row>
     )

@@ -18,14 +18,13 @@ import { useMe } from '../../ui/useMe.ts'
 import { PlacementLine } from '../annex/PlacementLine.tsx'
 import { ReportFindingsContext } from '../check/reportFindingsContext.ts'
 import { reportWords } from '../check/reportMessages.ts'
-import { ContradictionRows } from './ContradictionRows.tsx'
+import { ContradictionRow } from './ContradictionRow.tsx'
 import { FactRows } from './FactRows.tsx'
-import { InternalRows } from './InternalRows.tsx'
 import { lastLookWords } from './messages.ts'
 import { Preview } from './Preview.tsx'
 import { excerpt, Row } from './Row.tsx'
 import { ScriptRow } from './ScriptRow.tsx'
-import { TableRows } from './TableRows.tsx'
+import { MoneyRows, WorkRows } from './TableRows.tsx'
 import { TitleRow } from './TitleRow.tsx'
 import { useOtherWriters, useReview } from './useReview.ts'
 import './lastLook.css'
@@ -58,7 +57,7 @@ export default function LastLookList(props: LastLookProps) {
   const review = useReview(session, date)
   const { unanswered, conflicts, answered, internal, unchanged, openConsultation } = review
   const { contradictions, clutter, splits, blanks, signingDate, endedIn, frozen } = review
-  const { money, unowned } = review
+  const { overspending, questions, unowned } = review
   const { document } = frozen
   const fromReports = use(ReportFindingsContext)
   const unreported = fromReports.find((one) => one.kind === 'unreported')
@@ -88,11 +87,17 @@ export default function LastLookList(props: LastLookProps) {
   const fix = (name: string, block: BlockId, change: (editor: Editor) => void, message: string) =>
     editor?.isEditable ? { name, run: () => edit(() => change(editor), message) } : goTo(words.edit, block)
 
+  const onTable = (): void => onPanel('table')
+  const { totals = [], otherFacts = [] } = Object.groupBy(facts, ({ kind }) =>
+    kind === 'total' ? 'totals' : 'otherFacts',
+  )
+  const [firstUnchanged] = unchanged
+  const [firstDoubt] = doubts
   const [firstUnsettled] = review.unsettled
   const [firstClutter] = clutter
   const [firstBlank] = blanks
   const isClean =
-    !(money.overspent || money.isCombinationOpen || money.undecided > 0 || unowned.length > 0) &&
+    !(overspending || questions.length + unowned.length > 0) &&
     !(firstClutter || splits || firstBlank || signingDate || endedIn || isEnding || isUntitled) &&
     contradictions.length + facts.length + doubts.length + others.length + unchanged.length === 0
   const fine = [
@@ -103,15 +108,16 @@ export default function LastLookList(props: LastLookProps) {
   return (
     <section ref={section} className="last-look" aria-label={words.title} tabIndex={-1}>
       <ul className="list">
-        <TableRows {...{ money, unowned }} onTable={() => onPanel('table')} />
-        {unanswered > 0 && (
-          <Row tone="bad" action={open(words.answer, 'comments')}>
-            {words.unanswered(unanswered)}
-          </Row>
-        )}
+        <MoneyRows {...{ overspending, questions, onTable }} />
+        <FactRows facts={totals} onGo={onGo} />
         {conflicts > 0 && (
           <Row tone="bad" action={open(words.decide, 'check')}>
             {words.conflicts(conflicts)}
+          </Row>
+        )}
+        {unanswered > 0 && (
+          <Row tone="bad" action={open(words.answer, 'comments')}>
+            {words.unanswered(unanswered)}
           </Row>
         )}
         {isUntitled &&
@@ -125,7 +131,13 @@ export default function LastLookList(props: LastLookProps) {
               {words.untitled}
             </Row>
           ))}
-        <InternalRows threads={internal} onGo={onGo} onList={() => onPanel('comments')} />
+        <ContradictionRow {...{ contradictions, editor, onGo, edit }} />
+        <WorkRows {...{ questions, unowned, onTable }} />
+        {internal.length > 0 && (
+          <Row tone="warn" action={open(words.show, 'comments')}>
+            {words.internal(internal.length)}
+          </Row>
+        )}
         {isEnding && (
           <Row tone="warn" action={open(words.show, 'check')}>
             {endsReporting(unreported.titles.length)}
@@ -139,19 +151,21 @@ export default function LastLookList(props: LastLookProps) {
             {words.ended(formatMonth(endedIn, language))}
           </Row>
         )}
-        {unchanged.map(({ thread, block, isPartly, scope, comment, quote }) => (
-          <Row key={thread} tone="warn" action={{ name: words.edit, run: () => onGo(block, thread) }}>
-            {words.accepted(isPartly, excerpt(comment)) + words.unchanged[scope](excerpt(quote))}
+        {firstUnchanged && (
+          <Row
+            tone="warn"
+            more={unchanged.length - 1}
+            action={{ name: words.edit, run: () => onGo(firstUnchanged.block, firstUnchanged.thread) }}
+          >
+            {words.accepted(firstUnchanged.isPartly, excerpt(firstUnchanged.comment)) +
+              words.unchanged[firstUnchanged.scope](excerpt(firstUnchanged.quote))}
           </Row>
-        ))}
-        <ContradictionRows {...{ contradictions, editor, onGo, edit }} />
-        <FactRows facts={facts} onGo={onGo} />
-        {[...Map.groupBy(doubts, (one) => reported(one.figure, one.reported.join(' / ')))].map(
-          ([lines, [first]]) => (
-            <Row key={lines} tone="warn" action={open(words.verify, 'check')}>
-              “{excerpt(first?.quote ?? '')}” {lines}
-            </Row>
-          ),
+        )}
+        <FactRows facts={otherFacts} onGo={onGo} />
+        {firstDoubt && (
+          <Row tone="warn" more={doubts.length - 1} action={open(words.verify, 'check')}>
+            “{excerpt(firstDoubt.quote)}” {reported(firstDoubt.figure, firstDoubt.reported.join(' / '))}
+          </Row>
         )}
         {firstClutter && (
           <Row

@@ -23,18 +23,21 @@ type Props = {
   action?: Action | undefined
   /** A second answer, such as leaving the text as it is. */
   alternative?: Action | undefined
+  /** The number of further places of its kind. Each takes the line once those before it are settled. */
+  more?: number
   children: ReactNode
 }
 
-export function Row({ tone, action, alternative, children }: Props) {
-  const { tones } = useMessages(lastLookWords)
+export function Row({ tone, action, alternative, more = 0, children }: Props) {
+  const words = useMessages(lastLookWords)
   const id = useId()
   const Icon = ICONS[tone]
   return (
     <li className="last-look-row" data-tone={tone}>
-      <Icon size={16} role="img" aria-label={tones[tone]} />
+      <Icon size={16} role="img" aria-label={words.tones[tone]} />
       <span id={id} className="grow">
         {typeof children === 'string' ? nestQuotes(children) : children}
+        {more > 0 && words.more(more)}
       </span>
       {action && (
         <Button

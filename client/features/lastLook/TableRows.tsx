@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { TextReview } from '#shared/documents/lastLook/lastLook.ts'
+import type { Question } from '#shared/questions/question.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -7,46 +8,91 @@ import { type TableTarget, tableTarget } from '../check/tableTarget.ts'
 import { lastLookWords } from './messages.ts'
 import { excerpt, Row } from './Row.tsx'
 
-type Props = Pick<TextReview, 'money' | 'unowned'> & { onTable: () => void }
+type Leads = { onTable: () => void }
 
 const NAMED_ROWS = 3
 
-/** Overspending, what the total still depends on, and work without an owner. None of them blocks the vote. */
-export function TableRows({ money, unowned, onTable }: Props): ReactNode {
+/** None of these blocks the vote. */
+function TableRow({ target, text, onTable }: Leads & { target: TableTarget; text: string }): ReactNode {
+  const { toTable } = useMessages(lastLookWords)
+  const run = (): void => {
+    onTable()
+    tableTarget.set(target)
+  }
+  return (
+    <Row tone="warn" action={{ name: toTable, run }}>
+      {text}
+    </Row>
+  )
+}
+
+type KindsProps = Leads & Pick<TextReview, 'questions'> & { kinds: readonly Question['kind'][] }
+
+/** One line for each kind of question. It leads to the first of them. */
+function QuestionRows({ kinds, questions, onTable }: KindsProps): ReactNode {
+  const words = useMessages(lastLookWords)
+  return kinds.map((kind) => {
+    const own = questions.filter((one) => one.kind === kind)
+    const [question] = own
+    return (
+      question && (
+        <TableRow
+          key={kind}
+          target={{ kind: 'question', question }}
+          text={words.questions[kind](own.length, excerpt(question.quote))}
+          onTable={onTable}
+        />
+      )
+    )
+  })
+}
+
+/** Overspending, and what the total still depends on. */
+export function MoneyRows({
+  overspending,
+  questions,
+  onTable,
+}: Leads & Pick<TextReview, 'overspending' | 'questions'>): ReactNode {
   const words = useMessages(lastLookWords)
   const language = useLanguage()
-  const { overspent, isCombinationOpen, undecided } = money
-  const row = (target: TableTarget, text: string): ReactNode => {
-    const run = (): void => {
-      onTable()
-      tableTarget.set(target)
-    }
-    return (
-      <Row tone="warn" action={{ name: words.toTable, run }}>
-        {text}
-      </Row>
-    )
-  }
+  const mayGrow = questions.some(({ kind }) => kind === 'sum' || kind === 'combination')
+  return (
+    <>
+      {overspending && (
+        <TableRow
+          target={{ kind: 'total' }}
+          text={words.overspent(
+            showAmount(overspending.excess, language),
+            showAmount(overspending.stated, language),
+            mayGrow,
+          )}
+          onTable={onTable}
+        />
+      )}
+      <QuestionRows kinds={['wrong-total', 'combination', 'sum']} {...{ questions, onTable }} />
+    </>
+  )
+}
+
+/** The table's other questions, and work without an owner. */
+export function WorkRows({
+  questions,
+  unowned,
+  onTable,
+}: Leads & Pick<TextReview, 'questions' | 'unowned'>): ReactNode {
+  const words = useMessages(lastLookWords)
   const [first] = unowned
   const titles = unowned.slice(0, NAMED_ROWS).map(({ cells }) => excerpt(cells.title))
   return (
     <>
-      {overspent &&
-        row(
-          { kind: 'total' },
-          words.overspent(
-            showAmount(overspent.by, language),
-            showAmount(overspent.stated, language),
-            isCombinationOpen || undecided > 0,
-          ),
-        )}
-      {isCombinationOpen && row({ kind: 'combination' }, words.combinationOpen)}
-      {undecided > 0 && row({ kind: 'sums' }, words.undecidedSums(undecided))}
-      {first &&
-        row(
-          { kind: 'cell', block: first.block, quote: first.entry.quote, column: 'owners' },
-          words.unowned(unowned.length, titles),
-        )}
+      <QuestionRows kinds={['doubt', 'work']} {...{ questions, onTable }} />
+      {first && (
+        <TableRow
+          target={{ kind: 'cell', block: first.block, quote: first.entry.quote, column: 'owners' }}
+          text={words.unowned(unowned.length, titles)}
+          onTable={onTable}
+        />
+      )}
     </>
   )
 }

@@ -9,16 +9,21 @@ export const lastLookWords = messages({
     answer: '去答复',
     overspent: (by: string, stated: string, isAtLeast: boolean) =>
       `安排的经费比总预算（${stated}）${isAtLeast ? '至少' : ''}超出${by}`,
-    combinationOpen: '其他经费是否包括各项工作的经费，还没有确定，所以没有合计',
-    undecidedSums: (count: number) => `还有 ${count} 笔金额没有确定，合计可能不全`,
+    questions: {
+      sum: (count: number, _example: string) => `还有 ${count} 笔金额没有确定，合计可能不全`,
+      'wrong-total': (count: number, example: string) => `有 ${count} 处合计和各项相加不一致：“${example}”`,
+      combination: (_count: number, _example: string): string =>
+        '其他经费是否包括各项工作的经费，还没有确定，所以没有合计',
+      doubt: (count: number, example: string) => `有 ${count} 项可以有几种读法，如“${example}”`,
+      work: (count: number, example: string) => `有 ${count} 项可能不是工作，如“${example}”`,
+    },
+    more: (count: number) => `（同类的还有 ${count} 处）`,
     unowned: (count: number, titles: readonly string[]) =>
       `有 ${count} 项没有负责人${count > titles.length ? '，如' : '：'}“${titles.join('”“')}”`,
     toTable: '去任务表',
     conflicts: (count: number) => `还有 ${count} 处“同时修改”没有确定，确定后才能定稿`,
     decide: '去确定',
     internal: (count: number) => `还有 ${count} 条内部意见或建议没有处理，不影响定稿`,
-    internalOn: (quote: string, comment: string) =>
-      `内部意见${quote && `，关于“${quote}”`}${comment && `：${comment}`}`,
     accepted: (isPartly: boolean, comment: string) =>
       `已${isPartly ? '部分' : ''}采纳${comment && `“${comment}”`}，`,
     unchanged: {
@@ -88,8 +93,15 @@ export const lastLookWords = messages({
     answer: 'Answer',
     overspent: (by, stated, isAtLeast) =>
       `The plan is ${isAtLeast ? 'at least ' : ''}${by} over its budget of ${stated}`,
-    combinationOpen: 'There is no total until you say whether the other costs include the goals and work',
-    undecidedSums: (count) => `${plural(count, 'sum')} still undecided, so the total may be incomplete`,
+    questions: {
+      sum: (count) => `${plural(count, 'sum')} still undecided, so the total may be incomplete`,
+      'wrong-total': (count, example) => `${plural(count, 'total')} not matching the parts: “${example}”`,
+      combination: () => 'There is no total until you say whether the other costs include the goals and work',
+      doubt: (count, example) =>
+        `${plural(count, 'row')} that can be read in several ways, such as “${example}”`,
+      work: (count, example) => `${plural(count, 'row')} that may be no work, such as “${example}”`,
+    },
+    more: (count) => ` (and ${count} more like it)`,
     unowned: (count, titles) =>
       `${plural(count, 'task')} without an owner${count > titles.length ? ', such as' : ':'} “${titles.join('”, “')}”`,
     toTable: 'Open the table',
@@ -97,7 +109,6 @@ export const lastLookWords = messages({
     decide: 'Decide',
     internal: (count) =>
       `Internal comments or suggestions still open: ${count}. They do not hold up the vote`,
-    internalOn: (quote, comment) => `Internal${quote && `, on “${quote}”`}${comment && `: ${comment}`}`,
     accepted: (isPartly, comment) =>
       `${isPartly ? 'Partly accepted' : 'Accepted'}${comment && ` “${comment}”`}, but `,
     unchanged: {

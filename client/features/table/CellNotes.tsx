@@ -1,20 +1,17 @@
 /** What a row shows in its cells besides their words. The data is in `RowNotes`, and the answers in `useRowActions`. */
 import type { ComponentProps, ComponentType } from 'react'
 import { FIELD_NAMES } from '#shared/plan/fields.ts'
-import { isDoubtful } from '#shared/reading/reader/fields/doubts.ts'
+import { hasOpenDoubt } from '#shared/questions/doubt.ts'
 import { isCorrected } from '../../editor/readings/targetWords.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
-import { contradictionText } from '../check/contradictions.ts'
-import { decisionWords } from '../check/decisionMessages.ts'
-import { findingWords } from '../check/messages.ts'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
 import type { DataColumn } from './cursor.ts'
 import { tableWords } from './messages.ts'
 import { OfferedOwner } from './ownerOffers/OfferedOwner.tsx'
+import { buttonsOf } from './review/answers.ts'
 import { reviewWords } from './review/messages.ts'
-import { monthQuestionText } from './review/monthAnswers.ts'
-import { answersTo } from './review/rowAnswers.ts'
+import { questionText } from './review/questionText.ts'
 import type { RowNotes } from './rowNotes.ts'
 import type { ShownRow } from './rows.ts'
 
@@ -31,44 +28,33 @@ export function CellButton({ action, ...props }: { action: string } & ComponentP
   return <button type="button" className="panel-chip" tabIndex={-1} data-action={action} {...props} />
 }
 
-/** What the row's sentence states instead of its values, with the two answers. */
-function Contradictions({ notes: { contradictions = [] }, canJudge }: CellNotesProps) {
-  const words = useMessages(findingWords)
-  return contradictions.map((one) => (
-    <small key={one.field} className="text-warn task-doubt">
-      {contradictionText(one)} <CellButton action="reword">{words.reword}</CellButton>{' '}
-      {canJudge && (
-        <CellButton action="keep" data-field={one.field}>
-          {words.bothRight}
-        </CellButton>
-      )}
-    </small>
-  ))
-}
-
-/** The row's open questions, each with its answers. */
-function Questions({ notes: { questions = [] }, canJudge }: CellNotesProps) {
-  const { asks } = useMessages(decisionWords)
-  const { rowNotSuggestible } = useMessages(reviewWords)
-  const reading = useMessages(readingWords)
+/** The row's open questions, each with its answers for those who can edit. */
+function Questions({ notes: { questions = [] }, editable, canJudge }: CellNotesProps) {
+  const words = useMessages(reviewWords)
   return questions.map((question) => {
-    const { kind, entry } = question
-    const doubt =
-      ['undated', 'remark', 'duplicate'].includes(kind) || (kind === 'budget' && !isDoubtful(entry))
-        ? null
-        : entry.doubt
-    const why = doubt ? reading.why(doubt.reason, doubt.readings) : asks[kind]
-    const all = answersTo(question)
+    const { key } = question
+    const all = editable ? buttonsOf(question) : []
     const offered = all.filter(({ isVerdict }) => canJudge || !isVerdict)
+    const asksSum = question.kind === 'sum' && words.decide(question.sum.quote)
+    const text = questionText(question)
     return (
-      <small key={kind} className="text-warn task-doubt task-question">
-        <span>{'keeps' in question ? monthQuestionText(question) : why}</span>
+      <small key={key} className="text-warn task-doubt task-question">
+        {asksSum && editable && canJudge ? (
+          <CellButton action="sum" aria-haspopup="menu" data-question={key}>
+            {asksSum}
+          </CellButton>
+        ) : (
+          asksSum && <span>{asksSum}</span>
+        )}
+        {text !== '' && <span>{text}</span>}
         {offered.map(({ label }) => (
-          <CellButton key={label} action="answer" data-question={kind} data-label={label}>
+          <CellButton key={label} action="answer" data-question={key} data-label={label}>
             {label}
           </CellButton>
         ))}
-        {offered.length < all.length && <span className="soft">{rowNotSuggestible}</span>}
+        {editable && !canJudge && (asksSum || offered.length < all.length) && (
+          <span className="soft">{words.rowNotSuggestible}</span>
+        )}
       </small>
     )
   })
@@ -79,7 +65,7 @@ function TitleNotes(props: CellNotesProps) {
   const reading = useMessages(readingWords)
   const fix = useMessages(fieldFormWords)
   const { entry } = props.row
-  const { threads, hasConflict, contradictions, questions } = props.notes
+  const { threads, hasConflict, questions } = props.notes
   return (
     <>
       {entry && 'task' in entry && entry.pending && (
@@ -95,13 +81,12 @@ function TitleNotes(props: CellNotesProps) {
         </CellButton>
       )}
       {questions && <Questions {...props} />}
-      {entry?.doubt && !questions && (
+      {entry?.doubt && hasOpenDoubt(entry) && !questions && (
         <small className="text-warn task-doubt">
           <span className="panel-chip tone-warn">{reading.doubt}</span>{' '}
           {reading.why(entry.doubt.reason, entry.doubt.readings)}
         </small>
       )}
-      {contradictions && <Contradictions {...props} />}
     </>
   )
 }

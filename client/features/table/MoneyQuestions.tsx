@@ -1,5 +1,6 @@
 /** What the total depends on and only the author knows. The answers are verdicts, so 建议模式 cannot give them. */
 import { useState } from 'react'
+import { flushSync } from 'react-dom'
 import type { Amount } from '#shared/plan/plan.ts'
 import { covers } from '#shared/reading/reader/sums/combination.ts'
 import { sumsOf } from '#shared/reading/reader/sums/add.ts'
@@ -13,14 +14,15 @@ import { Button } from '../../ui/Button.tsx'
 import type { GridContext } from './gridContext.ts'
 import { moneyWords } from './moneyMessages.ts'
 import { sumText } from '../fieldEditor/readingText.ts'
+import { RepeatedCostsDialog } from './RepeatedCostsDialog.tsx'
 import { tableOf } from './rows.ts'
 
 /** Null for those who cannot decide. */
 type Decide = ((operation: Operation) => void) | null
 
-type CombinationProps = { table: TaskTable; decide: Decide; note: string; onFindCosts: () => void }
+type CombinationProps = { table: TaskTable; decide: Decide; note: string; onFindRepeats: () => void }
 
-function Combination({ table, decide, note, onFindCosts }: CombinationProps) {
+function Combination({ table, decide, note, onFindRepeats }: CombinationProps) {
   const words = useMessages(moneyWords)
   const { list } = useMessages(readingWords)
   const [isChanging, setChanging] = useState(false)
@@ -62,7 +64,7 @@ function Combination({ table, decide, note, onFindCosts }: CombinationProps) {
       {canInclude && answer(true, words.include(text(costs)))}
       {answer(false, words[canInclude ? 'add' : 'noRepeats'](text([...entries, ...costs])))}
       {decide && !canInclude && (
-        <Button small onClick={onFindCosts}>
+        <Button small aria-haspopup="dialog" onClick={onFindRepeats}>
           {words.findRepeats}
         </Button>
       )}
@@ -74,15 +76,33 @@ export function MoneyQuestions({ editor, typed, selection }: GridContext) {
   const words = useMessages(moneyWords)
   const table = tableOf(typed)
   const note = editor && typed.isWordsOnly ? words.forWriters : ''
+  const [isChoosing, setChoosing] = useState(false)
+  // The pressed button goes away.
+  const leave = (): void => {
+    if (selection.cursor) selection.moveTo(selection.cursor, false)
+  }
   const decide: Decide =
     editor && !typed.isWordsOnly
       ? (operation) => {
           runOperations(editor, [operation])
           planStoreOf(editor).flush()
-          // The pressed button goes away.
-          if (selection.cursor) selection.moveTo(selection.cursor, false)
+          leave()
         }
       : null
-  const onFindCosts = (): void => selection.moveTo({ group: 'costs', row: '', column: 'title' })
-  return <Combination {...{ table, decide, note, onFindCosts }} />
+  if (isChoosing && decide === null) setChoosing(false)
+  return (
+    <>
+      <Combination {...{ table, decide, note }} onFindRepeats={() => setChoosing(true)} />
+      {isChoosing && editor && (
+        <RepeatedCostsDialog
+          {...{ editor, typed }}
+          onAnswered={() => {
+            flushSync(() => setChoosing(false))
+            leave()
+          }}
+          onClose={() => setChoosing(false)}
+        />
+      )}
+    </>
+  )
 }

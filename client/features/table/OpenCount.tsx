@@ -6,16 +6,16 @@ import type { TaskRow } from '#shared/reading/table/table.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
-import { decisionWords } from '../check/decisionMessages.ts'
+import { questionWords } from '../check/questionMessages.ts'
 import { type Column, isFocusFree } from './cursor.ts'
 import type { GridContext } from './gridContext.ts'
 import { lineAt, linesOf } from './lines.ts'
 import { tableWords } from './messages.ts'
 import { moneyWords } from './moneyMessages.ts'
-import type { Decisions } from './review/useDecisions.tsx'
+import type { Questions } from './review/useQuestions.tsx'
 import { tableOf } from './rows.ts'
 
-type Props = { grid: GridContext; decisions: Decisions; onGo: (block: BlockId) => void }
+type Props = { grid: GridContext; questions: Questions; onGo: (block: BlockId) => void }
 
 /** Goes to the next of these rows after the active cell. */
 function findNext({ groups, selection }: GridContext, rows: readonly TaskRow[], column: Column): void {
@@ -30,12 +30,10 @@ function findNext({ groups, selection }: GridContext, rows: readonly TaskRow[], 
  * The most pressing count of what is open, with the others in a menu. They are not added up, because they overlap:
  * an uncounted sum is often a question too.
  */
-export function OpenCount({ grid, decisions, onGo }: Props): ReactNode {
+export function OpenCount({ grid, questions, onGo }: Props): ReactNode {
   const words = useMessages(tableWords)
   const money = useMessages(moneyWords)
-  const asking = useMessages(decisionWords)
-  // Another count would show for a moment before the questions are known.
-  if (decisions.count === null) return null
+  const asking = useMessages(questionWords)
   const { rows } = tableOf(grid.typed)
   const unowned = rows.filter(({ entry }) => entry.owners.length === 0)
   const leftOut = rows.filter((row) => row.leftOut !== null)
@@ -43,10 +41,10 @@ export function OpenCount({ grid, decisions, onGo }: Props): ReactNode {
   const findUncounted = (): void => {
     if (sums[0] === undefined) findNext(grid, leftOut, 'budget')
     // A frozen plan has no list of the undecided sums, so its count leads to the text.
-    else if (!decisions.goToSums(sums)) onGo(sums[0].block)
+    else if (!questions.goToSums(sums)) onGo(sums[0].block)
   }
   const [first, ...others] = [
-    { count: decisions.count, label: asking.count, go: () => decisions.goTo({ kind: 'next' }) },
+    { count: questions.count, label: asking.count, go: () => questions.goTo({ kind: 'next' }) },
     { count: leftOut.length + sums.length, label: money.uncounted, go: findUncounted },
     { count: unowned.length, label: words.unowned, go: () => findNext(grid, unowned, 'owners') },
   ].filter(({ count }) => count > 0)

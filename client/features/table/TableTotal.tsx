@@ -36,7 +36,7 @@ function Planned({ table }: { table: TaskTable }) {
 }
 
 type TableTotalProps = Pick<GridContext, 'journal' | 'editor' | 'typed'> & {
-  /** Goes to the first of these sums in the list below the rows. False if none is listed. */
+  /** Goes to the question about the first of these sums. False if there is none. */
   onFindSums: (sums: readonly Sum[]) => boolean
 }
 
@@ -47,7 +47,7 @@ export function TableTotal({ journal, editor, typed, onFindSums }: TableTotalPro
   const table = tableOf(typed)
   const { totals, stated } = table
   const { budget } = typed.plan
-  // The list offers a sum that may be the budget, so the head leads there instead of asking for it again.
+  // The table asks about a sum that may be the budget, so the head leads there instead of asking for it again.
   const offered =
     stated || typed.isWordsOnly
       ? []

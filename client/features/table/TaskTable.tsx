@@ -25,10 +25,10 @@ import { gridKeys, onUndoKey } from './gridKeys.ts'
 import { tableWords } from './messages.ts'
 import { MoneyQuestions } from './MoneyQuestions.tsx'
 import { OpenCount } from './OpenCount.tsx'
-import { useDecisions } from './review/useDecisions.tsx'
+import { useQuestions } from './review/useQuestions.tsx'
 import { type PlanText, useRowChanges } from './rowChanges.ts'
 import { useOwnerOffers } from './ownerOffers/useOwnerOffers.ts'
-import { mergeNotes, useContradictions, useRowNotes } from './rowNotes.ts'
+import { mergeNotes, useRowNotes } from './rowNotes.ts'
 import { type KnownRows, tableOf, useGroups } from './rows.ts'
 import { TableHead } from './TableHead.tsx'
 import { TableTotal } from './TableTotal.tsx'
@@ -102,14 +102,13 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
   const grid: GridContext = { ...shared, columns, cells, notices }
 
   const offers = useOwnerOffers(grid)
-  const decisions = useDecisions(grid, isFrozen, onGo)
+  const questions = useQuestions(grid, isFrozen, onGo)
   // What rows show besides their words. `CELL_NOTES` draws it.
   const notes = mergeNotes(
     changes.notes,
     offers.notes,
-    decisions.notes,
+    questions.notes,
     useRowNotes(typed, session, comments?.commenting),
-    useContradictions(typed, members, editable),
   )
   const groupThreads = useGroupThreads(grid, comments?.commenting)
   const commands = useCommands(grid)
@@ -141,8 +140,8 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
     >
       <TableHead {...{ grouping, yearPage }} onGrouping={setGrouping}>
         {isPage && editor && comments && <UndoButtons editor={editor} />}
-        <OpenCount {...{ grid, decisions, onGo }} />
-        <TableTotal {...grid} onFindSums={decisions.goToSums} />
+        <OpenCount {...{ grid, questions, onGo }} />
+        <TableTotal {...grid} onFindSums={questions.goToSums} />
       </TableHead>
       <MoneyQuestions {...grid} />
       {isEmpty && (
@@ -173,7 +172,7 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
       )}
       {bulk.element}
       {editor && <AddMenu {...{ grid, all }} />}
-      {decisions.element}
+      {questions.element}
       {rowActions.element}
       {commands.dialog}
       {isPage && editor && <UndoNotice editor={editor} />}

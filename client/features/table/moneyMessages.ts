@@ -24,7 +24,11 @@ export const moneyWords = messages({
     cannotInclude: (entries: string, costs: string) =>
       `目标和工作的经费共${entries}，其他经费共${costs}。两边有重复的吗？`,
     noRepeats: (total: string) => `没有重复，合计${total}`,
-    findRepeats: '有，去删掉重复的',
+    findRepeats: '有，选出重复的…',
+    repeatsTitle: '哪些经费已算在目标和工作里？',
+    repeatsHint: '勾选的仍留在正文里，只是不再重复计入。',
+    countOnce: '不重复计入',
+    inAll: (total: string) => `合计${total}`,
     include: (total: string) => `已包括，合计${total}`,
     add: (total: string) => `不包括，合计${total}`,
     included: (entries: string) => `其他经费已包括目标和工作的${entries}，合计不再相加。`,
@@ -57,7 +61,11 @@ export const moneyWords = messages({
     cannotInclude: (entries, costs) =>
       `The goals and work come to ${entries}, and the other costs to ${costs}. Is anything listed in both?`,
     noRepeats: (total) => `No: ${total} in all`,
-    findRepeats: 'Yes: find it in the costs',
+    findRepeats: 'Yes: choose which…',
+    repeatsTitle: 'Which costs are already in the goals and work?',
+    repeatsHint: 'The ticked costs stay in the text, and are not counted again.',
+    countOnce: 'Count them only once',
+    inAll: (total) => `${total} in all`,
     include: (total) => `Included: ${total} in all`,
     add: (total) => `Not included: ${total} in all`,
     included: (entries) =>

@@ -1,8 +1,7 @@
-/** The open comments, conflicts and contradictions of each row. */
-import { useDeferredValue, useMemo, useSyncExternalStore } from 'react'
+/** The open comments, conflicts and questions of each row. */
+import { useMemo, useSyncExternalStore } from 'react'
 import type * as Y from 'yjs'
 import type { EventId } from '#shared/plan/ids.ts'
-import type { Contradiction } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
 import { anchorOn, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
@@ -11,9 +10,8 @@ import type { Commenting } from '../../editor/comments/commenting.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { createObservable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import { contradictionsIn } from '../check/contradictions.ts'
-import type { AskedInRow } from './review/rowAnswers.ts'
-import { type PlainRow, rowsByBlock, type ShownRow, tableOf } from './rows.ts'
+import type { Asked } from './review/asked.ts'
+import { type PlainRow, rowsByBlock, type ShownRow } from './rows.ts'
 
 /** A row renders again when a field changes. Arrays are compared by their items, and all else by identity. */
 export type RowNotes = {
@@ -23,8 +21,7 @@ export type RowNotes = {
   hasConflict?: boolean
   /** In 建议模式, the cells of a changed row as the plan has them. Those of a new row are empty. */
   before?: Cells
-  questions?: readonly AskedInRow[]
-  contradictions?: readonly Contradiction[]
+  questions?: readonly Asked[]
 }
 
 /** By row key. */
@@ -80,21 +77,6 @@ export function useRowNotes(
     }
     return notes
   }, [typed, places, threads, commenting])
-}
-
-/** For those who can edit. The search goes through the whole plan, so it waits until an edit is drawn. */
-export function useContradictions(
-  current: TypedPlanState,
-  members: readonly string[],
-  editable: boolean,
-): NotesByRow {
-  const typed = useDeferredValue<TypedPlanState | null>(current, null)
-  return useMemo(() => {
-    if (typed === null || !editable) return new Map()
-    const keys = new Map(tableOf(typed).rows.map(({ entry, key }) => [entry, key]))
-    const byRow = Map.groupBy(contradictionsIn(typed, members), ({ entry }) => keys.get(entry) ?? '')
-    return new Map(Array.from(byRow, ([key, contradictions]) => [key, { contradictions }]))
-  }, [typed, members, editable])
 }
 
 /** An anchor on a row's words, or on its block if those run over several paragraphs. */

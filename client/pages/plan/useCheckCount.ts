@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { listPlaces, placesToCheck } from '#shared/reading/proofreading/placesToCheck.ts'
+import { listPlaces, placesToCheck } from '#shared/questions/placesToCheck.ts'
 import { withNotes } from '#shared/text/withNotes.ts'
 import { isIgnored } from '#shared/text/ignoredFindings.ts'
 import { isLong } from '../../editor/layout/longText.ts'

@@ -3,7 +3,13 @@ import type * as Y from 'yjs'
 import { check, type Finding, type FindingKind } from '#shared/plan/check.ts'
 import { maskedYearIn } from '#shared/plan/maskedYear.ts'
 import { blockLabels } from '#shared/plan/numbering.ts'
-import type { Amount } from '#shared/plan/plan.ts'
+import {
+  listPlaces,
+  type Overspending,
+  type PlaceToCheck,
+  placesToCheck,
+} from '#shared/questions/placesToCheck.ts'
+import type { Question } from '#shared/questions/question.ts'
 import {
   FAMILIES,
   type Place,
@@ -14,11 +20,10 @@ import {
   type Contradiction,
   contradictionsOf,
 } from '#shared/reading/proofreading/contradictions/contradictions.ts'
-import { listPlaces, type PlaceToCheck, placesToCheck } from '#shared/reading/proofreading/placesToCheck.ts'
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
-import { excessOf, type TaskRow, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
+import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { unanswered, withoutInternal } from '#shared/record/consultation/progress.ts'
@@ -34,13 +39,9 @@ import { type UnchangedPassage, unchangedPassages } from './unchangedPassages.ts
 import { unsaidCorrections } from './unsaidCorrections.ts'
 
 export type TextReview = {
-  money: {
-    overspent: { by: Amount; stated: Amount } | null
-    /** Nobody has said whether the costs include the budgets of the entries. */
-    isCombinationOpen: boolean
-    /** The number of sums that are neither counted nor dismissed, and of totals that do not add up. */
-    undecided: number
-  }
+  overspending: Overspending | null
+  /** Those that the task table asks. */
+  questions: readonly Question[]
   /** The rows of the task table that have no owner. */
   unowned: readonly TaskRow[]
   /** The warnings of a polished version that nobody has settled, each with a block to go to. */
@@ -71,7 +72,6 @@ const OWN_ROW: ReadonlySet<string> = new Set([
   'placeholder',
   'masked-year',
   'overspent',
-  'combination',
   'no-title',
   'contradiction',
 ])
@@ -83,7 +83,6 @@ const FACTS: ReadonlySet<string> = new Set<FindingKind | ProofKind>([
   ...FAMILIES.outdated,
   'stale-year',
   'carried-over',
-  'doubt',
   'fix-unsaid',
   'month-outside',
   'festival-month',
@@ -93,19 +92,6 @@ const FACTS: ReadonlySet<string> = new Set<FindingKind | ProofKind>([
 ])
 
 const hasRow = ({ kind }: { kind: string }): boolean => OWN_ROW.has(kind) || FACTS.has(kind)
-
-const NO_MONEY: TextReview['money'] = { overspent: null, isCombinationOpen: false, undecided: 0 }
-
-function reviewMoney(table: TaskTable): TextReview['money'] {
-  const { stated, combination, undecided } = table
-  const by = excessOf(table)
-  const isCombinationOpen = combination === 'undecided'
-  return {
-    overspent: stated && by && by.value > 0 ? { by, stated } : null,
-    isCombinationOpen,
-    undecided: undecided - Number(isCombinationOpen),
-  }
-}
 
 /** `meetingDate` is an ISO date, and `members` are people's names. */
 export function reviewText(doc: Y.Doc, meetingDate: string, members: readonly string[] = []): TextReview {
@@ -119,7 +105,8 @@ export function reviewText(doc: Y.Doc, meetingDate: string, members: readonly st
     ({ key }) => !isIgnored(doc, key),
   )
   const checked = withNotes(check(plan, front, blocks), doc, { plan, blocks })
-  const toCheck = listPlaces(placesToCheck({ plan, blocks, front }, [...contradictions, ...checked], proofs))
+  const table = taskTableOf(plan, withoutStruck(blocks))
+  const places = placesToCheck({ plan, blocks, front }, [...contradictions, ...checked], proofs, table)
   // The annex prints corrections, so there only a sentence can disagree with one.
   const findings = [...checked, ...(front.fields === 'annex' ? [] : unsaidCorrections(plan, blocks))]
   const placesOf = (kind: string): Place[] => proofs.flatMap((one) => (one.kind === kind ? one.places : []))
@@ -129,10 +116,10 @@ export function reviewText(doc: Y.Doc, meetingDate: string, members: readonly st
   )
   const { to } = plan.period
   const isElsewhere = ({ block }: Pick<Place, 'block'>): boolean => block !== signingDate?.block
-  const table = front.summary ? null : taskTableOf(plan, withoutStruck(blocks))
   return {
-    money: table ? reviewMoney(table) : NO_MONEY,
-    unowned: table?.rows.filter(({ entry }) => entry.owners.length === 0) ?? [],
+    overspending: front.summary ? null : places.overspending,
+    questions: places.questions,
+    unowned: front.summary ? [] : table.rows.filter(({ entry }) => entry.owners.length === 0),
     unsettled: openWarnings(doc).flatMap((warning) => placeOfWarning(warning, blocks) ?? []),
     clutter: placesOf('clutter'),
     splits: proofs.find(({ kind }) => kind === 'split-sentence'),
@@ -140,11 +127,11 @@ export function reviewText(doc: Y.Doc, meetingDate: string, members: readonly st
     signingDate,
     endedIn: !front.summary && to !== null && to < meetingDate.slice(0, 7) ? to : null,
     contradictions,
-    facts: [...proofs, ...findings].filter(
+    facts: [...places.proofs, ...findings].filter(
       (one) => FACTS.has(one.kind) && (isElsewhere(one) || one.kind === 'no-such-day'),
     ),
-    toCheck,
-    others: toCheck.filter((one) => !hasRow(one) && isElsewhere(one)),
+    toCheck: listPlaces(places),
+    others: [...places.findings, ...places.proofs].filter((one) => !hasRow(one) && isElsewhere(one)),
     isSummary: front.summary !== undefined,
     frozen,
   }

@@ -31,7 +31,7 @@ export type EntryQuestion = Place &
   )
 
 /**
- * A place that `gongni check` lists and `gongni read` counts. The screen has its own list (table/decisions.ts).
+ * A place that `gongni check` lists and `gongni read` counts. The screen has its own list (shared/questions).
  * - `prose`: a goal or item found in running text. A verdict or a field of its own confirms it.
  * - `cell`: the same in a table that is not a schedule.
  * - `tasks`: the same for several items in one block.

@@ -29,7 +29,7 @@ const followsScheduling = (text: string, { start }: Span): boolean =>
   SCHEDULES.test(toSimplified(text.slice(Math.max(0, start - 16), start)))
 
 /** Whether a time says when the work of its sentence is done. An aside, a former date or a name does not. */
-export function saysWhen(text: string, sentence: Span, { start, end }: Span): boolean {
+function saysWhen(text: string, sentence: Span, { start, end }: Span): boolean {
   const masked = maskOldDates(maskAsides(toSimplified(text.slice(sentence.start, sentence.end))))
   const at = start - sentence.start
   return (

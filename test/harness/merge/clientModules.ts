@@ -27,5 +27,4 @@ export const { saveFields } = await import('../../../client/features/fieldEditor
 export const { renamedOwner, saveEntries } =
   await import('../../../client/features/fieldEditor/saveEntries.ts')
 export const { writeChoice } = await import('../../../client/features/table/review/writeChoice.ts')
-export const { monthAnswers } = await import('../../../client/features/table/review/monthAnswers.ts')
 for (const [name] of stubs) Reflect.deleteProperty(globalThis, name)

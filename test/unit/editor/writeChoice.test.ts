@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { rowQuestionsOf } from '#shared/reading/table/decisions.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
 import { taskTableOf } from '#shared/reading/table/table.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { readText } from '#shared/writing/write.ts'
@@ -15,15 +15,14 @@ function answered(source: string, ...choices: number[]): [string[], string[]] {
     const doc = bindingOf(author.editor.state)?.doc
     const typed = doc ? readText(blocksOfDoc(doc)) : typedOf(author)
     const table = taskTableOf(typed.plan, typed.blocks)
-    return { rows: table.rows, questions: rowQuestionsOf(typed, table) }
+    return { rows: table.rows, questions: openQuestions(typed, table).filter((one) => one.kind === 'doubt') }
   }
   for (const choice of choices) {
     const { rows, questions } = asked()
     const [question] = questions
     const row = rows.find(({ key }) => key === question?.row)
-    if (!row || (question?.kind !== 'doubt' && question?.kind !== 'months'))
-      throw new Error('nothing is in doubt')
-    writeChoice(author.editor, row, question, choice)
+    if (!row || !question?.choices) throw new Error('nothing is in doubt')
+    writeChoice(author.editor, row, question.choices, choice)
   }
   const typed = typedOf(author)
   return [typed.blocks.slice(2).map(({ text }) => text), asked().questions.map(({ kind }) => kind)]

@@ -229,17 +229,12 @@ test('a JSON export brings the decisions back', async () => {
   expect(totalBudget(readPlan(read.content.front, read.content.blocks)).combination).toBe('included')
 })
 
-const moneyOf = (doc: Y.Doc) => reviewText(doc, '2027-01-09').money
+const review = (doc: Y.Doc) => reviewText(doc, '2027-01-09')
 
 test('[R14] the last look has the overspending, and what is undecided', () => {
-  expect(moneyOf(costedDoc('added', STATED))).toEqual({
-    overspent: null,
-    isCombinationOpen: false,
-    undecided: 0,
-  })
-  expect(moneyOf(costedDoc('undecided', '全年总预算1万元。', INCOME))).toMatchObject({
-    overspent: { by: { value: 5000 }, stated: { value: 10_000 } },
-    isCombinationOpen: true,
-    undecided: 1,
+  expect(review(costedDoc('added', STATED))).toMatchObject({ overspending: null, questions: [] })
+  expect(review(costedDoc('undecided', '全年总预算1万元。', INCOME))).toMatchObject({
+    overspending: { excess: { value: 5000 }, stated: { value: 10_000 } },
+    questions: [{ kind: 'sum' }, { kind: 'combination' }],
   })
 })

@@ -59,7 +59,7 @@ test('clutter and blanks have rows of their own, and what will be tracked is lis
   )
   expect(clutter.map(({ text }) => text)).toEqual(['加入收藏 | 设为首页'])
   expect(blanks.map(({ text }) => text)).toEqual(['xx', '20xx年'])
-  expect(others.map(({ kind }) => kind)).toEqual(['lines', 'wrong-word'])
+  expect(others.map(({ kind }) => kind)).toEqual(['wrong-word'])
   expect(
     trackedRows(frozen)
       .filter(({ item }) => item)
@@ -204,10 +204,10 @@ test('undecided work has a row, and the goals are left to 检查', () => {
   expect([...new Set(others.map(({ quote }) => quote))]).toEqual(['新建社团3个', '发展会员20名'])
 })
 
-test('a goal in prose needs no confirming, and a line that was not taken is a place to check', () => {
+test('a goal in prose needs no confirming, and a line that was not taken is no place to check', () => {
   expect(
     review(`${PLAN}\n三、措施\n今年力争发展会员20名。\n4/9 举办棋赛`).others.map(({ kind }) => kind),
-  ).toEqual(['lines'])
+  ).toEqual([])
 })
 
 test.each([

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { decisionsOf } from '#shared/reading/table/decisions.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
 import { costsIn, costWith, linesIn, rowsIn, textOf, written } from '../../harness/operations.ts'
 
 type Text = ReturnType<typeof textOf>
@@ -22,7 +22,7 @@ const titlesIn = (text: Text): string[] => rowsIn(text).map(({ cells }) => cells
 
 test.each(['寒假走访退休职工。', '4/9 举办棋赛', 'We hope to start a choir.', '3月：茶话会，电话 8500'])(
   '[R12] the table offers no line and no bare figure: %s',
-  (body) => expect(decisionsOf(under('work', body))).toEqual([]),
+  (body) => expect(openQuestions(under('work', body))).toEqual([]),
 )
 
 describe('a title is whole', () => {
@@ -58,7 +58,7 @@ test.each(['Print six leaflets, at roughly £30 a run.', 'Print six leaflets at 
   'a price is asked about, and is no goal: %s',
   (sentence) => {
     const text = under('goals', sentence)
-    expect([text.plan.goals.map(({ value }) => value), decisionsOf(text).length]).toEqual([[6], 1])
+    expect([text.plan.goals.map(({ value }) => value), openQuestions(text).length]).toEqual([[6], 1])
   },
 )
 
@@ -75,10 +75,6 @@ describe('notes in shorthand', () => {
   ] as const)('a round figure in %s is not counted: %s', (section, line) => {
     const text = under(section, line)
     expect([...costsIn(text), ...rowsIn(text).flatMap(({ cost }) => cost ?? [])]).toEqual([])
-  })
-
-  test('a day that ends a task under another month is asked about', () => {
-    expect(decisionsOf(under('work', 'March\n- Elections 16 November'))).toMatchObject([{ kind: 'own-time' }])
   })
 })
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { totalBudget, wrongTotals } from '#shared/reading/budget/total.ts'
-import { decisionsOf } from '#shared/reading/table/decisions.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { applyToText } from '#shared/writing/change.ts'
 import { balanceEdit } from '#shared/writing/costs/balance.ts'
@@ -90,7 +90,7 @@ describe.each([
     expect(sectionOf(text)).toEqual(lines)
     expect(text.plan.costs?.map((one) => one.title)).toEqual([title])
     expect(totalBudget(text.plan).sums[0]?.total.value).toBe(5600)
-    expect([text.plan.goals, decisionsOf(text)]).toEqual([[], []])
+    expect([text.plan.goals, openQuestions(text)]).toEqual([[], []])
   }
 
   test('adds up without a question, whichever comes first', () => {
@@ -100,7 +100,7 @@ describe.each([
   test('says so if the plan overspends, and follows it back', () => {
     const over = after(annexed(source), ...edits, reprice(title, '3200'))
     expect(sectionOf(over).at(-1)).toMatch(/^(?:超出|Allotted in excess)\D+200元?$/u)
-    expect([over.plan.goals, decisionsOf(over)]).toEqual([[], []])
+    expect([over.plan.goals, openQuestions(over)]).toEqual([[], []])
     expectAddsUp(after(over, reprice(title, '600')))
   })
 
@@ -191,7 +191,7 @@ describe.each<[string, ReadText, Edit, Edit, number[]]>([
   test('through a merge', () => {
     const [a, b] = [edited(base, 2, one), edited(base, 3, other)]
     for (const { doc, conflicts } of [mergeOnReturn(base, a, b), mergeOnReturn(base, b, a)]) {
-      expect([figuresOf(doc), conflicts, decisionsOf(read(doc))]).toEqual([figures, [], []])
+      expect([figuresOf(doc), conflicts, openQuestions(read(doc))]).toEqual([figures, [], []])
       expect(sectionOf(read(doc)).toSorted()).toEqual(sectionOf(after(start, one, other)).toSorted())
     }
   })
@@ -199,7 +199,7 @@ describe.each<[string, ReadText, Edit, Edit, number[]]>([
   test('through a suggestion that is accepted late', () => {
     const current = edited(base, 3, other)
     acceptLate(base, edited(base, 2, one, true), current)
-    expect([figuresOf(current), decisionsOf(read(current))]).toEqual([figures, []])
+    expect([figuresOf(current), openQuestions(read(current))]).toEqual([figures, []])
   })
 })
 

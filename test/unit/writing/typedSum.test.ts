@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { isSumKey } from '#shared/plan/verdicts.ts'
 import { totalBudget, uncountedSums } from '#shared/reading/budget/total.ts'
-import { decisionsOf } from '#shared/reading/table/decisions.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
 import type { DecideSum } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { costWith, entryWith, linesIn, planOf, tableOf, written } from '../../harness/operations.ts'
@@ -35,7 +35,7 @@ test.each([
   expect(costsOf(text)).toEqual([])
   expect(text.plan.budget?.leftOut.map(({ reason }) => reason).join()).toMatch(/^(?:partial|rate)$/u)
   const after = written(text, { ...counting(text), total: '960' })
-  expect([linesIn(after).at(-1), costsOf(after), decisionsOf(after)]).toEqual([line, [`${title} 960`], []])
+  expect([linesIn(after).at(-1), costsOf(after), openQuestions(after)]).toEqual([line, [`${title} 960`], []])
   expect(Object.keys(after.front.verdicts ?? {}).filter(isSumKey)).toEqual([])
 })
 

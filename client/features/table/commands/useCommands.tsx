@@ -6,7 +6,6 @@ import { Menu, MenuItem } from '../../../ui/Menu.tsx'
 import { cursorAt } from '../cursor.ts'
 import type { GridContext, GridHandlers } from '../gridContext.ts'
 import type { Line } from '../lines.ts'
-import { CountSumsButton } from '../review/CountSumsButton.tsx'
 import { KindItems } from '../review/KindItems.tsx'
 import { reviewWords } from '../review/messages.ts'
 import { commandWords } from './messages.ts'
@@ -74,7 +73,6 @@ export function useCommands(grid: GridContext): Commands {
     menuItems,
     barButtons: (
       <>
-        <CountSumsButton {...{ rows, typed, run }} />
         <Menu trigger={<Button>{changeKind}</Button>}>
           <KindItems rows={rows} run={run} isWordsOnly={typed.isWordsOnly} />
         </Menu>

@@ -1,29 +1,41 @@
+import { Fragment, type ReactNode } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { Leftover } from '#shared/reading/table/leftovers.ts'
+import type { SumPlace } from '#shared/questions/question.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { readingWords } from '../../../i18n/readings.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { usePlanLang } from '../../../ui/planLang.ts'
 
-type Props = { line: Leftover; note: string | undefined; id: string; onGo: (block: BlockId) => void }
+type Props = { sums: readonly SumPlace[]; id: string; onGo: (block: BlockId) => void }
 
-/** A line's words with their figure in bold. They lead to the text. */
-export function LineWords({ line, note, id, onGo }: Props) {
-  const reading = useMessages(readingWords)
+function withBoldFigures(quote: string, sums: readonly SumPlace[]): ReactNode[] {
+  // Equal clauses of one line are shown once.
+  const figures = [...new Map(sums.map(({ figure }) => [figure.start, figure])).values()]
+  return [
+    ...figures.map(({ start, end }, at) => (
+      <Fragment key={start}>
+        {quote.slice(figures[at - 1]?.end ?? 0, start)}
+        <b>{quote.slice(start, end)}</b>
+      </Fragment>
+    )),
+    quote.slice(figures.at(-1)?.end),
+  ]
+}
+
+/** The words around the sums of one line, with the figures in bold. They lead to the text. */
+export function LineWords({ sums, id, onGo }: Props): ReactNode {
+  const { goTo } = useMessages(readingWords)
   const lang = usePlanLang()
-  const { block, quote, figure } = line
-  const { start, end } = figure ?? { start: quote.length, end: quote.length }
-  const { months = [], date } = ('passage' in line && line.passage) || {}
-  const time = date?.join('/') ?? reading.list(months.map(reading.month))
+  const [first] = sums
+  if (first === undefined) return null
   return (
-    <div className="leftover-words">
-      {time !== '' && <span className="panel-chip">{time}</span>}
-      <Button variant="bare" id={id} lang={lang} title={reading.goTo(quote)} onClick={() => onGo(block)}>
-        {quote.slice(0, start)}
-        {figure && <b>{quote.slice(start, end)}</b>}
-        {quote.slice(end)}
-      </Button>
-      {note && <small className={line.kind === 'sum' ? 'soft' : 'text-warn'}>{note}</small>}
-    </div>
+    <Button variant="bare" id={id} lang={lang} title={goTo(first.quote)} onClick={() => onGo(first.block)}>
+      {[...Map.groupBy(sums, ({ quote }) => quote)].map(([quote, own], at) => (
+        <Fragment key={quote}>
+          {at > 0 && ' … '}
+          {withBoldFigures(quote, own)}
+        </Fragment>
+      ))}
+    </Button>
   )
 }

@@ -42,7 +42,7 @@ export function noteLostDash({ state }: Editor, entry: Reading): void {
 }
 
 /** Confirms a doubtful reading, as one undo step. The text stays as it is. */
-export const keepAsRead = (editor: Editor, entry: Reading): void =>
+const keepAsRead = (editor: Editor, entry: Reading): void =>
   applyToEditor(editor, { steps: [], verdicts: { [asReadKey(entry)]: 'right' } })
 
 /**

@@ -37,8 +37,6 @@ export type CellContext = RowTime & {
   unit: string
   /** Another cell of the row says 待定 or 待批. */
   pending: boolean
-  /** The row's time cell is empty, and its time is that of the row above. */
-  isInherited: boolean
   /** The row is a week of a calendar, so 3.8 before a task is its day. */
   isWeek: boolean
   /** The other cells of a row are its `details`. */
@@ -55,7 +53,6 @@ export const NO_TASK: CellContext = {
   amountCell: null,
   unit: '元',
   pending: false,
-  isInherited: false,
   isWeek: false,
   holds: 'details',
 }
@@ -192,7 +189,7 @@ export function rowContexts(layout: TableLayout, tableUnit = '元'): Contexts {
   const contexts: Contexts = new Map()
   const { grid, header, columns } = layout
   const units = columns.map((_, from) => unitOf(grid, header, columns.indexOf('amount', from)))
-  for (const { index, cells, cellsFor, time, isInherited, from } of scheduleRows(layout)) {
+  for (const { index, cells, cellsFor, time, from } of scheduleRows(layout)) {
     const times = cellsFor('month')
     // A cell merged across the time column is a subheading.
     const tasks = cellsFor('task').filter((cell) => !times.includes(cell))
@@ -218,7 +215,6 @@ export function rowContexts(layout: TableLayout, tableUnit = '元'): Contexts {
           : amount.text.trim(),
       unit: units[from] ?? tableUnit,
       pending: cells.some((cell) => !tasks.includes(cell) && !times.includes(cell) && isPending(cell.text)),
-      isInherited,
       isWeek: false,
       holds: 'tasks',
     }

@@ -33,7 +33,7 @@ function onlyDatesGoals(text: string, item: ItemReading, goals: readonly GoalRea
 }
 
 /** One percent is a level, and 一次 says how often. */
-export const COUNTS_NO_THING = /[%元次场場期届屆\p{Sc}]/u
+const COUNTS_NO_THING = /[%元次场場期届屆\p{Sc}]/u
 
 /** Only such a goal can be a twin (../twins.ts). */
 export const isSmallCount = ({ comparator, value }: Pick<GoalReading, 'comparator' | 'value'>): boolean =>

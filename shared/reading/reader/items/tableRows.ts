@@ -29,8 +29,6 @@ export type ScheduleRow = {
   cellsFor: (role: ColumnRole) => Block[]
   /** Null above the table's first time. */
   time: RowTime | null
-  /** Its time cell is empty, and its time is that of the row above. */
-  isInherited: boolean
   /** The index of the schedule's first column. */
   from: number
 }
@@ -152,9 +150,7 @@ function rowsOfGroup(layout: TableLayout, from: number, to: number): ScheduleRow
       cellsFor('task').some(({ cell }) => cell?.row === index)
     )
       time = monthRowTime ?? NO_TIME
-    const isInherited = isEmpty && time?.months.join() !== monthRowTime?.months.join()
-    if (!cells.some(({ text }) => isTotalRow(text)))
-      rows.push({ index, cells, cellsFor, time, isInherited, from })
+    if (!cells.some(({ text }) => isTotalRow(text))) rows.push({ index, cells, cellsFor, time, from })
   }
   return rows
 }

@@ -19,6 +19,7 @@ import {
   checkTotals,
   doubtByTotals,
   doubtLimits,
+  doubtOverall,
   doubtProseBesideRows,
   findGroupTotals,
   findStated,
@@ -79,14 +80,27 @@ function correctedEntries(
 ): Map<Reading, Reading | null> {
   const corrected = new Map<Reading, Reading | null>()
   const goals = Map.groupBy(plan.goals, ({ block }) => block)
-  for (const { found, claimants, entries, goal, role, line, isDecided, isAsked, amount } of accounts) {
+  for (const {
+    found,
+    claimants,
+    entries,
+    goal,
+    role,
+    reason,
+    line,
+    isDecided,
+    isAsked,
+    amount,
+  } of accounts) {
     const factor =
       role === 'counted' && entries.length === 0
         ? goals.get(found.sum.block)?.find((one) => isFactorOf(found.sum, one))
         : undefined
     if (factor && !isAuthored(factor, line, verdicts)) corrected.set(factor, null)
+    // Among the costs, a sum that may be the total budget is no goal either.
+    const isMoney = role !== 'leftOut' || (reason === 'overall' && line.topic === 'budget' && !isDecided)
     // A goal with a budget of its own stays, since that is counted for it.
-    const isMisread = goal && !goal.amount && role !== 'leftOut' && entries.length === 0
+    const isMisread = goal && !goal.amount && isMoney && entries.length === 0
     if (isMisread && !(isDecided ? isMarked(goal) : isAuthored(goal, line, verdicts)))
       corrected.set(goal, null)
     for (const entry of claimants) {
@@ -177,6 +191,7 @@ export function accountsOf(plan: Plan, text: SumText, verdicts: Verdicts = {}): 
   const scopes = [...Map.groupBy(accounts, ({ line }) => line.scope).values()]
   for (const scope of scopes) doubtProseBesideRows(scope)
   for (const scope of scopes) findGroupTotals(scope)
+  for (const scope of scopes) doubtOverall(scope)
   for (const scope of scopes) checkTotals(scope, accounts)
   for (const scope of scopes) doubtByTotals(scope)
   promoteGrandTotal(accounts)

@@ -12,30 +12,15 @@ import type { LiveBlock } from '../text/struck.ts'
 import { ANY_PREFIX, ANY_SUFFIX } from '../values/currencies.ts'
 import { figuresIn } from '../values/figures.ts'
 import { parseMoney } from '../values/money.ts'
-import {
-  BOUND_AFTER,
-  BOUND_BEFORE,
-  NUMERAL,
-  plainForm,
-  RANGE,
-  RATE_AFTER,
-  RATE_BEFORE,
-} from '../values/numbers.ts'
+import { BOUND_AFTER, BOUND_BEFORE, NUMERAL, plainForm, RANGE, RATE_AFTER } from '../values/numbers.ts'
 import { type Found, sumAt } from './found.ts'
 import { lineSums } from './lineSums.ts'
-
-export type LooseFigure = Pick<Found, 'sum' | 'end'> & {
-  /** Whether it is written like a price. The 214 of "room 214" is not. */
-  isLikePrice: boolean
-  /** Whether it is a rate or a factor, and so not the whole cost. */
-  isPart: boolean
-}
 
 const FIGURE = withFlags(
   'gi',
   pattern`
     ${BOUND_BEFORE}?(\b${ANY_PREFIX})?(${NUMERAL})(?:${RANGE}${NUMERAL})?(${ANY_SUFFIX}(?![a-z]))?
-    ${BOUND_AFTER}?(${RATE_AFTER})?`,
+    ${BOUND_AFTER}?(?:${RATE_AFTER})?`,
 )
 /** Spares most lines the search. 千万 and 百 alone are figures of speech. */
 const HAS_FIGURE = /\d(?:\d|[kw]| ?[百千万])|[一两二三四五六七八九十][百千万]|hundred|thousand/iu
@@ -54,8 +39,6 @@ const CURRENCY_LIKE = /\b[A-Z]{2}[A-Za-z]{1,2}|\b(?:(?![aeiouxyAEIOUXY])\p{Scrip
 const CURRENCY_LIKE_BEFORE = pattern`${CURRENCY_LIKE}\.? ?$|\b[A-Z]$`
 const CURRENCY_LIKE_AFTER = pattern`^ ?${CURRENCY_LIKE}(?![A-Za-z])`
 const KNOWN_CURRENCY = withFlags('i', ANY_PREFIX, ANY_SUFFIX)
-/** A rate, a factor, or the start of a number that was cut: 每人80, 20 x 40, 1,60,000. */
-const BEFORE_PART = pattern`\d[, ]$|(?:${RATE_BEFORE}|各)[^，,。;]{0,4}$|(?:[×*@]|(?<![a-z])x|\d [a-z ]*at) ?$`
 /** A figure is judged by this much text on each side. */
 const CONTEXT = 24
 /** A block with more is no line of a plan. The limit keeps the search linear. */
@@ -97,14 +80,14 @@ function readSpans(block: LiveBlock): Span[] {
   ]
 }
 
-export const looseFigures = memoizeWeak((block: LiveBlock): LooseFigure[] => {
+export const looseFigures = memoizeWeak((block: LiveBlock): Pick<Found, 'sum' | 'end'>[] => {
   const text = plainForm(block.text)
   if (!HAS_FIGURE.test(text) && !/\d [a-z]/u.test(text)) return []
   const read = readSpans(block)
   const sums = lineSums(block).map(({ sum: { start }, end }) => ({ start, end }))
   return allMatches(text, FIGURE)
     .slice(0, MAX_FIGURES)
-    .flatMap(({ 0: words, 1: prefix, 2: numeral = '', 3: suffix, 4: rate, index: start }) => {
+    .flatMap(({ 0: words, 1: prefix, 2: numeral = '', 3: suffix, index: start }) => {
       const end = start + words.length
       const [before, after] = [
         text.slice(Math.max(0, start - CONTEXT), start),
@@ -122,16 +105,6 @@ export const looseFigures = memoizeWeak((block: LiveBlock): LooseFigure[] => {
       const isRead =
         read.some((span) => overlap(span, { start, end })) ||
         sums.some((span) => overlap(span, { start: found.sum.start, end: found.end }))
-      if (isRead) return []
-      return {
-        ...found,
-        isLikePrice:
-          hasCurrency || words !== numeral || /\D|[05]$/u.test(numeral) || !/[a-z] $/iu.test(before),
-        isPart:
-          mayBeScaled ||
-          rate !== undefined ||
-          BEFORE_PART.test(before) ||
-          /^ ?(?:[×*@=]|\/(?!-)|x ?\d|at |an? |,?\d)/u.test(after),
-      }
+      return isRead ? [] : found
     })
 })

@@ -10,7 +10,8 @@ import { toSimplified } from '../text/toSimplified.ts'
 import { currencyKey } from '../values/currencies.ts'
 import type { Account } from './proposals.ts'
 import { add } from './add.ts'
-import { isOtherTime, namesOverall, statedRanks } from './stated.ts'
+import { hasPeriod, isOtherTime, namesOverall, statedRanks } from './stated.ts'
+import { wholeTitle } from './wholeTitle.ts'
 
 const valueOf = ({ amount }: Account): number => ceilingOf(amount)
 const totalOf = (accounts: readonly Account[]): number => sum(accounts.map(valueOf))
@@ -130,6 +131,9 @@ function partsOf(scope: readonly Account[], index: number, isPart: (one: Account
 }
 
 const isCounted = ({ role }: Account): boolean => role === 'counted'
+/** A cost that a member said repeats a row's budget is still a part of its list's total. */
+const isListed = (one: Account): boolean =>
+  isCounted(one) || (one.role === 'subtotal' && one.isDecided && one.found.shape === 'plain')
 const isDismissed = ({ role, isDecided }: Account): boolean => role === 'leftOut' && isDecided
 const mayCount = (one: Account): boolean =>
   isCounted(one) ||
@@ -157,7 +161,8 @@ export function checkTotals(scope: readonly Account[], all: readonly Account[]):
       continue
     }
     const readings = partsOf(scope, index, isCounted)
-    if ([...readings, all.filter(isCounted)].some((parts) => agrees(account, parts))) continue
+    const withRepeats = partsOf(scope, index, isListed)
+    if ([...readings, ...withRepeats, all.filter(isCounted)].some((parts) => agrees(account, parts))) continue
     const completed = partsOf(scope, index, mayCount).find(
       (parts) => parts.length > 1 && totalOf(parts) === valueOf(account),
     )
@@ -223,6 +228,32 @@ export function doubtLimits(accounts: readonly Account[]): void {
   }
 }
 
+/** We plan to spend, We can afford: the words before the sum say who pays, and not what for. */
+function namesNoPurpose({ found: { sum }, amount, line }: Account): boolean {
+  const title = wholeTitle(sum, line.blocks[0]?.text ?? '')
+  return /\bspend$/iu.test(title) || (amount.comparator === '<=' && /^(?:We\b|我[们們]$)/u.test(title))
+}
+
+/** 以上各项花销不超过2200元, 今年一共要花860元: a limit that covers the other costs, or a total that equals them. */
+function coversOthers(one: Account, others: readonly Account[]): boolean {
+  const { found, amount, line } = one
+  const isNamedPrice = /[:：]/u.test(line.blocks[0]?.text.slice(0, found.sum.start) ?? '')
+  const isWhole =
+    amount.comparator === '<=' || found.isCalledTotal || hasPeriod(toSimplified(found.sum.title))
+  return !isNamedPrice && isWhole && others.length > 1 && agrees(one, others)
+}
+
+/** A sentence among the costs may be about all of them. It is left for the author, because adding it would double the total. */
+export function doubtOverall(scope: readonly Account[]): void {
+  const costs = scope.filter((one) => isCounted(one) && one.entries.length === 0)
+  const isOverall = (one: Account): boolean =>
+    namesNoPurpose(one) ||
+    (one === costs[0] && coversOthers(one, costs.slice(1))) ||
+    (one === costs.at(-1) && coversOthers(one, costs.slice(0, -1)))
+  for (const one of costs)
+    if (!one.isDecided && !one.found.isLabelled && !one.line.isRow && isOverall(one)) leaveOut(one, 'overall')
+}
+
 /** The sentences around a table of costs mostly repeat or explain its figures. */
 export function doubtProseBesideRows(scope: readonly Account[]): void {
   const costs = scope.filter((one) => isCounted(one) && one.entries.length === 0)
@@ -259,7 +290,8 @@ export function promoteGrandTotal(accounts: readonly Account[]): void {
     if (valueOf(one) === valueOf(grand)) one.role = one === grand ? 'stated' : 'subtotal'
   // It may agree with only some of the costs.
   const alike = costs.filter(({ amount }) => currencyKey(amount.unit) === currencyKey(grand.amount.unit))
-  if (alike.length > 0 && !agrees(grand, alike) && !agrees(grand, accounts.filter(isCounted)))
+  const listed = accounts.filter((one) => isListed(one) && one.entries.length === 0)
+  if (alike.length > 0 && ![alike, listed, accounts.filter(isCounted)].some((parts) => agrees(grand, parts)))
     grand.parts = add(
       alike.map(({ amount }) => amount),
       grand.amount.unit,

@@ -1,13 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { check } from '#shared/plan/check.ts'
 import { blockLabels } from '#shared/plan/numbering.ts'
-import { type SumRole, sumVerdicts } from '#shared/plan/verdicts.ts'
-import { listPlaces, placesToCheck } from '#shared/reading/proofreading/placesToCheck.ts'
+import { type SumRole, sumVerdicts, verdictKey } from '#shared/plan/verdicts.ts'
+import { listPlaces, placesToCheck } from '#shared/questions/placesToCheck.ts'
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import { decisionsOf } from '#shared/reading/table/decisions.ts'
-import { type Leftover, settledSums } from '#shared/reading/table/leftovers.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
+import type { SumPlace } from '#shared/questions/question.ts'
+import { readerNotes } from '#shared/questions/readerNotes.ts'
+import { settledSums } from '#shared/questions/sum.ts'
+import { taskTableOf } from '#shared/reading/table/table.ts'
 import { testId } from '../../harness/ids.ts'
 import { importOf } from '../../harness/importing.ts'
 
@@ -25,13 +28,11 @@ function decided({ front, blocks, plan }: Read, role: SumRole): Read {
   return { front: judged, blocks, plan: readPlan(judged, blocks) }
 }
 
-const bold = ({ quote, figure }: Leftover): string =>
-  figure
-    ? `${quote.slice(0, figure.start)}[${quote.slice(figure.start, figure.end)}]${quote.slice(figure.end)}`
-    : quote
+const bold = ({ quote, figure }: SumPlace): string =>
+  `${quote.slice(0, figure.start)}[${quote.slice(figure.start, figure.end)}]${quote.slice(figure.end)}`
 
 const asked = (text: Read): string[] =>
-  decisionsOf(text).map((one) => `${one.kind} ${'key' in one ? bold(one) : one.quote}`)
+  openQuestions(text).map((one) => `${one.kind} ${'figure' in one ? bold(one) : one.quote}`)
 
 const places = (text: Read): string[] => {
   const { front, blocks, plan } = text
@@ -52,11 +53,30 @@ describe('the rows’ questions', () => {
     '一、月程安排\n三月份：\n1、春游（经费：500元）\n2、体检（经费：300元/人）',
     '一、月程安排\n| 月份 | 工作内容 | 经费 |\n|---|---|---|\n| 3月 | 春游 | 500元 |\n| 4月 | 体检 | 300元/人 |',
   ])('[R14] take the sum that an entry cannot count out of the list: %j', async (body) => {
-    const decisions = decisionsOf(await importOf(`2027年工作计划\n${body}`, 'plan.md'))
-    expect(decisions).toMatchObject([
-      { kind: 'budget', entry: { title: '体检' }, sum: { quote: '300元/人' } },
+    const text = await importOf(`2027年工作计划\n${body}`, 'plan.md')
+    const { rows } = taskTableOf(text.plan, text.blocks)
+    expect(openQuestions(text)).toMatchObject([
+      { kind: 'sum', row: rows.find(({ cells }) => cells.title === '体检')?.key, sum: { quote: '300元/人' } },
     ])
   })
+})
+
+test('[R14] a sum in a row’s words is asked about in that row, and any other in the list', () => {
+  const text = read('一、工作目标\n1、筹集捐款6000元。\n二、经费来源\n上级补助5000元。')
+  const [goal] = taskTableOf(text.plan, text.blocks).rows
+  expect(openQuestions(text)).toMatchObject([
+    { kind: 'sum', row: goal?.key },
+    { kind: 'sum', row: null },
+  ])
+})
+
+test.each([
+  '一、月程安排\n三月：\n1、暑期开办托管班\n2、举办讲座，10月组织登山',
+  '一、重点工作\n4月底前购置图书300册。',
+  '一、工作安排\n第1周：慰问退休教师\n第3周：举办插花讲座\n第5周：组织登山',
+])('a second time, a goal that is also an item and a missing month draw no question: %j', (body) => {
+  const text = read(body)
+  expect([text.plan.monthly.length > 0, asked(text)]).toEqual([true, []])
 })
 
 describe('the list below the rows', () => {
@@ -75,7 +95,9 @@ describe('the list below the rows', () => {
       const after = decided(read(GOALS), role)
       expect(asked(after), role).toEqual([])
       const isFolded = role === 'subtotal' || role === 'leftOut'
-      expect(settledSums(after).map(bold)).toEqual(isFolded ? ['另有上级补助[5000元]'] : [])
+      expect(settledSums(after, taskTableOf(after.plan, after.blocks)).map(bold)).toEqual(
+        isFolded ? ['另有上级补助[5000元]'] : [],
+      )
     },
   )
 
@@ -85,17 +107,30 @@ describe('the list below the rows', () => {
   ])('the budget is stated or offered as that, and is then no goal: %j', (body, value) => {
     const text = read(body)
     const { stated } = text.plan.budget ?? {}
-    if (!stated) expect(decisionsOf(text)).toMatchObject([{ kind: 'sum', sum: { reason: 'overall' } }])
+    if (!stated) expect(openQuestions(text)).toMatchObject([{ kind: 'sum', sum: { reason: 'overall' } }])
     const { plan } = stated ? text : decided(text, 'stated')
     expect([plan.budget?.stated?.amount.value, plan.goals]).toEqual([value, []])
   })
 })
 
 describe('检查', () => {
+  test('[R12] keeps the gaps among its notes, outside its count', () => {
+    const text = read('一、文体活动\n4/9 举办棋赛')
+    expect([places(text), readerNotes(text, 'en').map(({ quote }) => quote)]).toEqual([[], ['举办棋赛']])
+  })
+
+  test('does not list a month that a member confirmed in an earlier release', () => {
+    const text = read('一、月程安排\n三月：\n1、5月中旬举办歌会\n四月：\n1、棋赛')
+    const { block, title } = text.plan.monthly[0] ?? expect.unreachable()
+    const key = verdictKey({ block, quote: title ?? '', metric: 'months 5' })
+    const kept = { ...text, front: { ...text.front, verdicts: { [key]: 'right' as const } } }
+    expect([places(text), places(kept)]).toEqual([['month-differs'], []])
+  })
+
   test('counts a doubt, a wrong total and equally masked years once each', () => {
     const body =
       '一、措施\n20xx年办好食堂。\n20xx年修好球场。\n二、月程安排\n三、四月份：\n1、春游\n五月份：\n1、体检\n三、经费预算\n慰问品1200元，器材3000元，合计5000元。'
-    expect(places(read(body))).toEqual(['months', 'wrong-total', 'masked-year'])
+    expect(places(read(body))).toEqual(['doubt', 'wrong-total', 'masked-year'])
   })
 
   test('[R14] leads with overspending, and does not ask whether the budget is a goal', () => {

@@ -2,13 +2,13 @@
 import type { Finding } from '#shared/plan/check.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { maskedYearIn } from '#shared/plan/maskedYear.ts'
-import type { Amount } from '#shared/plan/plan.ts'
-import { withoutStruck } from '../reader/text/struck.ts'
-import { type Decision, decisionsOf } from '../table/decisions.ts'
-import type { ReadPlan } from '../table/leftovers.ts'
-import { monthKey } from '../table/monthQuestions.ts'
-import { excessOf, taskTableOf } from '../table/table.ts'
-import type { ProofFinding } from './finding.ts'
+import type { Amount, MonthlyItem } from '#shared/plan/plan.ts'
+import { verdictKey } from '#shared/plan/verdicts.ts'
+import type { ProofFinding } from '#shared/reading/proofreading/finding.ts'
+import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { excessOf, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
+import type { Question, ReadPlan } from './question.ts'
+import { openQuestions } from './questions.ts'
 
 export type Overspending = {
   kind: 'overspent'
@@ -20,7 +20,7 @@ export type Overspending = {
 
 export type Places = {
   overspending: Overspending | null
-  decisions: readonly Decision[]
+  questions: readonly Question[]
   findings: readonly Finding[]
   proofs: readonly ProofFinding[]
 }
@@ -37,17 +37,20 @@ function withOneYearPerMask(findings: readonly Finding[]): Finding[] {
 
 const isAboutMonth = ({ kind }: Finding): boolean => kind === 'month-differs' || kind === 'festival-month'
 
-/** Leaves out the findings that the task table asks about. */
+/** The verdict with which a page of 0.8 or earlier confirmed an item's months. */
+const monthKey = ({ block, title, task, months }: MonthlyItem): string =>
+  verdictKey({ block, quote: title ?? task, metric: `months ${months.join()}` })
+
+/** Leaves out the findings that a question covers. A doubt is a question, or else one of the `readerNotes`. */
 export function placesToCheck(
   text: ReadPlan,
   findings: readonly Finding[],
   proofs: readonly ProofFinding[],
+  table: TaskTable = taskTableOf(text.plan, withoutStruck(text.blocks)),
 ): Places {
-  const table = taskTableOf(text.plan, withoutStruck(text.blocks))
-  const decisions = decisionsOf(text, table)
-  const asked = new Set(decisions.flatMap((one) => ('row' in one ? one.block : [])))
-  const totals = new Set(decisions.flatMap(({ kind, block }) => (kind === 'wrong-total' ? block : [])))
-  // Words that are offered as the total budget may have been read as a goal, which then needs no owner or deadline.
+  const questions = openQuestions(text, table)
+  const totals = new Set(questions.flatMap(({ kind, block }) => (kind === 'wrong-total' ? block : [])))
+  // Words that may be the total budget may have been read as a goal, which then needs no owner or deadline.
   const offered = new Set(
     text.plan.budget?.leftOut.flatMap(({ block, reason, isDecided }) =>
       reason === 'overall' && !isDecided ? block : [],
@@ -58,27 +61,25 @@ export function placesToCheck(
     text.plan.monthly.some(
       (item) => item.block === finding.block && text.front?.verdicts?.[monthKey(item)] === 'right',
     )
-  // Such a finding has a quick fix, so it is listed in place of its row's question.
-  const misplaced = new Set(findings.filter(isAboutMonth).map(({ block }) => block))
   const isAsked = ({ kind, block }: Finding): boolean =>
-    kind === 'doubt' ? asked.has(block) : kind.startsWith('goal-no-') && offered.has(block)
+    kind === 'doubt' ? !text.front?.summary : kind.startsWith('goal-no-') && offered.has(block)
   const [excess, sum] = [excessOf(table), text.plan.budget?.stated]
   return {
     overspending:
       sum && excess && excess.value > 0
         ? { kind: 'overspent', block: sum.block, quote: sum.quote, stated: sum.amount, excess }
         : null,
-    decisions: decisions.filter(({ kind, block }) => kind !== 'own-time' || !misplaced.has(block)),
+    questions,
     findings: withOneYearPerMask(findings).filter((finding) => !isAsked(finding) && !isMonthKept(finding)),
     proofs: proofs.filter(({ kind, block }) => kind !== 'total' || !totals.has(block)),
   }
 }
 
-export type PlaceToCheck = Overspending | Decision | Finding | ProofFinding
+export type PlaceToCheck = Overspending | Question | Finding | ProofFinding
 
-export const listPlaces = ({ overspending, decisions, findings, proofs }: Places): PlaceToCheck[] => [
+export const listPlaces = ({ overspending, questions, findings, proofs }: Places): PlaceToCheck[] => [
   ...(overspending ? [overspending] : []),
-  ...decisions,
+  ...questions,
   ...findings,
   ...proofs,
 ]

@@ -16,13 +16,15 @@ type Props = {
   edit: (change: () => void, message: string) => void
 }
 
-/** Each contradiction has its own row, so that none reaches the vote unseen. */
-export function ContradictionRows({ contradictions, editor, onGo, edit }: Props) {
+/** The first contradiction, with its two answers. */
+export function ContradictionRow({ contradictions, editor, onGo, edit }: Props) {
   const { quoting } = useMessages(lastLookWords)
   const words = useMessages(findingWords)
-  return contradictions.map((one, index) => (
+  const [one] = contradictions
+  if (one === undefined) return null
+  return (
     <Row
-      key={`${one.block} ${index}`}
+      more={contradictions.length - 1}
       tone="warn"
       action={{ name: words.reword, run: () => onGo(one.block) }}
       alternative={
@@ -36,5 +38,5 @@ export function ContradictionRows({ contradictions, editor, onGo, edit }: Props)
     >
       {quoting(contradictionText(one), excerpt(withoutLabelled(one.quote)))}
     </Row>
-  ))
+  )
 }

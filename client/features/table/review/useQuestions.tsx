@@ -1,24 +1,22 @@
-import { type ReactNode, useDeferredValue, useEffect, useRef, useSyncExternalStore } from 'react'
+import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import type { Decision } from '#shared/reading/table/decisions.ts'
-import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
+import type { Question } from '#shared/questions/question.ts'
 import { type TableTarget, tableTarget } from '../../check/tableTarget.ts'
 import type { Column } from '../cursor.ts'
 import type { GridContext } from '../gridContext.ts'
 import { type Line, lineAt, linesOf } from '../lines.ts'
 import type { NotesByRow } from '../rowNotes.ts'
-import { decisionsIn, isLeftover } from './leftoverAnswers.ts'
-import { focusedLine, focusLine, Leftovers } from './Leftovers.tsx'
-import { questionNotes } from './rowQuestions.ts'
+import { askedIn, keyOf, questionNotes } from './asked.ts'
+import { listedLines } from './listedLines.ts'
+import { focusedLine, focusLine, SumList } from './SumList.tsx'
 
-export type Decisions = {
-  /** The rows' questions, for those who can edit. */
+export type Questions = {
+  /** The rows' questions. */
   notes: NotesByRow
-  /** Null until the plan has been searched for the first time. */
-  count: number | null
+  count: number
   goTo: (target: TableTarget) => void
-  /** Goes to the first of these sums in the list. False if none is listed. */
+  /** Goes to the question about the first of these sums. False if there is none. */
   goToSums: (sums: readonly Sum[]) => boolean
   /** The list below the rows. */
   element: ReactNode
@@ -26,20 +24,15 @@ export type Decisions = {
 
 const NO_NOTES: NotesByRow = new Map()
 const MONEY_ANSWER = '.task-money.tone-warn button'
-const ABOUT_SUMS = new Set<Decision['kind']>(['budget', 'sum', 'overall', 'wrong-total'])
 
 /** What the table asks, and the ways to it. A frozen plan asks nothing. */
-export function useDecisions(
+export function useQuestions(
   grid: GridContext,
   isFrozen: boolean,
   onGo: (block: BlockId) => void,
-): Decisions {
-  const { editor, typed, groups, selection } = grid
-  // The list needs a search of the whole plan, so it waits until an edit is drawn.
-  const drawn = useDeferredValue<TypedPlanState | null>(typed, null)
-  const listed = isFrozen ? null : drawn
-  const decisions = listed ? decisionsIn(listed) : []
-  const leftovers = decisions.filter(isLeftover)
+): Questions {
+  const { typed, groups, selection } = grid
+  const questions = isFrozen ? [] : askedIn(typed)
   const root = useRef<HTMLDivElement>(null)
 
   const focusHead = (selector: string): boolean => {
@@ -57,7 +50,7 @@ export function useDecisions(
   const focusListed = (index: number): boolean =>
     index >= 0 && (focusLine(root.current, index) || focusLine(root.current, 0))
   const focusNext = (): boolean => {
-    const keys = new Set(decisions.flatMap((one) => ('row' in one ? one.row : [])))
+    const keys = new Set(questions.map(({ row }) => row))
     const asked = linesOf(groups).filter(({ row }) => row && keys.has(row.key))
     const inList = focusedLine(root.current)
     const fromStart = (): boolean => focusRow(asked[0]) || focusListed(0)
@@ -72,16 +65,21 @@ export function useDecisions(
       focusRow(asked[0])
     )
   }
+  const focusKey = (key: string): boolean => focusRow(linesOf(groups).find(({ row }) => row?.key === key))
+  const focusQuestion = (question: Question | undefined): boolean => {
+    if (question === undefined) return false
+    if (question.kind === 'combination') return focusHead(MONEY_ANSWER)
+    if (question.row !== null) return focusKey(question.row)
+    const key = keyOf(question)
+    return focusListed(listedLines(typed).findIndex((line) => line.questions.some((one) => one.key === key)))
+  }
   const focusTarget = (target: TableTarget): boolean => {
-    if ('row' in target) return focusRow(linesOf(groups).find(({ row }) => row?.key === target.row))
-    if ('key' in target) return focusListed(leftovers.findIndex(({ key }) => key === target.key))
+    if (target.kind === 'question') return focusQuestion(target.question)
+    if (target.kind === 'row') return focusKey(target.row)
     if (target.kind === 'cell') {
       const own = linesOf(groups).filter(({ row }) => row?.block === target.block)
       return focusRow(own.find(({ row }) => row?.entry?.quote === target.quote) ?? own[0], target.column)
     }
-    if (target.kind === 'sums')
-      return focusTarget(decisions.find(({ kind }) => ABOUT_SUMS.has(kind)) ?? { kind: 'next' })
-    if (target.kind === 'combination') return focusHead(MONEY_ANSWER)
     return target.kind === 'total' ? focusHead('.task-total button') : target.kind === 'next' && focusNext()
   }
   const goTo = (target: TableTarget): void => {
@@ -90,15 +88,15 @@ export function useDecisions(
 
   const request = useSyncExternalStore(tableTarget.subscribe, tableTarget.get)
   useEffect(() => {
-    if (request === null || drawn !== typed) return
+    if (request === null) return
     tableTarget.set(null)
     goTo(request)
   })
   return {
-    notes: editor ? questionNotes(typed) : NO_NOTES,
-    count: drawn && decisions.length,
+    notes: isFrozen ? NO_NOTES : questionNotes(typed),
+    count: questions.length,
     goTo,
-    goToSums: (sums) => focusListed(leftovers.findIndex((line) => 'sum' in line && sums.includes(line.sum))),
-    element: listed && <Leftovers {...{ grid, root, onGo }} typed={listed} />,
+    goToSums: (sums) => focusQuestion(questions.find((one) => 'sum' in one && sums.includes(one.sum))),
+    element: !isFrozen && <SumList {...{ grid, root, onGo }} />,
   }
 }

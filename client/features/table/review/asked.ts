@@ -1,0 +1,44 @@
+/** The open questions as the table shows them: each in the row that has its words, or in the list of sums. */
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Answer, Question } from '#shared/questions/question.ts'
+import { answersTo, openQuestions } from '#shared/questions/questions.ts'
+import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
+import { tableOf } from '../rows.ts'
+
+export type Asked = Question & { key: string; answers: readonly Answer[] }
+
+/** An edit of a question's words changes its key, so an answer never reaches words that she has not seen. */
+export const keyOf = ({ kind, block, start, quote }: Question): string => `${kind} ${block} ${start} ${quote}`
+
+export const askedIn = memoizeWeak((typed: TypedPlanState): Asked[] =>
+  openQuestions(typed, tableOf(typed)).map((question) => ({
+    ...question,
+    key: keyOf(question),
+    answers: answersTo(question, typed),
+  })),
+)
+
+const known = new WeakMap<object, { signature: string; questions: Asked[] }>()
+
+/** Questions that an edit left alone stay the same objects, so that their row is not drawn again. */
+function reused(entry: object | undefined, questions: Asked[]): Asked[] {
+  if (entry === undefined) return questions
+  const signature = JSON.stringify(questions, (name, value: unknown) => (name === 'entry' ? null : value))
+  const before = known.get(entry)
+  if (before?.signature === signature) return before.questions
+  known.set(entry, { signature, questions })
+  return questions
+}
+
+/** The open questions of each row. */
+export const questionNotes = memoizeWeak(
+  (typed: TypedPlanState): ReadonlyMap<string, { questions: Asked[] }> => {
+    const entries = new Map(tableOf(typed).rows.map(({ key, entry }) => [key, entry]))
+    const byRow = Map.groupBy(askedIn(typed), ({ row }) => row)
+    return new Map(
+      [...byRow].flatMap(([key, questions]) =>
+        key === null ? [] : [[key, { questions: reused(entries.get(key), questions) }] as const],
+      ),
+    )
+  },
+)

@@ -1,0 +1,32 @@
+/** Asks about a value that can be read in several ways: 完成调研35项 may be 3—5项. */
+import { asReadKey } from '#shared/plan/verdicts.ts'
+import type { Entry } from '#shared/reading/budget/total.ts'
+import { entryQuestions } from '#shared/reading/reader/questions.ts'
+import type { TaskTable } from '#shared/reading/table/table.ts'
+import { entryPlace } from './entryPlace.ts'
+import { type Answer, confirming, type QuestionOf } from './question.ts'
+
+/** A second date in a sentence is seldom the row's own, and work.ts asks about a reworded line. */
+export const hasOpenDoubt = ({ doubt }: Entry): boolean =>
+  doubt !== null && doubt.reason !== 'two-dates' && doubt.reason !== 'reworded'
+
+/** The answer about one of the undecided `sums` settles its row's doubt about it too. */
+export function doubtQuestions(
+  { rows }: TaskTable,
+  sums: readonly QuestionOf<'sum'>[],
+): QuestionOf<'doubt'>[] {
+  const withSum = new Set(sums.flatMap(({ row, doubt }) => (doubt ? row : [])))
+  return rows
+    .filter(({ entry, key }) => hasOpenDoubt(entry) && !withSum.has(key))
+    .map((row) => ({
+      kind: 'doubt',
+      ...entryPlace(row),
+      choices:
+        entryQuestions(row.entry)
+          .filter((one) => one.kind !== 'undated')
+          .find((one) => one.kind !== 'doubt' || one.choices.length > 0) ?? null,
+    }))
+}
+
+export const doubtAnswers = ({ entry, choices }: QuestionOf<'doubt'>): Answer[] =>
+  choices ? [] : [{ name: 'asShown', change: confirming(asReadKey(entry)) }]

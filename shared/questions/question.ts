@@ -1,0 +1,57 @@
+/** What the screen asks the author. The table, 检查 and the last look show the same list (questions.ts). */
+import type { Block, Front } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import type { Amount, LeftOutSum, Plan, Sum } from '#shared/plan/plan.ts'
+import type { Entry } from '#shared/reading/budget/total.ts'
+import type { EntryQuestion } from '#shared/reading/reader/questions.ts'
+import type { Span } from '#shared/reading/reader/text/clauses.ts'
+import type { Change } from '#shared/writing/change.ts'
+import type { EntryRef, Operation } from '#shared/writing/operations.ts'
+
+export type ReadPlan = { plan: Plan; blocks: readonly Block[]; front?: Front | undefined }
+
+export type Place = {
+  block: BlockId
+  start: number
+  /** The words to show. */
+  quote: string
+  /** The key of the table's row that shows these words. Null if no row does. */
+  row: string | null
+}
+
+/** `figure` is where the sum stands in `quote`. */
+export type SumPlace = Place & { sum: Sum; figure: Span }
+export type EntryPlace = Place & { entry: Entry; ref: EntryRef }
+
+export type Question =
+  /** Whether a sum counts. */
+  | (SumPlace & {
+      kind: 'sum'
+      sum: LeftOutSum
+      /** The row that would have it as its budget, and the reader's doubt about that budget. */
+      budgetOf: EntryRef | null
+      doubt: Entry['doubt']
+      /** The words beside it may name a currency that the reader does not know. */
+      isForeign: boolean
+    })
+  /** A total whose `parts` come to another sum. A `working` is the result of 20张×40元=900元. */
+  | (SumPlace & { kind: 'wrong-total'; parts: Amount; role: 'stated' | 'subtotal' | 'working' })
+  /** Whether the costs include the budgets of the goals and items. */
+  | (Place & { kind: 'combination' })
+  /** Whether a row is work at all. */
+  | (EntryPlace & { kind: 'work' })
+  /** Which reading of a row's words holds. Without `choices`, she confirms the row or corrects it. */
+  | (EntryPlace & { kind: 'doubt'; choices: Exclude<EntryQuestion, { kind: 'undated' }> | null })
+
+export type QuestionOf<Kind extends Question['kind']> = Extract<Question, { kind: Kind }>
+
+/** One undo step. It is a `change` where no operation covers it. `words` are those that it writes. */
+export type Answer = {
+  name: 'drop' | 'keepRow' | 'asShown' | 'keepTotal' | 'correctTotal' | 'rewrite'
+  words?: string
+} & ({ operation: Operation } | { change: Change })
+
+export const confirming = (...keys: string[]): Change => ({
+  steps: [],
+  verdicts: Object.fromEntries(keys.map((key) => [key, 'right'])),
+})

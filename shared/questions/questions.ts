@@ -1,0 +1,46 @@
+/** The one list of what the screen asks. Programs get the reader's longer list (reader/questions.ts). */
+import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
+import type { ReadText } from '#shared/writing/workingCopy.ts'
+import { combinationQuestions } from './combination.ts'
+import { doubtAnswers, doubtQuestions } from './doubt.ts'
+import type { Answer, Question, ReadPlan } from './question.ts'
+import { sumAnswers, sumQuestions } from './sum.ts'
+import { inOrder } from './sumPlaces.ts'
+import { workAnswers, workQuestions } from './work.ts'
+import { wrongTotalAnswers, wrongTotalQuestions } from './wrongTotal.ts'
+
+/** In text order, with the question about the whole total last. A summary has none. */
+export function openQuestions(
+  text: ReadPlan,
+  table: TaskTable = taskTableOf(text.plan, withoutStruck(text.blocks)),
+): Question[] {
+  if (text.front?.summary) return []
+  const sums = sumQuestions(text, table)
+  const placed = [
+    ...workQuestions(text, table),
+    ...doubtQuestions(table, sums),
+    ...sums,
+    ...wrongTotalQuestions(text, table),
+  ]
+  return [...inOrder(placed, text), ...combinationQuestions(table)]
+}
+
+/** The answers that take one press. The sum menu, a doubt's choices and the table's head have the others. */
+export function answersTo(question: Question, text: ReadText): Answer[] {
+  switch (question.kind) {
+    case 'work':
+      return workAnswers(question)
+    case 'doubt':
+      return doubtAnswers(question)
+    case 'sum':
+      return sumAnswers(question)
+    case 'wrong-total':
+      return wrongTotalAnswers(question, text)
+    case 'combination':
+      return []
+  }
+}
+
+/** Whether an import should open the table. */
+export const needsReview = (text: ReadPlan): boolean => openQuestions(text).length > 0

@@ -1,0 +1,166 @@
+import { describe, expect, test } from 'vitest'
+import { answersTo, openQuestions } from '#shared/questions/questions.ts'
+import { withoutRepeats } from '#shared/questions/combination.ts'
+import { totalBudget } from '#shared/reading/budget/total.ts'
+import { applyToText } from '#shared/writing/change.ts'
+import { readText } from '#shared/writing/write.ts'
+import type { Sum } from '#shared/plan/plan.ts'
+import { looseFigures } from '#shared/reading/reader/sums/looseFigures.ts'
+import type { ReadText } from '#shared/writing/workingCopy.ts'
+import { costsIn, linesIn, planOf, rowsIn, written } from '../../harness/operations.ts'
+
+const isChinese = (text: string): boolean => /\p{Script=Han}/u.test(text)
+const inMay = (body: string): ReadText =>
+  planOf(isChinese(body) ? `## 月度安排\n5月：${body}` : `## Schedule\nMay: ${body}`)
+const inBudget = (body: string): ReadText => planOf(`## ${isChinese(body) ? '经费预算' : 'Budget'}\n${body}`)
+const totalOf = ({ plan }: ReadText): number | undefined => totalBudget(plan).sums[0]?.total.value
+
+/** Gives the first question its answer of this name. */
+function answered(text: ReadText, name: string): ReadText {
+  const question = openQuestions(text)[0] ?? expect.unreachable()
+  const answer = answersTo(question, text).find((one) => one.name === name) ?? expect.unreachable()
+  return 'operation' in answer ? written(text, answer.operation) : readText(applyToText(text, answer.change))
+}
+
+function firstFigure({ blocks, text }: ReadText): Sum {
+  const { sum } = blocks.flatMap((block) => looseFigures(block))[0] ?? expect.unreachable()
+  return { ...sum, amount: { ...sum.amount, unit: text.conventions.currency } }
+}
+
+describe('[R14] a figure that nothing accounts for', () => {
+  test.each([
+    ['场地费1800', undefined, '场地费1800元', [1800]],
+    ['奖品 300；茶点：200', undefined, '奖品 300元；茶点：200元', [300, 200]],
+    ['Hall: £50\n120 for prizes', undefined, '£120 for prizes', [50, 120]],
+    ['午餐每人40', '800', '午餐每人40（经费：800元）', [800]],
+  ])('becomes a cost, or is left out: %s', (body, total, line, values) => {
+    const text = inBudget(body)
+    const sum = firstFigure(text)
+    const counted = written(text, { type: 'figure', sum, as: 'cost', ...(total && { total }) })
+    expect([
+      linesIn(counted).at(-1),
+      costsIn(counted).map(({ amount }) => amount.value),
+      openQuestions(counted),
+    ]).toEqual([line, values, []])
+    const left = written(text, { type: 'figure', sum, as: 'leftOut' })
+    expect([linesIn(left), left.plan, openQuestions(left)]).toEqual([linesIn(text), text.plan, []])
+  })
+
+  test('becomes the total budget', () => {
+    const text = inBudget('奖品：300元\n拢共900')
+    const after = written(text, { type: 'figure', sum: firstFigure(text), as: 'stated' })
+    expect([after.plan.budget?.stated?.amount.value, openQuestions(after)]).toEqual([900, []])
+  })
+})
+
+const COSTS = { en: 'Hall: £300\nPrizes: £600', zh: '场地：300元\n奖品：600元' }
+
+test.each([
+  ['We plan to spend no more than £1,500.', 1500],
+  ['We plan to spend no more than £700.', 700],
+  ['We expect to spend about £1,000.', 1000],
+  ['We can afford up to £800.', 800],
+  ['The club will not spend more than £1,500.', 1500],
+  ['我们计划花费不超过1500元。', 1500],
+  ['各种花销不超过1500元。', 1500],
+  ['今年一共要花900元。', 900],
+])('[R14] a sum that may be about all the costs is asked about, and not counted: %s', (line, value) => {
+  const costs = COSTS[isChinese(line) ? 'zh' : 'en']
+  for (const body of [`${line}\n${costs}`, `${costs}\n${line}`]) {
+    const text = inBudget(body)
+    expect(openQuestions(text)).toMatchObject([
+      { kind: 'sum', sum: { reason: 'overall', amount: { value } } },
+    ])
+    expect(totalOf(text)).toBe(900)
+    const sum = text.plan.budget?.leftOut[0] ?? expect.unreachable()
+    const stated = written(text, { type: 'sum', sum, as: 'stated' })
+    expect([stated.plan.budget?.stated?.amount.value, totalOf(stated), openQuestions(stated)]).toEqual([
+      value,
+      900,
+      [],
+    ])
+    expect(totalOf(written(text, { type: 'sum', sum, as: 'cost' }))).toBe(900 + value)
+  }
+})
+
+test.each(['Repairs: up to £1,000', 'Annual dinner: £1,000', 'We will spend £1,000 on repairs.'])(
+  '[R14] a cost that names its purpose counts without a question: %s',
+  (line) => {
+    const text = inBudget(`${line}\n${COSTS.en}`)
+    expect([totalOf(text), openQuestions(text)]).toEqual([1900, []])
+  },
+)
+
+test.each(['', '\n合计：900元', '\n小计：900元'])(
+  '[R14] a cost that repeats a row stays in the text, and is counted once: %j',
+  (total) => {
+    const text = inMay(`棋赛（经费：600元）\n6月：春游（经费：2000元）\n## 经费预算\n${COSTS.zh}${total}`)
+    expect(openQuestions(text)).toMatchObject([{ kind: 'combination' }])
+    const after = written(text, ...withoutRepeats(costsIn(text).filter(({ title }) => title === '奖品')))
+    expect([linesIn(after), totalOf(after), openQuestions(after)]).toEqual([linesIn(text), 2900, []])
+  },
+)
+
+test('[R14] a total that its parts do not give is corrected or kept', () => {
+  const text = inBudget(`${COSTS.zh}\n小计800元`)
+  expect(openQuestions(text)).toMatchObject([{ kind: 'wrong-total', parts: { value: 900 }, row: null }])
+  const [corrected, kept] = [answered(text, 'correctTotal'), answered(text, 'keepTotal')]
+  expect([linesIn(corrected).at(-1), openQuestions(corrected)]).toEqual(['小计900元', []])
+  expect([linesIn(kept), openQuestions(kept)]).toEqual([linesIn(text), []])
+})
+
+test('[R14] a budget that lost its dash is asked about once, and can be written as a range', () => {
+  const text = inMay('慰问（经费：600010000元）')
+  expect(openQuestions(text)).toMatchObject([{ kind: 'sum', row: rowsIn(text)[0]?.key }])
+  const after = answered(text, 'rewrite')
+  expect([rowsIn(after)[0]?.cost, openQuestions(after)]).toMatchObject([
+    { value: 6000, valueMax: 10_000 },
+    [],
+  ])
+})
+
+test.each(['车票：20张×40元=900元', '饮水：20桶×40元＝900元', '午餐20x40=900元', 'Chairs: 20 x £40 = £900'])(
+  '[R14] the result of %s is asked about, and stays in the typed plan',
+  (line) => {
+    const text = inBudget(line)
+    expect(openQuestions(text)).toMatchObject([{ kind: 'wrong-total', parts: { value: 800 } }])
+    const sum = costsIn(text)[0] ?? expect.unreachable()
+    expect(sum.amount.value).toBe(900)
+    expect(openQuestions(written(text, { type: 'sum', sum, as: 'cost' }))).toEqual(openQuestions(text))
+    expect(openQuestions(answered(text, 'keepTotal'))).toEqual([])
+    expect(openQuestions(inBudget(line.replace('900', '800')))).toEqual([])
+  },
+)
+
+test.each([
+  [inMay('Print the bulletins, at about £45 an edition'), 'edition'],
+  [inMay('Clean the windows, costing £45 a visit'), 'visit'],
+  [inBudget('Mulch: £45 a load'), 'load'],
+])('[R14] a price for one of anything is asked about as a rate: %#', (text, per) => {
+  expect(text.plan.budget?.leftOut).toMatchObject([{ reason: 'rate', amount: { value: 45, per } }])
+})
+
+test.each(["CHF 3'200", '£3 200', '3’200 euros'])('[R14] no part of %s is counted', (sum) => {
+  for (const text of [inMay(`Audit, about ${sum}`), inBudget(`Audit: ${sum}`)]) {
+    expect([rowsIn(text).flatMap(({ cost }) => cost ?? []), costsIn(text)]).toEqual([[], []])
+    expect(openQuestions(text)).not.toEqual([])
+  }
+})
+
+test.each([
+  ['## 月度安排\n5月：游泳，', '180元/3次/月', 1800],
+  ['## 月度安排\n5月：游泳，', '180元/3次/月', 180],
+  ['## 重点工作\n我们在5月举办球赛，', '每筒90元', 900],
+  ['## 工作目标\n1.发展会员30人，', '经费180元/3盒/月', 1800],
+  ['## Schedule\nMay: Audit, ', "CHF 3'200", 3200],
+  ['## Goals\n- Recruit 30 members, costing ', '£8/5 leaflets', 80],
+])(
+  '[R14] a row keeps its partly read sum in its words when the total is typed: %j %s',
+  (lead, sum, total) => {
+    const text = planOf(lead + sum)
+    const entry = rowsIn(text)[0] ?? expect.unreachable()
+    const after = written(text, { type: 'set', entry, changes: { budget: String(total) } })
+    expect(linesIn(after).at(-1)).toContain(sum)
+    expect([rowsIn(after)[0]?.cost?.value, openQuestions(after)]).toEqual([total, []])
+  },
+)
