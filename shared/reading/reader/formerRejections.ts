@@ -1,4 +1,4 @@
-/** A verdict is stored under its entry's words, and releases have divided seasonal work (秋季开展一次登山) differently. */
+/** A verdict is stored under its entry's words, and releases have divided cells and seasonal work (秋季开展一次登山) differently. */
 import { type Judged, verdictKey, type Verdicts } from '#shared/plan/verdicts.ts'
 import { kindOf, overlap, quoteSpan, type Reading, sentenceAround } from './fields/spans.ts'
 import { markerLength } from './items/proseTask.ts'
@@ -18,11 +18,16 @@ function formerEntry(entry: Reading, all: readonly Reading[], text: string): Jud
   return startsWithSeason(sentence) ? { block, quote: sentence } : other
 }
 
-/** The rejections that earlier releases stored for a block's seasonal work, under the keys that its entries have now. */
+/** 组织春游 / 并合影留念: earlier releases read each of these lines of a cell as an item. */
+const hasRejectedLines = ({ block, quote }: Reading, verdicts: Verdicts): boolean =>
+  quote.includes('\n') &&
+  quote.split('\n').every((line) => verdicts[verdictKey({ block, quote: line.trim() })] === 'wrong')
+
+/** The rejections that earlier releases stored for a block's work, under the keys that its entries have now. */
 export function formerRejections(entries: readonly Reading[], text: string, verdicts: Verdicts): Verdicts {
   const rejected = entries.filter((entry) => {
     const former = COUNTED_SEASON.test(entry.quote) && formerEntry(entry, entries, text)
-    return former && verdicts[verdictKey(former)] === 'wrong'
+    return former ? verdicts[verdictKey(former)] === 'wrong' : hasRejectedLines(entry, verdicts)
   })
   return Object.fromEntries(rejected.map((entry) => [verdictKey(entry), 'wrong']))
 }

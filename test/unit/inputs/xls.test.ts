@@ -51,6 +51,14 @@ describe('.xls', () => {
     expect(readXls(workbook(strings, record(0xfd, ...u16(0, 0, 0, 0, 0)))).text).toBe('OK歌会')
   })
 
+  test.each([
+    ['#DIV/0!', record(0x06, ...u16(0, 0, 0), 2, 0, 0x07, 0, 0, 0, 0xff, 0xff)],
+    ['#N/A', record(0x2_05, ...u16(0, 0, 0), 0x2a, 1)],
+    ['true', record(0x2_05, ...u16(0, 0, 0), 1, 0)],
+  ])('keeps a cell that shows %s', (shown, cell) => {
+    expect(readXls(workbook([], cell)).text).toBe(shown)
+  })
+
   test.each(['WORKBOOK', 'BOOK'])('reads a stream named %s', async (name) => {
     const file = fixture('schedule.xls')
     const entry = Buffer.from(file).indexOf(Buffer.from(wide('Workbook')))

@@ -41,10 +41,23 @@ function rkNumber(bits: number): number {
   return (bits & 2 ? bits >> 2 : double.getFloat64(0)) / (bits & 1 ? 100 : 1)
 }
 
+/** BErr, by its code. */
+const ERRORS: Partial<Record<number, string>> = {
+  0x00: '#NULL!',
+  0x07: '#DIV/0!',
+  0x0f: '#VALUE!',
+  0x17: '#REF!',
+  0x1d: '#NAME?',
+  0x24: '#NUM!',
+}
+const boolOrError = (value: number, isError: boolean): CellValue =>
+  isError ? (ERRORS[value] ?? '#N/A') : value === 1
+
 /** A formula's saved result. A text is in the String record that follows. */
 function formulaValue(result: DataView): CellValue {
   if (result.getUint16(6) !== 0xff_ff) return result.getFloat64(0, true)
-  return result.getUint8(0) === 1 ? result.getUint8(2) === 1 : null
+  const type = result.getUint8(0)
+  return type === 1 || type === 2 ? boolOrError(result.getUint8(2), type === 2) : null
 }
 
 const VALUES = new Map<number, (record: BiffRecord, strings: readonly string[]) => CellValue>([
@@ -55,7 +68,7 @@ const VALUES = new Map<number, (record: BiffRecord, strings: readonly string[]) 
   [RECORD.rk, (record) => rkNumber(record.u32())],
   [RECORD.mulRk, (record) => rkNumber(record.u32())],
   [RECORD.formula, (record) => formulaValue(record.take(8))],
-  [RECORD.boolErr, (record) => [false, true][record.u16()] ?? null],
+  [RECORD.boolErr, (record) => boolOrError(record.u8(), record.u8() === 1)],
 ])
 
 function cellsOf(

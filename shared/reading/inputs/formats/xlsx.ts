@@ -26,6 +26,9 @@ const withoutStruckRuns = (xml: string, omissions: Omissions): string =>
     })
     .join('')
 
+/** The library reads a cell with an error (#DIV/0!) as empty, which would hide a missing sum. */
+const ERROR_TYPE = /(?<=\st=["'])e(?=["'][^<>]*>)/gu
+
 function reportMargins(xml: string, omissions: Omissions): void {
   if (!xml.includes('headerFooter')) return
   let tag = ''
@@ -57,13 +60,16 @@ export async function readXlsx(parts: OfficePackage): Promise<DocumentText> {
   const styles = cellStyles(parts)
   const related = parts.relationships(WORKBOOK)
   const count = cellCounter()
+  const files = Object.fromEntries(parts.files)
   const layouts = new Map<string, SheetLayout>()
   parts.forEachElement(WORKBOOK, ({ name: tag, attributes: { name = '', id, state = 'visible' } }) => {
     const path = tag === 'sheet' ? related.find((part) => part.id === id)?.path : undefined
     if (path === undefined) return
     const layout = sheetLayout(parts, path, styles, (isShown) => count(isShown && state === 'visible'))
     layouts.set(name, state === 'visible' ? layout : { ...layout, isHidden: () => true })
-    reportMargins(parts.xml(path) ?? '', omissions)
+    const xml = parts.xml(path) ?? ''
+    reportMargins(xml, omissions)
+    if (xml.search(ERROR_TYPE) >= 0) files[path] = strToU8(xml.replace(ERROR_TYPE, 'str'))
     for (const href of linksOf(parts.xml(relationshipsPath(path))).values()) omissions.add('link', `${href} `)
     for (const part of parts.relationships(path)) {
       if (part.type === 'comments') omissions.add('comments', parts.text(part.path))
@@ -71,7 +77,6 @@ export async function readXlsx(parts: OfficePackage): Promise<DocumentText> {
         omissions.add('image', parts.text(part.path))
     }
   })
-  const files = Object.fromEntries(parts.files)
   // The library knows only one of the two ways to write true.
   files[WORKBOOK] = strToU8(parts.xml(WORKBOOK)?.replace(/(?<=date1904=["'])true/u, '1') ?? '')
   const strings = parts.xml(SHARED_STRINGS)

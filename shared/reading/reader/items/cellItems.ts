@@ -2,7 +2,7 @@
 import { typedNumber } from '#shared/plan/numbering.ts'
 import type { FieldWords } from '#shared/plan/plan.ts'
 import { type GoalReading, goalsIn } from '../goals/goals.ts'
-import { amountInCell } from '../phrases/amounts.ts'
+import { amountInCell, isSpreadsheetError } from '../phrases/amounts.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { isDetailLine } from '../phrases/details.ts'
 import { ownersInCell } from '../phrases/people.ts'
@@ -17,11 +17,15 @@ import { EMPTY_CELL } from './tables.ts'
 
 /** A line that ends like this goes on in the next. */
 const OPEN_END = /(?:[，,、]|以及|(?<![参參])[与與]|\b(?:and|or|of|the|for|to|with|in|at))\s*$/u
+/** No task starts with a conjunction, or with closing punctuation. */
+const OPEN_START =
+  /^(?:[并並](?![购購])|以?及(?![时時早])|和(?![谐諧])|同[时時]|[或且的，、）)&]|(?:And|With|Plus) )/u
 /** （含家属）, or words in lower case below a capitalised line. */
 const continues = (above: string, line: string): boolean =>
   line !== '' &&
   markerLength(line) === 0 &&
   (OPEN_END.test(above.slice(-12)) ||
+    OPEN_START.test(line) ||
     /^[（(][^（()）]*[）)]$/u.test(line) ||
     (/^[a-z]{2}/u.test(line) && /^\P{Ll}*\p{Lu}/u.test(above.slice(0, 8))))
 
@@ -50,6 +54,8 @@ const PER_HEAD = /[人位名户戶]|person|head|member/iu
 /** A task's own sum stands, in doubt if its budget cell has another. A price per head gives way to the cell. */
 function budgetOfRow(task: string, budget: string, unit: string): Partial<ItemReading> {
   const [[own], amount] = [moneyIn(task), amountInCell(budget, unit)]
+  if (own === undefined && isSpreadsheetError(budget))
+    return { words: { budget }, doubt: { reason: 'partial', readings: [budget] } }
   if (own === undefined || (amount !== null && (own.amount.per || own.amount.value === amount.value)))
     return { amount: PER_HEAD.test(amount?.per ?? '') ? null : amount, words: { budget } }
   if (amount === null ? !/[1-9]/u.test(budget) : amount.per) return {}

@@ -4,6 +4,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { withFlags } from '../text/patterns.ts'
 import { CURRENCY_AFTER, CURRENCY_BEFORE } from '../values/currencies.ts'
+import { isSpreadsheetError } from '../phrases/amounts.ts'
 import { type Conventions, conventionsOf, spellTimes } from '../phrases/conventions.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { leadingWhen } from '../phrases/when.ts'
@@ -95,7 +96,8 @@ const unitOf = (grid: readonly CellsByColumn[], header: number, column: number):
   currencyInHeader(grid[header]?.get(column)?.text ?? '') ??
   grid.slice(0, header).flatMap(cellsOfRow).map(statedUnit).find(Boolean)
 
-const ownerIn = (cell: Block | undefined): string | null => (cell && hasText(cell) ? cell.text.trim() : null)
+const ownerIn = (cell: Block | undefined): string | null =>
+  cell && hasText(cell) && !isSpreadsheetError(cell.text.trim()) ? cell.text.trim() : null
 
 /** Keyed by a table's first cell. */
 const tableCache = new WeakMap<

@@ -39,6 +39,10 @@ export function withCurrency<T extends Goal | MonthlyItem>(entry: T, unit: strin
 export const amountInCell = (cell: string, unit = '元'): Amount | null =>
   /^[0.]+$/u.test(cell) ? null : parseMoney(cell, unit)
 
+/** What a spreadsheet shows for a formula that failed, or a column that is too narrow: #DIV/0!, #N/A, Err:502, ####. */
+export const isSpreadsheetError = (cell: string): boolean =>
+  /^(?:#[\p{L}_/\d]{2,16}[!?！？]|#[A-Z][A-Z_/]{2,16}|Err:\d{3}|#+)$/u.test(cell)
+
 export const ENDS_IN_BUDGET = withFlags('i', pattern`${NAMES_BUDGET}$`)
 /** A doubt quotes at most this many sums. */
 const MAX_QUOTED = 4

@@ -132,6 +132,7 @@ export function openAccounts(
   ): Proposal => {
     const cost = entry && costOf(entry, plan)
     const isRate = cost === 'rate' || (found.shape === 'rate' && entry?.doubt?.reason === 'partial')
+    if (cost === 'words' && found.shape === 'partial') return leftOut('partial')
     if (typeof cost === 'string') return leftOut(isRate ? 'rate' : 'unclear')
     if (cost !== undefined) return COUNTED
     if (claims.repeats.has(found) && line.topic !== 'budget') return SUBTOTAL

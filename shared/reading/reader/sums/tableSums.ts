@@ -5,13 +5,14 @@ import { currencyInHeader, statedUnit } from '../items/cells.ts'
 import { isDateCell } from '../items/columnContent.ts'
 import { HEADER_SEARCH_ROWS, UNIT } from '../items/tableLayout.ts'
 import { columnOf, withoutPadding } from '../items/tables.ts'
-import { amountInCell } from '../phrases/amounts.ts'
+import { amountInCell, isSpreadsheetError } from '../phrases/amounts.ts'
 import { type Span, trimSpan } from '../text/clauses.ts'
 import { withFlags } from '../text/patterns.ts'
 import type { LiveBlock } from '../text/struck.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { MONEY_WORD, SPENDING_WORD } from '../values/budgetWords.ts'
 import { HAS_CURRENCY } from '../values/currencies.ts'
+import { parseMoney } from '../values/money.ts'
 import { isOpenAnswer } from '../values/open.ts'
 import { type Found, INCOME, type Shape, shapeOf, styleOf, sumAt } from './found.ts'
 import { lineSums } from './lineSums.ts'
@@ -143,6 +144,16 @@ function rowSums(
       const one: Found = { ...sumAt(cell.block, cell, title, amount), shape, isSpent: column.isSpent, style }
       if (column.shape === 'plain' && !amount.per) cost = one
       return [one]
+    }
+    if (column?.shape === 'plain' && isSpreadsheetError(cell.text)) {
+      // Nothing is missing from the plan's total if only a total, or a sum that does not count, has failed.
+      const mayBeCost = heading !== 'income' && (said === 'plain' || said === 'unclear')
+      const unread = mayBeCost ? parseMoney('1', column.unit) : null
+      if (unread === null) return []
+      const { isSpent } = column
+      return [
+        { ...sumAt(cell.block, cell, title, { ...unread, value: 0 }), shape: 'partial', isSpent, style },
+      ]
     }
     const { offsets } = cell.block
     const [from, to] = [
