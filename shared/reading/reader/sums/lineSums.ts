@@ -9,13 +9,13 @@ import { sentencesIn, type Span, trimTrailing } from '../text/clauses.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import type { LiveBlock } from '../text/struck.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { BUDGET_NOUNS } from '../values/budgetWords.ts'
+import { BUDGET_NOUNS, SPENDING_WORD } from '../values/budgetWords.ts'
 import { partialDoubt } from '../values/englishNumbers.ts'
 import { parseMoney } from '../values/money.ts'
 import { sumsIn } from '../values/proseSums.ts'
 import { REACH, type Value, withWorking, workingStart } from '../values/working.ts'
-import { type Found, type Shape, shapeOf, styleOf, sumAt } from './found.ts'
-import { limitsAllSpending } from './stated.ts'
+import { type Found, INCOME, type Shape, shapeOf, styleOf, sumAt } from './found.ts'
+import { hasPeriod, limitsAllSpending } from './stated.ts'
 
 /** The values of labelled budgets, which need no currency, and the sums outside them. */
 function valuesIn(text: string): Value[] {
@@ -129,6 +129,9 @@ function shapeIn(text: string, value: Value, title: string): Shape {
   if (!isWhole && (isPartlyRead(text, value) || isCutShort(text, value))) return 'partial'
   const shape = shapeOf(title)
   if (shape !== 'total' && limitsAllSpending(title, value.amount)) return 'overall'
+  // 按收入情况安排支出11万元
+  const words = toSimplified(title)
+  if (shape === 'income' && words.search(NAMES_SPENDING) > words.search(INCOME)) return 'unclear'
   if (shape !== 'plain') return shape
   // That makes £800 altogether: a sentence that goes on after its sum must say that it is spent.
   const isInSentence =
@@ -137,6 +140,19 @@ function shapeIn(text: string, value: Value, title: string): Shape {
   const isUnclear =
     value.role === 'difference' || (isInSentence && !isSpent(text, value)) || isQualified(text, value)
   return isUnclear ? 'unclear' : shape
+}
+
+const isOtherMoney = (shape: Shape): boolean => shape === 'past' || shape === 'income'
+const NAMES_SPENDING = withFlags('i', SPENDING_WORD, /\bspend\b/u)
+
+/** An earlier sum of the sentence that is income or another year's. Its title `isLabel` in 收入：会费300元. */
+type Lead = { shape: Shape; isLabel: boolean }
+
+/** 去年支出：奖品300元，饮用水100元 are both last year's, but the second of 收入12万元，支出11万元 is only unclear. */
+function shapeAfter({ shape, isLabel }: Lead, title: string, isListed: boolean): Shape {
+  const text = toSimplified(title)
+  const isOther = shape === 'income' ? NAMES_SPENDING.test(text) : hasPeriod(text)
+  return (isLabel || isListed) && !isOther ? shape : 'unclear'
 }
 
 export type LineSum = Found & {
@@ -166,6 +182,7 @@ function sumsOf(block: LiveBlock, values: readonly Value[]): LineSum[] {
   const sentences = sentencesIn(text)
   const found: LineSum[] = []
   let sentence = 0
+  let lead: Lead | undefined
   for (const [at, value] of values.entries()) {
     while ((sentences[sentence + 1]?.start ?? Infinity) <= value.start) sentence += 1
     const { start = 0, end = text.length } = sentences[sentence] ?? {}
@@ -188,8 +205,11 @@ function sumsOf(block: LiveBlock, values: readonly Value[]): LineSum[] {
     // A label that the title leaves out may still say what kind of sum this is.
     const shape = shapeIn(text, value, overrules?.sum.title ?? own)
     const title = titleOf(text, own, value, follows ? previous : undefined)
-    // 去年支出：奖品300元，饮用水100元: the first title is about all of them.
-    const inherited = follows && (last?.shape === 'past' || last?.shape === 'income') ? last.shape : undefined
+    if (!follows) lead = undefined
+    const isListed = Boolean(isPart) || /^\s*(?:[、+＋]|and |plus )/u.test(between)
+    const inherited = lead && !isOtherMoney(shape) ? shapeAfter(lead, own, isListed) : undefined
+    if (isOtherMoney(shape) && shape !== lead?.shape) lead = { shape, isLabel: /[:：]\s*\p{L}/u.test(own) }
+    else if (inherited === 'unclear') lead = { shape: inherited, isLabel: false }
     found.push({
       ...sumAt(block, value, title, value.amount),
       shape: shape === 'overall' ? shape : (inherited ?? shape),
