@@ -1,6 +1,6 @@
 /** Reads a run of consecutive blocks: tracks the reader's state and gives each block its context. */
 import type { Block } from '#shared/plan/block.ts'
-import { withoutScoped } from '#shared/plan/fields.ts'
+import { tailsIn, withoutScoped } from '#shared/plan/fields.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { type BlockLabel, typedNumber } from '#shared/plan/numbering.ts'
 import type { OwnerAnswers } from '#shared/plan/ownerAnswers.ts'
@@ -19,7 +19,7 @@ import type { CellContext } from './items/cells.ts'
 import { dayOfLabel, listDepth, monthsOfList } from './items/datedLists.ts'
 import { dottedValue, gluedNumber, LINES_TO_NEXT } from './lines/gluedNumbers.ts'
 import { isPeriodLine } from './front/period.ts'
-import { eventTime } from './items/eventTime.ts'
+import { eventTime, isPartOfEvent } from './items/eventTime.ts'
 import { labelledTime } from './items/records.ts'
 import { isListLine, routineHeadingOf } from './items/routine.ts'
 import { SCHEME_BLOCKS, schemeOf } from './items/scheme.ts'
@@ -190,6 +190,15 @@ const isDateline = (block: Block, index: number, blocks: readonly Block[]): bool
   blocks[index - 1]?.level === 0 &&
   (isPeriodLine(block.text) || (!/[:：]/u.test(block.text) && englishDate(block.text) !== null))
 
+/**
+ * The heading is the item, so the line that dates it is none. Below a subheading earlier releases listed that line,
+ * so there it keeps its row if a member gave it a field.
+ */
+function datesHeading({ datedLevel, isHeadingDated }: ReaderState, { kind, text }: Block): boolean {
+  if (datedLevel === 0 || kind !== 'paragraph' || labelledTime(text) === null) return false
+  return isHeadingDated || !tailsIn(text).some(({ isBracketed }) => isBracketed)
+}
+
 /** Unnumbered prose under the title, until the first heading. A plan without headings soon comes to its work. */
 function isIntroduction(state: ReaderState, { text }: Block, index: number, label?: BlockLabel): boolean {
   const isOpening = !state.hasSection && state.sectionKind === 'other' && index < INTRODUCTION_BLOCKS
@@ -251,8 +260,8 @@ export function readRun(
 
     const event = isHeading ? eventTime(blocks, index) : null
     if (isHeading) state.isHeadingDated = event !== null
-    // The heading is the item, so the line that dates it is none.
-    const datesHeading = state.isHeadingDated && isParagraph && labelledTime(block.text) !== null
+    if (isHeading && !isPartOfEvent(block, state.datedLevel))
+      state.datedLevel = event ? (block.level ?? 0) : 0
     if (state.fieldLines > 0) {
       state.fieldLines -= 1
       continue
@@ -268,7 +277,7 @@ export function readRun(
       isPast:
         !isItem &&
         (isDateline(block, index, blocks) ||
-          datesHeading ||
+          datesHeading(state, block) ||
           scheme?.otherTimes.has(block.id) === true ||
           listMonths.length > 0 ||
           routine !== null ||

@@ -12,6 +12,10 @@ const MAX_TIME_LINE = 40
 const timeAlone = memoize((text) => (/[，,；;]/u.test(text) ? null : whenOf(text)))
 const unnumbered = (text: string): string => text.slice(typedNumber(text)?.text.length)
 
+/** 活动目的： below 登山: a deeper heading that names no work of its own. */
+export const isPartOfEvent = ({ level = 0, text }: Block, eventLevel: number): boolean =>
+  eventLevel > 0 && level > eventLevel && !namesWork(text)
+
 /** `line` is the first line that gives it. */
 type EventTime = When & { line: string }
 
@@ -21,8 +25,9 @@ export function eventTime(blocks: readonly Block[], index: number): EventTime | 
   if (!heading?.level || !namesWork(heading.text)) return null
   const times: EventTime[] = []
   let isInPoint = false
-  for (const [at, { kind, level = 0, text }] of below.entries()) {
-    if (kind === 'heading' ? level <= heading.level || namesWork(text) : kind !== 'paragraph') break
+  for (const [at, block] of below.entries()) {
+    const { kind, text } = block
+    if (kind === 'heading' ? !isPartOfEvent(block, heading.level) : kind !== 'paragraph') break
     const isShort = kind === 'paragraph' && text.length <= MAX_TIME_LINE
     // Below a numbered point, a labelled time is that point's.
     const labelled = isShort && (!isInPoint || typedNumber(text) !== null) ? labelledTime(text) : null

@@ -41,6 +41,8 @@ export type ReaderState = {
   readonly recurrence: Recurrence | null
   /** A time given below the last heading has made it an item. */
   readonly isHeadingDated: boolean
+  /** The level of such a heading, also below its subheadings (活动目的：); 0 for none. */
+  readonly datedLevel: number
   /** How many of the next blocks only give fields of the one above them. */
   readonly fieldLines: number
   readonly hasTitle: boolean
@@ -63,6 +65,7 @@ export const INITIAL_STATE: ReaderState = {
   deadline: null,
   recurrence: null,
   isHeadingDated: false,
+  datedLevel: 0,
   fieldLines: 0,
   hasTitle: false,
   hasSection: false,
