@@ -4,6 +4,7 @@ import { titleOf } from '../front/front.ts'
 import { isTitle } from '../front/sections.ts'
 import { type Line, type MarkedHeadings, TABLE } from '../text/lines.ts'
 import { matchesAny, type Rule } from '../text/namedRule.ts'
+import { datesIn } from '../phrases/dates.ts'
 import { isDetailLine } from '../phrases/details.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../text/toSimplified.ts'
@@ -136,6 +137,14 @@ function looksWrapped(above: string, below: string, isFull: boolean): boolean {
 const isWrap = (above: string, below: string, isFull: boolean): boolean =>
   looksWrapped(above, below, isFull) && !isTitle(above)
 
+/** Officers meeting May 15, / Prize evening May 22: each line has its own date, so the comma ends an entry. */
+const areDatedEntries = (above: string, below: string): boolean =>
+  /[，,]$/u.test(above) &&
+  !/^\p{Ll}/u.test(below) &&
+  !isDetailLine(below) &&
+  !splitsBrackets([above, below]) &&
+  [above, below].every((line) => datesIn(line).length > 0)
+
 /** The width from which a line of this text is full; null if the text is not hard-wrapped. */
 function wrapWidth(lines: readonly Line[]): number | null {
   const widths = lines.map(({ text }) => displayWidth(text))
@@ -166,7 +175,8 @@ export function joinWrappedLines(lines: readonly Line[], marked: MarkedHeadings 
     const last = result.at(-1)
     const isFull = width !== null && displayWidth(above) >= width
     const isMarked = marked.has(line.sourceLine) || (last !== undefined && marked.has(last.sourceLine))
-    if (last !== undefined && !isMarked && isWrap(above, line.text, isFull))
+    const isJoined = isWrap(above, line.text, isFull) && (isFull || !areDatedEntries(above, line.text))
+    if (last !== undefined && !isMarked && isJoined)
       result[result.length - 1] = { ...last, text: `${last.text}${line.lead}${line.text}` }
     else result.push(line)
     above = line.text
