@@ -15,17 +15,33 @@ import type { Line } from '../text/lines.ts'
 import { matchesAny, patternRule, type Rule } from '../text/namedRule.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { datesIn, monthPhrases } from '../phrases/dates.ts'
+import { deadlineOf, isDeadlineOnly } from '../phrases/deadlines.ts'
+import { timesIn } from '../phrases/times.ts'
 import { festivalMonth, leadingFestivalMonths } from '../phrases/festivals.ts'
 import { figuresIn } from '../values/figures.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { isOpenAnswer } from '../values/open.ts'
+import { ENGLISH_OFFICES } from '../values/people.ts'
 import { isAllYear } from '../values/time.ts'
 import { whenOf } from '../phrases/when.ts'
 
 /** (二)每季度末召开一次例会, 一、新建工会20家: a task or goal numbered like a heading. A stage is a heading. */
 export const statesWork = (text: string, inGoals: boolean): boolean =>
   !isStage(text) && (goalsIn(text, inGoals).length > 0 || itemsInProse(text).length > 0)
+
+const MAX_GOAL_LINE = 90
+const IS_DEADLINE = /^(?:by|before)\b|前$/iu
+
+/** 年底前建好一个书吧, Open a library by May: a result with one deadline, and no other time. */
+export function isDueResult(text: string): boolean {
+  const [time, other] = text.length > MAX_GOAL_LINE ? [] : timesIn(text)
+  if (time === undefined || other !== undefined || /[。；;]./u.test(text)) return false
+  const isDeadline =
+    IS_DEADLINE.test(text.slice(time.start, time.end)) ||
+    /\b(?:by|before) (?:the )?$/iu.test(text.slice(0, time.start))
+  return isDeadline && deadlineOf(toSimplified(text)) !== null && !isDeadlineOnly(toSimplified(text))
+}
 
 /** 9月举行结对仪式 / 负责人：王芳: only an item block takes the fields below it, so a line of one dated task becomes one. */
 export function isTaskAboveFields(text: string, next: Line | undefined): boolean {
@@ -111,11 +127,10 @@ export const hasOwnerColumn = (lines: readonly Line[]): boolean =>
   lines.some(({ text }) => text.length <= 20 && OWNER_COLUMN.test(toSimplified(text)))
 
 const ROLE_WORDS = words`
-  vice co executive sub past chairs? chairperson committees? board members? representatives? secretary
-  treasurer officers? liaisons? presidents? elect directors? coordinators? staff office nominations?
-  evaluation all and of the with [A-Z]{2,6}`
+  vice co executive sub past committees? board members? representatives? officers? liaisons? elect staff
+  office nominations? evaluation all and of the with [A-Z]{2,6}`
 /** Vice President and Treasurer: a cell of an owner column. */
-export const ROLES_ONLY = withFlags('i', pattern`^(?:${ROLE_WORDS}(?:[\s/&,-]+|$))+$`)
+export const ROLES_ONLY = withFlags('i', pattern`^(?:${[ROLE_WORDS, ENGLISH_OFFICES]}(?:[\s/&,-]+|$))+$`)
 
 const CONTENT_LABEL = /^(?:主要|具体|重点|本月|活动|工作){0,2}(?:活动|工作|内容|任务|安排|重点)[:：]$/u
 const SEASONS = /spring|summer|autumn|fall|winter/u

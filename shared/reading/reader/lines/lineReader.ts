@@ -27,6 +27,7 @@ import {
   hasMonthlessLabel,
   isBeforePlan,
   isContestRule,
+  isDueResult,
   isHalfYear,
   isRemark,
   isTaskAboveFields,
@@ -52,6 +53,7 @@ import {
 import { endsSchedule } from './scheduleEnds.ts'
 import { type Survey, surveyOf } from './survey.ts'
 import { TableLines } from './tableLines.ts'
+import { releaseYearRound } from './yearRound.ts'
 
 const OPENING_LINES = 6
 const HALF_YEAR = 6
@@ -69,6 +71,8 @@ export class LineReader {
   private readonly marked: MarkedHeadings
   private readonly survey: Survey
   private section: SectionKind = 'other'
+  /** The last heading names goals. A section of goals may also have parts that list its measures. */
+  private isInGoalList = false
   private readonly month = new MonthRun(this.blocks)
   private readonly table = new TableLines(this.month)
   /** The number of the last level-3 heading. */
@@ -87,6 +91,7 @@ export class LineReader {
   read(): this {
     for (const index of this.lines.keys()) this.readLine(index)
     this.month.end()
+    releaseYearRound(this.blocks)
     return this
   }
 
@@ -121,7 +126,8 @@ export class LineReader {
     const number = isMonthNumber(this.survey.monthNumbers, index) ? null : this.survey.numberOf(text)
     if (index === this.survey.titleIndex) {
       if (sectionKind(text) === 'schedule') this.section = 'schedule'
-      if (isGoalsTitle(text)) this.section = 'goals'
+      this.isInGoalList = isGoalsTitle(text)
+      if (this.isInGoalList) this.section = 'goals'
       this.blocks.push({ kind: 'heading', level: 0, number: '', lead, text })
       return
     }
@@ -148,6 +154,7 @@ export class LineReader {
     // 四、4月底举办…: a task that is numbered like a heading.
     const isTask = number !== null && number.level < 3 && this.survey.monthList.has(index)
     if (this.readLabelledGoal(line, number, index)) return
+    if (this.readDueGoal(line, number)) return
     // Among goals, a leading date is a deadline, however many lines start with one.
     const isDatedGoal =
       this.section === 'goals' &&
@@ -186,6 +193,18 @@ export class LineReader {
     const below = next.slice(0, end < 0 ? undefined : end).map((one) => one.text)
     if (!isLabelledGoal([words, ...below].join('\n'), inGoals)) return false
     this.lastFieldLine = index + below.length
+    this.blocks.push({ kind: 'goal', lead, text: words, number: prefix })
+    if (number !== null) this.numbers.record(number)
+    return true
+  }
+
+  /** In a list of goals, a result with a deadline is a goal even without a figure. */
+  private readDueGoal({ lead, text, sourceLine }: Line, number: TypedNumber | null): boolean {
+    if (!this.isInGoalList || this.month.isOpen || (number?.level ?? 3) < 3 || this.marked.has(sourceLine))
+      return false
+    const prefix = number?.text ?? listMarker(text)
+    const words = text.slice(prefix.length)
+    if ((prefix === '' && this.blocks.at(-1)?.kind !== 'goal') || !isDueResult(words)) return false
     this.blocks.push({ kind: 'goal', lead, text: words, number: prefix })
     if (number !== null) this.numbers.record(number)
     return true
@@ -368,6 +387,7 @@ export class LineReader {
     const kind = isTimeHeading(text) ? 'other' : sectionKind(text)
     if (this.section === 'goals' && isTerm(text)) this.section = 'other'
     if (level === 1 || kind === 'schedule' || (kind === 'goals' && text.length <= 10)) this.section = kind
+    this.isInGoalList = kind === 'goals' && this.section === 'goals'
     this.blocks.push({ kind: 'heading', level, number, lead: line.lead, text })
     if (end < line.text.length) this.readProse({ lead: '', text: line.text.slice(end), sourceLine: -1 }, null)
   }

@@ -21,9 +21,27 @@ const isEnglishCompound = (left: string, right: string): boolean =>
   /^(?!the )\S+ /u.test(right) &&
   ENGLISH_BODY.test(right)
 
+/** The titles of a committee's officers. */
+export const ENGLISH_OFFICES = words`chairs? chairperson secretary treasurer presidents? directors? coordinators?`
+const ENGLISH_ROLE = withFlags('i', ENGLISH_BODY, pattern`\b${ENGLISH_OFFICES}$`)
+
+/** Press/Web officers, 文体/宣传委员: the word before the slash shares the noun after it. */
+function sharesNoun(left: string, right: string): boolean {
+  const [next = ''] = right.split(/[/／]/u).slice(-1)
+  if (/^\p{Script=Han}{2}$/u.test(left))
+    return next.length > left.length && WHOLE_NAME.test(next) && !PERSON.test(next) && !WHOLE_NAME.test(left)
+  return (
+    /^[a-z/]+$/iu.test(left) &&
+    !ENGLISH_ROLE.test(left) &&
+    /^(?!the |vice )[a-z]+ [a-z]+$/iu.test(next) &&
+    ENGLISH_ROLE.test(next)
+  )
+}
+
 const BRACKETS = /[（(][^（()）]{0,80}[）)]/gu
-/** 王芳、李红, Tom/Anne, and 王芳 李红. */
-const SEPARATOR = /[\n、，,；;/／+＋](?: and )?|(?<=[\p{Script=Han}＊])\s+(?=\p{Script=Han})/gu
+const SLASH = /[/／](?: and )?/gu
+/** 王芳、李红, Tom + Anne, and 王芳 李红. */
+const SEPARATOR = /[\n、，,；;+＋](?: and )?|(?<=[\p{Script=Han}＊])\s+(?=\p{Script=Han})/gu
 const CONJUNCTION = /(?<=[\p{Script=Han}＊]{2})(?:以及|[和及与])(?=\p{Script=Han}{2})| (?:and|&) /gu
 const ROLE_VERB =
   /(?:具[体體]|共同)?(?:[负負][责責]|[牵牽][头頭]|配合|[参參][与與]|[协協][助办辦]|[主承][办辦])/u
@@ -76,6 +94,7 @@ const areTwo = (left: string, right: string): boolean =>
 export function namesIn(text: string): string[] {
   if (isOpenAnswer(text)) return []
   const names = split(unpadded(text), SEPARATOR)
+    .flatMap((piece) => split(piece, SLASH, (left, right) => !sharesNoun(left, right)))
     .flatMap((piece) => split(piece.replace(ROLE, ''), CONJUNCTION, areTwo))
     .filter((name, at) => name !== '' && !(at > 0 && CONTACT.test(name)) && !isOpenAnswer(name))
   return names.some(({ length }) => length > MAX_NAME) ? [] : [...new Set(names)]
