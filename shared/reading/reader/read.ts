@@ -30,7 +30,7 @@ import { hasOwnField, type Reading } from './fields/spans.ts'
 import { formerRejections } from './formerRejections.ts'
 import { issuedOn, frontMatterLines, signedOnIn, titleOf } from './front/front.ts'
 import { organisationIn } from './front/organisation.ts'
-import { periodIn, scheduleOf } from './front/period.ts'
+import { datesOneEvent, periodIn, scheduleOf } from './front/period.ts'
 import { reviewRange } from './front/review.ts'
 import { doubtLostDashes } from './goals/doubts.ts'
 import { dropPastGoals } from './goals/tense.ts'
@@ -42,6 +42,7 @@ import { cellContexts, isSameCellContext } from './items/cells.ts'
 import { EVENT_LINES } from './items/eventTime.ts'
 import { flagAmbiguousMonths } from './items/monthDoubts.ts'
 import { withoutTableNotes } from './items/tableNotes.ts'
+import { withoutMisread } from './misread.ts'
 import { withCurrency } from './phrases/amounts.ts'
 import { conventionsOf } from './phrases/conventions.ts'
 import { type BlockContext, type BlockReading, readBlock } from './readBlock.ts'
@@ -149,7 +150,8 @@ function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan
   const titleLine = runs.find((run) => run.title !== null)?.title ?? null
   const title = stored.title ?? (titleLine === null ? null : titleOf(titleLine))
   const lines = frontMatterLines(blocks, (block) => cells.has(block))
-  const period = stored.period ?? periodIn(title, lines, scheduleOf(runs))
+  const periodLines = frontMatterLines(blocks, (block) => cells.has(block) || datesOneEvent(block))
+  const period = stored.period ?? periodIn(title, periodLines, scheduleOf(runs))
   let texts: ReadonlyMap<BlockId, string> | undefined
   const textOf = (entry: Pick<Reading, 'block'>): string =>
     (texts ??= new Map(blocks.map(({ id, text }) => [id, text]))).get(entry.block) ?? ''
@@ -200,7 +202,7 @@ function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan
     // A summary's dates and figures are results, not commitments.
     ...(front.summary && { goals: [], monthly: [] }),
   }
-  const all = withDates(plan, text)
+  const all = withoutMisread(withDates(plan, text), blocks, isEntered, front.verdicts)
   const isConfirmed = (item: MonthlyItem): boolean =>
     isEntered(item) || front.verdicts?.[verdictKey(item)] === 'right'
   const dated =

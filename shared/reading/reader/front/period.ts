@@ -1,6 +1,7 @@
 /** Finds the months that a plan covers, from its title or first lines. */
 import type { Block } from '#shared/plan/block.ts'
 import { memoizeRecent, memoizeWeak } from '#shared/plan/memoize.ts'
+import { typedNumber } from '#shared/plan/numbering.ts'
 import { narrow } from '#shared/plan/numerals.ts'
 import type { Month, MonthlyItem, Period } from '#shared/plan/plan.ts'
 import { pattern, words } from '../text/patterns.ts'
@@ -9,7 +10,7 @@ import { FULL_YEAR, twoDigits, YEAR, yearsInDigits } from '../values/time/years.
 import { isCollectionTitle, titleOf } from './front.ts'
 import { explicitPeriod, periodOfLine, SPLIT_YEAR, yearPeriod } from './periodOfLine.ts'
 import type { Schedule, StatedPeriod } from './schoolYears.ts'
-import { REPORT_AND_PLAN } from './sections.ts'
+import { isFutureHeading, isTitle, namesWork, REPORT_AND_PLAN } from './sections.ts'
 
 /** Not the number in a name: Local 2010. */
 const ENGLISH_YEAR = /(?<!\b(?:Local|Branch|Lodge|Unit|No\.?|#) ?)\b((?:19|20)\d\d)\b(?!\s?[-–/])/u
@@ -82,6 +83,19 @@ function alongSchedule(period: Period, { months, isOrdered }: Schedule): Period 
     ? { ...period, from: `${year}-${twoDigits(first)}`, to: `${Number(year) + 1}-${twoDigits(first - 1)}` }
     : period
 }
+
+const EVENT_YEAR = pattern`${YEAR}(?:\s?年度?)?\s?`
+
+/** （二）2028年春节联欢会: the year in a heading that names a piece of work is only that work's. */
+export const datesOneEvent = memoizeWeak(({ kind, level, text }: Block): boolean => {
+  const number =
+    kind === 'paragraph' ? typedNumber(text)?.text.length : kind === 'heading' && level ? 0 : undefined
+  if (number === undefined || text.length > MAX_TIME_LENGTH || /[，。；]/u.test(text)) return false
+  const words = toSimplified(text.slice(number))
+  const name = words.replace(EVENT_YEAR, '')
+  if (name === words || !namesWork(name) || isTitle(words) || isFutureHeading(words)) return false
+  return !/工作|任务/u.test(name) && explicitPeriod(words) === null
+})
 
 /** The period under the title, in it, or else in the first lines. */
 export const periodIn = (title: string | null, lines: readonly string[], schedule: Schedule): Period =>

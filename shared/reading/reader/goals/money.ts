@@ -1,4 +1,11 @@
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Goal } from '#shared/plan/plan.ts'
+import { festivalIn } from '../phrases/festivals.ts'
+import { COMES_IN, isQualified } from '../phrases/spending.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import type { Figure } from '../values/figures.ts'
+import { RELATIVE } from '../values/freeWords.ts'
+import { sumsIn } from '../values/proseSums.ts'
 import { isUnbounded } from './figureRule.ts'
 
 /** Planned spending is a budget, not a goal. */
@@ -22,3 +29,17 @@ export const isExpense = (figure: Figure, clause: string): boolean =>
   isUnbounded(figure) &&
   !MONEY_GOAL.test(clause.slice(0, figure.start)) &&
   !WELFARE_FUND.test(clause.slice(0, figure.start))
+
+/** 标准达到500元: a level to reach. */
+const REACHES = /[达到至]\d|\b(?:reach|to \p{Sc})/iu
+
+/** 五一发放每名会员200元的慰问品: the figure is the price of each gift, and no target. */
+export const isPriceOfEach = memoizeWeak(({ quote, value, comparator }: Goal): boolean => {
+  const sum = comparator === '>=' ? undefined : sumsIn(quote).find(({ amount }) => amount.value === value)
+  if (sum === undefined) return false
+  const text = toSimplified(quote)
+  if (COMES_IN.test(text) || REACHES.test(text) || RELATIVE.test(text.slice(0, sum.start))) return false
+  // 5万元的助学金 is all of the money, but a festival's 200元的购书卡 is one card.
+  const isOneThing = text[sum.end] !== '的' || festivalIn(text) !== null
+  return sum.role === 'rate' || (isOneThing && isQualified(quote, sum))
+})

@@ -46,8 +46,8 @@ const NO_EVENT = withFlags(
   pattern`${words`工作 工会 年度? 学期 季度 \bwork \bannual \baction \bbusiness`}$`,
 )
 
-const EVENT = words`活动 比赛 竞赛 会议 培训 举办 举行 演出`
-const TIME_LABEL = withFlags(
+export const EVENT = words`活动 比赛 竞赛 会议 培训 举办 举行 演出`
+export const TIME_LABEL = withFlags(
   'i',
   pattern`^(?:${EVENT}?(?:时\s*间|日\s*期)(?:[及和与、]?地点|安排)?|(?:event )?date(?: and time)?|when)\s?[:：]\s*`,
 )

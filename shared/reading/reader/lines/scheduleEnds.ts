@@ -1,6 +1,7 @@
 /** Recognises the lines that end a schedule: dates, signatures and closing remarks. */
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { narrow } from '#shared/plan/numerals.ts'
+import { eventOfRules, RULES_NOUNS } from '../items/eventRules.ts'
 import { routineHeadingOf } from '../items/routine.ts'
 import type { Line } from '../text/lines.ts'
 import { matchesAny, patternRule, type Rule } from '../text/namedRule.ts'
@@ -75,7 +76,12 @@ export const SCHEDULE_ENDS: readonly Rule<string>[] = [
     example: '某校工会 2026年1月5日',
     matches: (text) => isSignature(text.replace(TRAILING_DATE, '')),
   },
-  patternRule('introduction to other text', '乒乓球赛规程：', /(?:如下|规程|规则|须知|细则)\s?[:：]$/u),
+  patternRule('introduction to other text', '乒乓球赛规程：', pattern`(?:如下|${RULES_NOUNS})\s?[:：]$`),
+  {
+    name: 'English rules of an event',
+    example: 'Quiz rules:',
+    matches: (text) => /^rules |rules:$/iu.test(text) && eventOfRules(text) !== null,
+  },
   patternRule(
     'subject to change',
     '上述安排可能调整',
