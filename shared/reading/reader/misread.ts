@@ -7,7 +7,7 @@ import { FIELD_NAMES } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { asReadKey, enteredKey, isRejectable, verdictKey, type Verdicts } from '#shared/plan/verdicts.ts'
 import type { Reading } from './fields/spans.ts'
-import { drawnUpAt } from './front/drawnUp.ts'
+import { drawnUpAt } from './items/drawnUp.ts'
 import { isPriceOfEach } from './goals/money.ts'
 import { repeatedInRules } from './items/eventRules.ts'
 

@@ -6,9 +6,9 @@ import { readPlan } from '#shared/reading/reader/read.ts'
 import { importOf } from '../../harness/importing.ts'
 import { entryWith, planOf, rowsIn, tableOf, written } from '../../harness/operations.ts'
 
-describe('a cell with a line break', () => {
-  const csv = (task: string) => importOf(`时间,内容,经费\n9月,"${task}",900\n10月,棋赛,200`, 'a.csv')
+const csv = (task: string) => importOf(`时间,内容,经费\n9月,"${task}",900\n10月,棋赛,200`, 'a.csv')
 
+describe('a cell with a line break', () => {
   test.each([
     '参观博物馆\n并座谈交流',
     '慰问退休职工\n及其家属',
@@ -39,9 +39,9 @@ describe('a cell with a line break', () => {
   })
 })
 
-describe('a spreadsheet’s error', () => {
-  const asked = (quote: string) => [{ quote, reason: 'partial', isDecided: false }]
+const asked = (quote: string) => [{ quote, reason: 'partial', isDecided: false }]
 
+describe('a spreadsheet’s error', () => {
   test.each(['#DIV/0!', '#N/A', '#NAME?', '#溢出!', 'Err:502', '####'])(
     '%s as a task’s budget is asked about',
     async (error) => {

@@ -19,10 +19,10 @@ function decided(
   return readPlan({ ...front, verdicts: verdictsOf(id) }, blocks)
 }
 
-describe('the time line of a heading', () => {
-  const outing = (time: string): string =>
-    `${TITLE}\n一、活动安排\n（一）湖边骑行\n1.活动目的：\n放松身心；\n结识同事。\n2.活动时间：${time}\n3.活动地点：东湖。`
+const outing = (time: string): string =>
+  `${TITLE}\n一、活动安排\n（一）湖边骑行\n1.活动目的：\n放松身心；\n结识同事。\n2.活动时间：${time}\n3.活动地点：东湖。`
 
+describe('the time line of a heading', () => {
   test('is no second item below a subheading', () => {
     expect(itemsOf(outing('9月11日。'))).toEqual(['9 湖边骑行'])
   })
@@ -85,11 +85,11 @@ describe('the year of one event', () => {
   )
 })
 
-describe('the meeting in a plan’s head', () => {
-  const english = (line: string): string => `Work Plan 2027\nHillside Choir\n${line}\n1. Concert in June`
-  const chinese = (line: string): string => `${TITLE}\n松岭林场工会\n${line}\n一、主要工作\n6月举办歌会。`
-  const monthsOf = (text: string): number[] => planOf(text).monthly.flatMap(({ months }) => months)
+const english = (line: string): string => `Work Plan 2027\nHillside Choir\n${line}\n1. Concert in June`
+const chinese = (line: string): string => `${TITLE}\n松岭林场工会\n${line}\n一、主要工作\n6月举办歌会。`
+const monthsOf = (text: string): number[] => planOf(text).monthly.flatMap(({ months }) => months)
 
+describe('the meeting in a plan’s head', () => {
   test.each([
     english('Committee Meeting 3rd February 2027'),
     english('Drawn up at the AGM on 3 February 2027'),
@@ -131,10 +131,10 @@ describe('a comma at the end of a line', () => {
   })
 })
 
-describe('an event’s rules', () => {
-  const schedule = (rules: string): string =>
-    `2027年工会文体活动安排\n四月份：职工拔河比赛\n九月份：钓鱼活动\n${rules}`
+const schedule = (rules: string): string =>
+  `2027年工会文体活动安排\n四月份：职工拔河比赛\n九月份：钓鱼活动\n${rules}`
 
+describe('an event’s rules', () => {
   test.each([
     '★拔河比赛规程：\n1、比赛地点：操场\n2、比赛时间：4月9日',
     '附：拔河比赛须知\n时间：4月9日\n地点：操场',
@@ -188,9 +188,9 @@ describe('in a list of goals', () => {
   )
 })
 
-describe('recurring work after the last month', () => {
-  const lastMonths = (text: string): number[] | undefined => planOf(text).monthly.at(-1)?.months
+const lastMonths = (text: string): number[] | undefined => planOf(text).monthly.at(-1)?.months
 
+describe('recurring work after the last month', () => {
   test.each([
     `${TITLE}\n11月：棋赛\n12月：迎新会\n另外，每月给当月退休的职工送花。`,
     `${TITLE}\n11月：棋赛\n12月：迎新会。此外，每季度检查一次食堂。`,

@@ -9,7 +9,7 @@ function outlastsMonth(text: string): boolean {
   const found = /^[一二三四五六七八九]是/u.test(text) ? null : repetitionIn(text)
   // "Monthly meeting" names one event of its month.
   if (!found?.recurrence || /day|week/u.test(found.recurrence.every)) return false
-  if (/ly$/u.test(found.text) && found.start === 0 && text[found.end] === ' ') return false
+  if (found.text.endsWith('ly') && found.start === 0 && text[found.end] === ' ') return false
   const items = itemsInProse(text)
   return items.length > 0 && items.every(({ months }) => months.length === 0)
 }

@@ -1,9 +1,9 @@
 /** The meeting that a plan's head names and dates is the one that drew it up, and no work of the plan. */
 import type { Block } from '#shared/plan/block.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { isListLine } from '../items/routine.ts'
-import { INTENTION } from '../items/tense.ts'
-import { isAction } from '../items/workWords.ts'
+import { isListLine } from './routine.ts'
+import { INTENTION } from './tense.ts'
+import { isAction } from './workWords.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 
 const MAX_HEAD = 6
