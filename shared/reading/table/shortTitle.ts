@@ -1,5 +1,6 @@
 /** A row's title without the words that its other columns repeat. */
 import type { Plan } from '#shared/plan/plan.ts'
+import { givenName } from '#shared/plan/verdicts.ts'
 import { PHRASES } from '../reader/fields/spans.ts'
 import { EVENT_VERBS } from '../reader/items/workWords.ts'
 import { ROLES } from '../reader/phrases/people.ts'
@@ -57,6 +58,8 @@ const REPEATS = [
 /** Without the names, these words would lack their subject, or say that somebody else leads. */
 const NEEDS_NAMES = /负责(?!人)|牵头|\b(?:will|responsible|he|she|they|his|her|their)\b/iu
 const MIN_LENGTH = 2
+/** Each cut searches the title again, so an endless one stays whole. */
+const MAX_LENGTH = 500
 
 /** Each value that a column shows as the title has it, with its mask. A correction makes the two differ. */
 function valuesOf({
@@ -97,8 +100,11 @@ function withoutValues(title: string, values: readonly [value: string, mask: str
  */
 export function shortTitle(row: Row): string {
   const { title } = row.cells
+  if (title.length > MAX_LENGTH) return title
   const values = valuesOf(row)
-  const names = row.entry.owners.filter((name) => name !== '' && title.includes(name))
+  const names = row.entry.owners.flatMap(
+    (owner) => [owner, givenName(owner)].find((name) => name !== '' && title.includes(name)) ?? [],
+  )
   // 李明 must not mask a part of 李明华.
   const masks = names
     .toSorted((a, b) => b.length - a.length)

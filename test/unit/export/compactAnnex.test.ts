@@ -9,15 +9,19 @@ import { textOf } from '#shared/reading/render/walk.ts'
 import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
 import { canonical } from '#shared/record/journal.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { FRONT } from '#shared/text/roots.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { writeVerdicts } from '#shared/text/verdicts.ts'
+import { applyToText } from '#shared/writing/change.ts'
+import { readText } from '#shared/writing/write.ts'
 import { annexDoc, CHINESE, ENGLISH, exportDraft } from '../../fixtures/review/annexPlan.ts'
 import { adoptedDocx } from '../../harness/adoptedDocx.ts'
 import { inTurn, setCell, storedText, TITLE } from '../../harness/annexFile.ts'
-import { exportDoc, zipEntry } from '../../harness/exporting.ts'
+import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
 import { importOf } from '../../harness/importing.ts'
 import { editPart, ReviewedPlan } from '../../harness/wordReview.ts'
+import { set } from '../merge/apart.ts'
 
 const PLAN = `2027年工作计划
 一、工作目标
@@ -109,6 +113,31 @@ test.each([
   expect(titleOf(compact(annexDoc(task(words))))).toBe(words)
 })
 
+test.each([
+  ['修剪花木（罗志明）', '罗志明', '修剪花木'],
+  ['罗志明组织跳绳比赛，1200元', '罗志明', '组织跳绳比赛'],
+  ['罗志明：整理档案', '罗志明', '整理档案'],
+  ['请罗志明讲课', '罗志明', '请罗志明讲课'],
+  ['工会组织的春游', '工会', '工会组织的春游'],
+  ['Omar and Ann will paint the shed (£40)', 'Omar, Ann', 'Paint the shed'],
+  ['Omar will book the hall', 'Omar Haddad', 'Book the hall'],
+  ['Omar runs the plant stall', 'Omar', 'The plant stall'],
+  ['Omar runs the stall and counts the money', 'Omar', 'Omar runs the stall and counts the money'],
+  ['Omar will bring his van', 'Omar', 'Omar will bring his van'],
+  ['Thank Omar', 'Omar', 'Thank Omar'],
+])(
+  'the task %s, with the accepted owner %s, is listed as %s, also after an import',
+  async (words, owners, title) => {
+    const text = readText(blocksOfDoc(annexDoc(task(words))))
+    const { front, blocks } = applyToText(text, set(words, { owners })(text))
+    const doc = new Y.Doc()
+    writeBlocks(doc, front, blocks)
+    expect(blocks.at(-1)?.text).toBe(words)
+    expect(titleOf(compact(doc))).toBe(title)
+    expect(rowsOf(compact(importDoc((await exportDoc(doc, 'md')).bytes)))).toEqual(rowsOf(doc))
+  },
+)
+
 test('a sum that a label overrides stays in the title', () => {
   expect(titleOf(compact(annexDoc(task('春游，3000元（经费：4000元）'))))).toBe('春游，3000元')
 })
@@ -171,6 +200,10 @@ test('without groups, the task table has the annex’s order, numbers and titles
   ])
   const formulas = zipEntry(bytes, 'xl/worksheets/sheet1.xml').matchAll(/<f>(.*?)</gu)
   expect(Array.from(formulas, ([, formula]) => formula)).toEqual(['SUM(E7:E8)', 'SUM(E3:E6)'])
+  const { monthly } = readText(await importOf(bytes, '任务分解表.xlsx')).plan
+  expect(
+    monthly.slice(0, 3).map(({ title, months, owners }) => [title, ...months, ...owners].join('|')),
+  ).toEqual(['跳绳比赛|9|周敏', '举办棋赛，全体会员参加|9|李明', '采购图书|3|生活委员'])
 })
 
 test('a reviewer edits a title that lacks a clause of its sentence', async () => {
