@@ -1,5 +1,4 @@
 import { z } from 'zod'
-import { hashOf } from './hash.ts'
 
 /** The mark that stores what a member said some words are. It changes the reading, and is never printed. */
 export const READ_AS = 'readAs'
@@ -13,8 +12,6 @@ export const ReadAs = z.object({
   key: z.int(),
 })
 export type ReadAs = z.infer<typeof ReadAs>
-
-export const lineMarkKey = (block: string): number => -1 - (hashOf(block) % 1_000_000)
 
 export const isSameReadAs = (a: ReadAs, b: ReadAs): boolean =>
   a.as === b.as && a.months === b.months && a.key === b.key

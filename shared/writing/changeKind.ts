@@ -1,6 +1,5 @@
 /** Makes a goal or an item of some words by marking them, so the text stays as it is (RULES R13). */
 import { endOfWords, tailsIn } from '#shared/plan/fields.ts'
-import { lineMarkKey } from '#shared/plan/readAs.ts'
 import { droppedKey, rejectedBlocks, verdictKey, withoutRejected } from '#shared/plan/verdicts.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
@@ -16,7 +15,7 @@ import {
   sentenceAround,
 } from '#shared/reading/reader/fields/spans.ts'
 import { writtenSpan } from './editEntry.ts'
-import { entryMark } from './fields/blockText.ts'
+import { entryMark, lineMark } from './fields/blockText.ts'
 import { placedOf } from './fields/entry.ts'
 import { differingFields } from './fields/fieldWords.ts'
 import { wordsOfEntry } from './lists.ts'
@@ -95,10 +94,12 @@ function mark(copy: WorkingCopy, words: Passage, kind: EntryKind, months?: reado
   const { text = '' } = copy.block(words.block) ?? {}
   const first = markerLength(text)
   const start = words.start < first && first < words.end ? first : words.start
-  const { readAs, ...range } = entryMark({ ...words, start }, kind, months)
+  const { block, end } = words
   const isLine = !(copy.first.isForProgram && copy.first.answersLapse) && isWholeLine(text, words)
-  const key = isLine ? lineMarkKey(words.block) : readAs.key
-  copy.apply({ type: 'mark', block: words.block, ...range, readAs: { ...readAs, key } })
+  const made = isLine
+    ? lineMark(block, { start, end }, kind, months)
+    : entryMark({ start, end }, kind, months)
+  copy.apply({ type: 'mark', block, ...made })
 }
 
 /** Marks all of the entry that the words mean, if that gives one entry with its name and takes in no other. */

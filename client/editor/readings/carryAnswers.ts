@@ -3,9 +3,10 @@ import type { Editor, EditorEvents } from '@tiptap/core'
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { type EditorState, Plugin, PluginKey, type Transaction } from '@tiptap/pm/state'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
+import type { Block } from '#shared/plan/block.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { FRONT } from '#shared/text/schema.ts'
-import { answeredBlocks, carryAnswers, type Source } from '#shared/writing/answers/carry.ts'
+import { carryAnswers, isAnswered, type Source } from '#shared/writing/answers/carry.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { bindingOf, undoManagerOf } from '../yjs/binding.ts'
@@ -37,14 +38,11 @@ export function answerCarrier(editor: Editor): Plugin {
     if (!own || !doc || !reader) return
     // The editor's copy of the front matter follows a moment later.
     const front = frontOf(doc)
-    const answered = answeredBlocks(front.verdicts ?? {})
-    const [before, after] = answered.size === 0 ? [] : own.map(labelledTextOf)
+    const [before, after] = own.map(labelledTextOf)
     if (!before || !after || after.isWordsOnly) return
     const texts = new Map(after.blocks.map(({ id, text }) => [id, text]))
-    if (
-      removed.length === 0 &&
-      before.blocks.every(({ id, text }) => !answered.has(id) || texts.get(id) === text)
-    )
+    const isKept = ({ id, text }: Block): boolean => texts.get(id) === text
+    if (removed.length === 0 && before.blocks.filter((block) => isAnswered(block, front)).every(isKept))
       return
     const carried = carryAnswers(reader.read({ ...before, front }), reader.read({ ...after, front }), removed)
     // A long cut is kept whole.

@@ -7,8 +7,9 @@ import {
   type PartAnswer,
   partKey,
 } from '#shared/plan/answers.ts'
-import type { Block } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { ownerAnswersOf, ownerKey } from '#shared/plan/ownerAnswers.ts'
 import {
   decidedRole,
   droppedKey,
@@ -17,11 +18,11 @@ import {
   withoutRejected,
 } from '#shared/plan/verdicts.ts'
 import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
-import { entryMarksOf } from '#shared/reading/reader/lineAnswers.ts'
+import { entryMarksOf, isWholeLine } from '#shared/reading/reader/lineAnswers.ts'
 import { answersOf, type Part, rowParts, sumParts } from '#shared/reading/reader/lineParts.ts'
 import { linesWithSums } from '#shared/reading/reader/sums/lines.ts'
 import { applyStep, type Change, type Step } from '../change.ts'
-import { entryMark } from '../fields/blockText.ts'
+import { entryMark, lineMark } from '../fields/blockText.ts'
 import type { ReadText } from '../workingCopy.ts'
 import { holdAnswers } from './hold.ts'
 
@@ -108,13 +109,20 @@ function movesOf({ text, block }: Source, { before, after, targets, partsIn, tak
   })
 }
 
-/** A line that is joined to another is no longer all of its block, so its answer is kept for its own words. */
+/** Marks the words that an answer is about, unless they have kept their mark. */
 function markWords(block: Block, words: string, answer: LineAnswer): Step[] {
   const start = block.text.indexOf(words)
   const span = { start, end: start + words.length }
   const isMarked = entryMarksOf(block).some(({ from, to }) => from <= span.start && to >= span.end)
   if (isMarked || (answer !== 'goal' && answer !== 'item')) return []
-  return [{ type: 'mark', block: block.id, ...entryMark(span, answer === 'goal' ? answer : 'monthlyItem') }]
+  const kind = answer === 'goal' ? answer : 'monthlyItem'
+  return [
+    {
+      type: 'mark',
+      block: block.id,
+      ...(isWholeLine(block.text, span) ? lineMark(block.id, span, kind) : entryMark(span, kind)),
+    },
+  ]
 }
 
 /** The change to a line's own answer. `isJoined` says that its block has taken in the words of another. */
@@ -136,13 +144,29 @@ function carryLine(
       if (words.includes(wordsOf(holder))) verdicts[lineKey(holder.id, answer)] = 'right'
       else steps.push(...markWords(holder, words, answer))
   }
+  for (const owner of ownerAnswersOf(text.front.verdicts).get(block.id) ?? [])
+    for (const { id, text: own } of holders)
+      if (own.includes(owner.name)) verdicts[ownerKey({ ...owner, block: id })] = 'right'
   return { steps, verdicts }
 }
 
-/** The blocks that have answers to carry. */
-export const answeredBlocks = memoizeWeak(
-  (verdicts: Verdicts): ReadonlySet<string> => new Set(answersByBlock(verdicts).keys()),
+/** Marked words that were cut, and came back as plain text, get their mark again. */
+function carryMarks({ block }: Source, { targets }: Edit): Step[] {
+  return entryMarksOf(block).flatMap(({ from, to, as }) => {
+    const words = block.text.slice(from, to)
+    const target = targets.find((one) => one.block.id !== block.id && hasGained(one, words))
+    return target && as !== 'checked' ? markWords(target.block, words, as) : []
+  })
+}
+
+const answeredBlocks = memoizeWeak(
+  (verdicts: Verdicts): ReadonlySet<string> =>
+    new Set([...answersByBlock(verdicts).keys(), ...ownerAnswersOf(verdicts).keys()]),
 )
+
+/** Whether a block has answers to carry. */
+export const isAnswered = (block: Block, { verdicts }: Front): boolean =>
+  entryMarksOf(block).length > 0 || (verdicts !== undefined && answeredBlocks(verdicts).has(block.id))
 
 type Carried = Change & { source: Source; blocks: string[]; moves: Move[] }
 
@@ -156,12 +180,15 @@ function carry(source: Source, edit: Edit, others: readonly Block[]): Carried | 
     target?.block.text.includes(wordsOf(source.block)) === true &&
     others.some((one) => one.id !== id && hasGained(target, wordsOf(one)))
   const gone = moves.filter(({ now }) => blockOf(now) !== id)
-  if (holders.length + gone.length === 0 && !isJoined) return null
-  const { steps, verdicts } = carryLine(source, holders, blocksById(edit.after).get(id), isJoined)
+  const own = blocksById(edit.after).get(id)
+  const marks = wordsOf(own).includes(wordsOf(source.block)) ? [] : carryMarks(source, edit)
+  if (holders.length + gone.length + marks.length === 0 && !isJoined) return null
+  const { steps, verdicts } = carryLine(source, holders, own, isJoined)
   // An answer that stayed behind would pass to the next sum that is typed there.
   for (const { stored } of gone) if (stored) verdicts[partKey(id, stored)] = 'wrong'
-  const blocks = [id, ...holders.map((one) => one.id), ...gone.map(({ now }) => blockOf(now))]
-  return { source, steps, verdicts, blocks, moves }
+  const marked = marks.flatMap((step) => ('block' in step ? step.block : []))
+  const blocks = [id, ...marked, ...holders.map((one) => one.id), ...gone.map(({ now }) => blockOf(now))]
+  return { source, steps: [...marks, ...steps], verdicts, blocks, moves }
 }
 
 function changeOf(after: ReadText, carried: readonly Carried[]): Change {
@@ -202,9 +229,8 @@ export function carryAnswers(
   const changed = before.blocks.filter(
     (block) => wordsOf(block) !== '' && now.get(block.id)?.text !== block.text,
   )
-  const answered = answeredBlocks(before.front.verdicts ?? {})
   const sources = [
-    ...changed.filter(({ id }) => answered.has(id)).map((block) => ({ text: before, block })),
+    ...changed.filter((block) => isAnswered(block, before.front)).map((block) => ({ text: before, block })),
     ...removed,
   ]
   const partsIn = memoizeWeak((block: Block) => partsOf(after, block))

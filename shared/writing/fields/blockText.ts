@@ -1,5 +1,6 @@
 /** What an edit or a mark makes of a block's words. */
 import type { Block } from '#shared/plan/block.ts'
+import { hashOf } from '#shared/plan/hash.ts'
 import { type Mark, type MarkedText, markTypesPerUnit, marksOf } from '#shared/plan/marks.ts'
 import { READ_AS, type ReadAs } from '#shared/plan/readAs.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
@@ -36,6 +37,12 @@ export const entryMark = (
       ? { as: 'goal', months: '', key: start }
       : { as: 'item', months: months.join(), key: start },
 })
+
+/** The same for all the words of a block. */
+export function lineMark(block: string, span: Span, kind: EntryKind, months?: readonly number[]): EntryMark {
+  const mark = entryMark(span, kind, months)
+  return { ...mark, readAs: { ...mark.readAs, key: -1 - (hashOf(block) % 1_000_000) } }
+}
 
 export function withMark(block: Block, { from, to, readAs }: EntryMark): Block {
   const others = (block.marks ?? []).flatMap((mark): Mark | Mark[] =>
