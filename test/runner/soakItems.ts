@@ -138,6 +138,13 @@ export const ITEMS: readonly Item[] = [
     scenarios: 1,
     weight: 6,
   },
+  {
+    item: 32,
+    what: 'edits, moves and merges of answered lines',
+    files: ['property/answers'],
+    scenarios: 1,
+    weight: 3,
+  },
   { item: 10, what: 'first opens of a new plan', files: ['relay/createRace'], scenarios: 1, weight: 2 },
   {
     item: 12,

@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { sectionSums } from '#shared/writing/costs/sectionSums.ts'
+import { difference } from '#shared/plan/difference.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { restoringChanges } from '#shared/text/merge/applying/restore.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
+import { applyToPlan } from '#shared/writing/merge/applyToPlan.ts'
 import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import { writeRequests } from '#shared/writing/request.ts'
 import { textOffsets } from '#shared/reading/reader/sourceOffsets.ts'
@@ -127,6 +133,22 @@ describe('R19 the answer to a sum', () => {
   })
 
   test.each([
+    ['a deleted line', (page: HeadlessEditor) => page.editor.commands.deleteNode('paragraph')],
+    ['an older figure', (page: HeadlessEditor) => page.type('租礼堂：300元')],
+  ])('holds when %s is restored', (_name, edit) => {
+    const page = counted()
+    retype(page, '210', '235')
+    const earlier = page.reopened().doc
+    page.selectAfter('', '场地费：235元')
+    edit(page)
+    const tree = readTree(page.doc)
+    const changes = difference(blocksOfDoc(earlier).blocks, blocksOfDoc(page.doc).blocks)
+    const restored = applyToPlan(restoringChanges(readTree(earlier).body, tree.body, changes), tree)
+    if ('tree' in restored) writeTree(page.doc, restored.tree)
+    expect(role(page, 235)).toBe('cost')
+  })
+
+  test.each([
     [undefined, 'asked: unclear'],
     [true, 'leftOut'],
   ])('of a program with holds: %s is then %s', (holds, wanted) => {
@@ -197,6 +219,22 @@ describe('R19 the answer to a line', () => {
     answerLine(page, '午餐', 'monthlyItem')
     retype(page, '午餐', '晚餐')
     expect([kinds(page, '晚餐'), total(page)]).toEqual([['monthlyItem'], 50])
+  })
+
+  test('an owner whom the line names goes with it, also as plain text', () => {
+    const page = open('9月请孙丽讲一堂插花课。')
+    const block = rowsWith(textOf(page), '插花')[0]?.block ?? testId()
+    operate(page, () => ({
+      type: 'set',
+      entry: { block, kind: 'monthlyItem', index: 0 },
+      changes: { owners: '孙丽' },
+    }))
+    page.selectAfter('', '9月请孙丽讲一堂插花课。')
+    page.cut()
+    page.selectAfter('茶水费：90元')
+    page.press('Enter')
+    page.paste('9月请孙丽讲一堂插花课。')
+    expect(rowsWith(textOf(page), '插花').map(({ owners }) => owners)).toEqual([['孙丽']])
   })
 
   test('does not take in a line that is joined to it', () => {
