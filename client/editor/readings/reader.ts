@@ -15,7 +15,6 @@ import { bindingOf } from '../yjs/binding.ts'
 import { undoRepairKey } from '../yjs/safeUndo.ts'
 import { repairTails } from '../yjs/undoTails.ts'
 import { nestedNotes, type Notes, notesOf, sameItems } from './annexNotes.ts'
-import { answerCarrier } from './carryAnswers.ts'
 import { shownReadings } from './entryRefs.ts'
 import { decorateReadings } from './readingMarks.ts'
 import { type PlanReader, readerKey, type TypedPlanState } from './typedPlan.ts'
@@ -77,7 +76,6 @@ export const Reader = Extension.create({
         },
       }),
       new Plugin({ key: undoRepairKey, repair: repairTails }),
-      answerCarrier(this.editor),
     ]
   },
 })

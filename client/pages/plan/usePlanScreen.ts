@@ -17,6 +17,7 @@ import { DraftNotes, useDraftNotes } from '../../editor/draftNotes.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { ListShortcuts } from '../../editor/commands/toggleList.ts'
+import { CarryAnswers } from '../../editor/commands/carryAnswers.ts'
 import { LineReading } from '../../editor/input/lineReading.ts'
 import { Reader } from '../../editor/readings/reader.ts'
 import { headingTyping } from '../../editor/months/headingTyping.ts'
@@ -143,6 +144,7 @@ export function usePlanScreen(
       Reader,
       headingTyping(commenting.journal.drafts),
       LineReading,
+      CarryAnswers,
       CopyAsShown,
       MoveBlock,
       ListShortcuts,

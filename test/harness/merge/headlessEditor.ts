@@ -13,6 +13,7 @@ import { BODY } from '#shared/text/schema.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { testId } from '../ids.ts'
 import {
+  CarryAnswers,
   LineReading,
   MoveBlock,
   Reader,
@@ -55,6 +56,7 @@ export class HeadlessEditor {
       SafeUndo,
       Reader,
       LineReading,
+      CarryAnswers,
       MoveBlock,
     ]
     const editor = new Editor({

@@ -1,5 +1,5 @@
 /** Stores a line's answers under the block to which her edit has taken its words, in the same undo step. */
-import type { Editor, EditorEvents } from '@tiptap/core'
+import { type Editor, type EditorEvents, Extension } from '@tiptap/core'
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { type EditorState, Plugin, PluginKey, type Transaction } from '@tiptap/pm/state'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
@@ -10,7 +10,7 @@ import { carryAnswers, isAnswered, type Source } from '#shared/writing/answers/c
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { bindingOf, undoManagerOf } from '../yjs/binding.ts'
-import { labelledTextOf, readerOf, typedBlock } from './typedPlan.ts'
+import { labelledTextOf, readerOf, typedBlock } from '../readings/typedPlan.ts'
 
 /** So many lines that lost their words are remembered for a paste. Each keeps its reading of the plan. */
 const MAX_REMOVED = 20
@@ -26,7 +26,7 @@ function isTyping(transaction: Transaction): boolean {
 
 export const carrierKey = new PluginKey('carryAnswers')
 
-export function answerCarrier(editor: Editor): Plugin {
+function answerCarrier(editor: Editor): Plugin {
   let removed: Source[] = []
   const states = new WeakMap<Transaction, [before: EditorState, after: EditorState]>()
   const onStart = ({ transaction, nextState }: EditorEvents['beforeTransaction']): void => {
@@ -62,3 +62,10 @@ export function answerCarrier(editor: Editor): Plugin {
     },
   })
 }
+
+export const CarryAnswers = Extension.create({
+  name: 'carryAnswers',
+  addProseMirrorPlugins() {
+    return [answerCarrier(this.editor)]
+  },
+})
