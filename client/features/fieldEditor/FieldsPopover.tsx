@@ -73,7 +73,13 @@ export function FieldsPopover({
   const anchor = useAnchor(editor, request)
   const [align] = useState<'start' | 'end'>(origin === 'text' && !isAtLine(request) ? 'start' : 'end')
   const field = (name: string | null) =>
-    popup.current?.querySelector<HTMLElement>(`[data-fix="${name}"]:enabled`)
+    popup.current?.querySelector<HTMLInputElement>(`[data-fix="${name}"]:enabled`)
+  const firstField = (): HTMLElement | true => {
+    const requested = field(request.field)
+    // A figure that is typed at once replaces the value, and does not join it: 人均200元17200.
+    requested?.select()
+    return requested ?? field('what') ?? true
+  }
   return (
     <Popover
       sheet
@@ -88,7 +94,7 @@ export function FieldsPopover({
       }}
       ref={popup}
       className="fix-popup"
-      initialFocus={() => field(request.field) ?? field('what') ?? true}
+      initialFocus={firstField}
       finalFocus={() => focusAfter(request, origin, editor)}
     >
       <PopoverTitle>{kinds[request.kind]}</PopoverTitle>
