@@ -38,6 +38,7 @@ const hansDoubts: Doubts = {
   joined: ([, ...others]) => `几个数字可能连在了一起，也可能是 ${others.join('、')}`,
   'lost-dash': ([, other]) => `别处的数字少了连接号，这里也可能是 ${other}`,
   partial: () => '这个数字只读懂了一部分',
+  reworded: () => '这句话原先不计入，后来改动较大。要列入任务表吗？',
   descending: (readings) => `范围前大后小，应是 ${readings.join(' 还是 ')}？`,
   'month-number': ([all, others]) => `开头的数可能只是序号：是${all}月，还是${others}月？`,
 }
@@ -51,10 +52,12 @@ const hantDoubts: Doubts = {
   joined: ([, ...others]) => `幾個數字可能連在一起了，也可能是 ${others.join('、')}`,
   'lost-dash': ([, other]) => `別處的數字少了連接號，這裡也可能是 ${other}`,
   partial: () => '這個數字只讀懂了一部分',
+  reworded: () => '這句話原先不計入，後來改動較大。要列入任務表嗎？',
   descending: (readings) => `範圍前大後小，應是 ${readings.join(' 還是 ')}？`,
   'month-number': ([all, others]) => `開頭的數可能只是編號：是${all}月，還是${others}月？`,
 }
 const enDoubts: Doubts = {
+  reworded: () => 'This was left out of the table, and has since been reworded. Is it work?',
   'two-dates': ([other]) => `The sentence also says “${other}”. Which date is meant?`,
   'two-sums': (readings) => `Several sums are given: ${readings.join('; ')}. What is the total?`,
   'unclear-sum': ([sum]) => `Is ${sum} the whole budget of this work?`,

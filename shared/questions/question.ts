@@ -34,8 +34,8 @@ export type Question =
       /** The words beside it may name a currency that the reader does not know. */
       isForeign: boolean
     })
-  /** A total whose `parts` come to another sum. A `working` is the result of 20张×40元=900元. */
-  | (SumPlace & { kind: 'wrong-total'; parts: Amount; role: 'stated' | 'subtotal' | 'working' })
+  /** A total whose `parts` come to another sum. `kept` says that it is right: by a role, or for a working by a verdict. */
+  | (SumPlace & { kind: 'wrong-total'; parts: Amount; kept: { as: 'stated' | 'subtotal' } | { key: string } })
   /** Whether the costs include the budgets of the goals and items. */
   | (Place & { kind: 'combination' })
   /** Whether a row is work at all. */

@@ -13,10 +13,10 @@ import { type Answer, confirming, type QuestionOf, type ReadPlan } from './quest
 import { placeSums } from './sumPlaces.ts'
 
 type WrongTotal = QuestionOf<'wrong-total'>
-type Mismatch = Pick<WrongTotal, 'sum' | 'parts' | 'role'>
+type Mismatch = Pick<WrongTotal, 'sum' | 'parts' | 'kept'>
 
 /** Deciding that a sum counts says nothing about its arithmetic, so that has its own verdict. */
-const workingKey = (result: Sum): string => verdictKey({ ...result, metric: 'working' })
+const workingKey = (working: Sum): string => verdictKey({ ...working, metric: 'working' })
 
 /** Only a counted sum can make the total wrong. */
 function wrongWorkings({ blocks, front }: ReadPlan, { rows, costs }: TaskTable): Mismatch[] {
@@ -32,8 +32,8 @@ function wrongWorkings({ blocks, front }: ReadPlan, { rows, costs }: TaskTable):
     lineSums(block).flatMap(({ sum, wrongResult }): Mismatch[] =>
       wrongResult &&
       counted.get(block.id)?.some(({ amount }) => amount?.value === sum.amount.value) &&
-      front?.verdicts?.[workingKey(wrongResult.sum)] !== 'right'
-        ? [{ ...wrongResult, role: 'working' }]
+      front?.verdicts?.[workingKey(sum)] !== 'right'
+        ? [{ ...wrongResult, kept: { key: workingKey(sum) } }]
         : [],
     ),
   )
@@ -42,7 +42,7 @@ function wrongWorkings({ blocks, front }: ReadPlan, { rows, costs }: TaskTable):
 export function wrongTotalQuestions(text: ReadPlan, table: TaskTable): WrongTotal[] {
   const totals = wrongTotals(text.plan).flatMap((sum): Mismatch[] =>
     sum.parts
-      ? [{ sum, parts: sum.parts, role: sum === text.plan.budget?.stated ? 'stated' : 'subtotal' }]
+      ? [{ sum, parts: sum.parts, kept: { as: sum === text.plan.budget?.stated ? 'stated' : 'subtotal' } }]
       : [],
   )
   const all = new Map([...totals, ...wrongWorkings(text, table)].map((one) => [one.sum, one]))
@@ -52,11 +52,11 @@ export function wrongTotalQuestions(text: ReadPlan, table: TaskTable): WrongTota
   })
 }
 
-export function wrongTotalAnswers({ block, sum, parts, role }: WrongTotal, read: ReadText): Answer[] {
+export function wrongTotalAnswers({ block, sum, parts, kept }: WrongTotal, read: ReadText): Answer[] {
   const keep: Answer =
-    role === 'working'
-      ? { name: 'keepTotal', change: confirming(workingKey(sum)) }
-      : { name: 'keepTotal', operation: { type: 'sum', sum, as: role } }
+    'key' in kept
+      ? { name: 'keepTotal', change: confirming(kept.key) }
+      : { name: 'keepTotal', operation: { type: 'sum', sum, as: kept.as } }
   const [from, to] = [sum.start, sum.start + sum.quote.length]
   // Struck words inside the figure leave no one range to replace.
   if (read.blocks.find(({ id }) => id === block)?.text.slice(from, to) !== sum.quote) return [keep]

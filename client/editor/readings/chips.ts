@@ -19,7 +19,8 @@ export type Chip = {
 }
 
 function doubtChips({ doubt }: Goal | MonthlyItem, field: FixField | null): Chip[] {
-  if (doubt === null) return []
+  // A second date is seldom the entry's own, so only the notes of 检查 have it.
+  if (doubt === null || doubt.reason === 'two-dates') return []
   const why = messagesNow(readingWords).why(doubt.reason, doubt.readings)
   return [{ words: messagesNow(editorWords).doubt, why, field, isOpen: true }]
 }

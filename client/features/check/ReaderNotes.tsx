@@ -4,6 +4,7 @@ import { readerNotes } from '#shared/questions/readerNotes.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { readingWords } from '../../i18n/readings.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { usePaged } from '../../ui/usePaged.tsx'
 import { questionWords } from './questionMessages.ts'
@@ -12,9 +13,10 @@ type Props = { typed: TypedPlanState; onGo: (block: BlockId) => void }
 
 function NoteList({ typed: current, onGo }: Props): ReactNode {
   const { noNotes } = useMessages(questionWords)
+  const { why } = useMessages(readingWords)
   const [language, lang] = [useLanguage(), usePlanLang()]
   const typed = useDeferredValue(current)
-  const notes = useMemo(() => readerNotes(typed, language), [typed, language])
+  const notes = useMemo(() => readerNotes(typed, language, why), [typed, language, why])
   const { shown, moreButton } = usePaged(notes)
   if (notes.length === 0) return <p className="soft">{noNotes}</p>
   return (
@@ -42,7 +44,7 @@ export function ReaderNotes(props: Props): ReactNode {
       className="check-group check-notes"
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
-      <summary className="soft">{words.notes}</summary>
+      <summary>{words.notes}</summary>
       {isOpen && <NoteList {...props} />}
     </details>
   )

@@ -99,7 +99,7 @@ export const lastLookWords = messages({
       combination: () => 'There is no total until you say whether the other costs include the goals and work',
       doubt: (count, example) =>
         `${plural(count, 'row')} that can be read in several ways, such as “${example}”`,
-      work: (count, example) => `${plural(count, 'row')} that may be no work, such as “${example}”`,
+      work: (count, example) => `${plural(count, 'row')} that may not be work, such as “${example}”`,
     },
     more: (count) => ` (and ${count} more like it)`,
     unowned: (count, titles) =>

@@ -34,6 +34,8 @@ const bold = ({ quote, figure }: SumPlace): string =>
 const asked = (text: Read): string[] =>
   openQuestions(text).map((one) => `${one.kind} ${'figure' in one ? bold(one) : one.quote}`)
 
+const notesOn = (text: Read) => readerNotes(text, 'en', (reason) => reason)
+
 const places = (text: Read): string[] => {
   const { front, blocks, plan } = text
   const proofs = proofread({ plan, blocks, labels: blockLabels(front, blocks) })
@@ -116,7 +118,14 @@ describe('the list below the rows', () => {
 describe('检查', () => {
   test('[R12] keeps the gaps among its notes, outside its count', () => {
     const text = read('一、文体活动\n4/9 举办棋赛')
-    expect([places(text), readerNotes(text, 'en').map(({ quote }) => quote)]).toEqual([[], ['举办棋赛']])
+    expect([places(text), notesOn(text).map(({ quote }) => quote)]).toEqual([[], ['举办棋赛']])
+  })
+
+  test('keeps a second date among its notes too', () => {
+    const text = read('一、主要工作\n7月举办运动会，6月12日。')
+    expect(text.plan.monthly).toMatchObject([{ doubt: { reason: 'two-dates' } }])
+    expect(places(text)).toEqual([])
+    expect(notesOn(text).map(({ message }) => message)).toContain('two-dates')
   })
 
   test('does not list a month that a member confirmed in an earlier release', () => {

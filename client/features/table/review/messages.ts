@@ -1,17 +1,19 @@
 import { messages } from '../../../i18n/messages.ts'
 import { plural } from '../../../i18n/readings.ts'
 
+/** "No more than £2,200" would not fit into a question. */
+const withoutBound = (sum: string): string => sum.replace(/^(?:[a-z]+ )+(?=\p{Sc})/iu, '')
+
 /** The questions of the task table and their answers, in its rows and in the list below them. */
 export const reviewWords = messages({
   'zh-Hans': {
     correct: '更正…',
     keepRow: '列入任务表',
     asShown: '表里的没错',
-    rewordedRow: '这句话原先不计入，后来改动较大。要列入任务表吗？',
     rowNotSuggestible: '确认原文要由起草人来做。',
     title: '还没有确定的金额',
     notSuggestible: '建议只能改动文字，是否计入要由起草人确定。',
-    decide: (sum: string) => `${sum}计入吗？`,
+    decide: (sum: string) => `${withoutBound(sum)}计入吗？`,
     decideSection: '一起确定本节的金额…',
     reasons: {
       income: '像是收入',
@@ -43,11 +45,10 @@ export const reviewWords = messages({
     correct: 'Correct…',
     keepRow: 'Keep in the table',
     asShown: 'The row is right',
-    rewordedRow: 'This was left out of the table, and has since been reworded. Is it work?',
     rowNotSuggestible: 'Only a writer can confirm it as written.',
     title: 'Undecided sums',
     notSuggestible: 'A suggestion can change only words, so a writer decides these.',
-    decide: (sum) => `Does ${sum} count?`,
+    decide: (sum) => `Does ${withoutBound(sum)} count?`,
     decideSection: 'Decide this section’s sums…',
     reasons: {
       income: 'may be income',
