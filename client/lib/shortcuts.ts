@@ -15,6 +15,7 @@ const KEYS = {
   find: ['Mod+F', 'Mod+H'],
   toolbar: ['Alt+F10'],
   blockMenu: ['Alt+Enter'],
+  lineMenu: ['Alt+Shift+Enter'],
   undo: ['Mod+Z'],
   redo: ['Mod+Shift+Z', 'Mod+Y'],
   moveUp: ['Alt+ArrowUp'],

@@ -40,7 +40,7 @@ test('a row that was wrongly read from prose is dropped, and its words stay', as
   const plan = await mountTable('2027年工作计划\n一、主要措施\n3月8日举办插花课，花费控制在三千元以内。')
   const { table, editor } = plan
   const before = await editor.lines()
-  await table.row('花费控制').choose('保留原文，不再计入')
+  await table.row('花费控制').setKind('普通文字')
   await expect.poll(() => table.groupNames()).toEqual(['3月'])
   expect(await editor.lines()).toEqual(before)
   await table.button('撤销').click()

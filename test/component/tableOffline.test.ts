@@ -173,7 +173,7 @@ test.each(layouts)(
     await table.row('走访职工').select('owners')
     await table.paste({ text: '王芳\t300' })
     await table.row('场地').choose('删除')
-    await table.row('职工体检').choose('改为经费')
+    await table.row('职工体检').setKind('只是经费')
     await table.button('更改').click()
     await table.button(/^已包括/u).click()
     const later = [

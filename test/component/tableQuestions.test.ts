@@ -80,22 +80,6 @@ test('[R14] the sum menu in a row counts a sum that may be its budget, or leaves
   await table.button(/to decide/u).waitFor({ state: 'detached' })
 })
 
-test('a row’s kind changes in its menu, and that of ticked rows in one undo step', async () => {
-  const plan = await mountTable()
-  const { table } = plan
-  await table.row('志愿服务').choose('改为目标')
-  await expect.poll(() => table.row('志愿服务').root.getAttribute('data-kind')).toBe('goal')
-  await table.row('春游').choose('改为经费')
-  await table.shows('“春游”需要一个金额')
-  for (const title of ['春节送温暖', '慰问女职工']) await table.row(title).checkbox.click()
-  await table.bar.click('改类别…')
-  await plan.page.getByRole('menuitem', { name: '改为经费' }).click()
-  const costs = () => expect.poll(() => table.root.locator('[data-kind=cost]').count())
-  await costs().toBe(2)
-  await plan.press('ControlOrMeta+z')
-  await costs().toBe(0)
-})
-
 test.each([
   ['a desk', {}],
   ['a phone', PHONE],

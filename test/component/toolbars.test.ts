@@ -203,7 +203,7 @@ test('[T9] on a phone the tools appear above the keyboard while editing', async 
 
   // Labels do not wrap.
   await plan.press('End', 'Shift+ArrowLeft')
-  await expect.poll(async () => (await boxOf(plan.button('设为工作'))).height).toBeLessThan(50)
+  await expect.poll(async () => (await boxOf(plan.button('目标、工作或文字…'))).height).toBeLessThan(50)
   await plan.press('End')
   await plan.type('', '', '/bg')
   await plan.insertMenu.option('表格').click()

@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core'
 import { expect, vi } from 'vitest'
+import { Answers } from './answers.ts'
 import { focusedText } from './controls.ts'
 import { Editor } from './editor.ts'
 import { ImportDialog } from './importDialog.ts'
@@ -25,7 +26,8 @@ export class PlanPage extends Screens {
   readonly check = new CheckPanel(this.page)
   readonly correction = new CorrectionForm(this.page)
   /** Opens the fields of the entry at the cursor. Its name has their values. */
-  readonly blockFields = this.page.locator('.block-fields').getByRole('button')
+  readonly blockFields = this.page.locator('.block-fields')
+  readonly answers = new Answers(this.page)
   readonly prompts = new Region(this.page.locator('.plan-prompts'))
   /** The line below the text that says where fields are printed, and the same line in a dialog. */
   readonly placement = new Region(this.page.locator('.sheet > .placement-line'))

@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright-core'
+import { Answers } from './answers.ts'
 import { dismiss } from './controls.ts'
 import { Dialog } from './dialogs.ts'
 import { type Name, Region } from './region.ts'
@@ -57,6 +58,12 @@ export class TaskRow extends Region {
   async choose(item: Name): Promise<void> {
     await this.menuButton.click()
     await this.page.getByRole('menuitem', { name: item }).click()
+  }
+
+  /** Answers the line menu. */
+  async setKind(answer: Name): Promise<void> {
+    await this.menuButton.click()
+    await new Answers(this.page).choose(answer)
   }
 
   /** Opens the form with all its fields. */

@@ -1,13 +1,10 @@
 /** The words that the paper prints in its annex. They stay text, and only look like notes. */
-import type { Node } from '@tiptap/pm/model'
-import { Decoration, DecorationSet, type DecorationSource } from '@tiptap/pm/view'
+import { Decoration } from '@tiptap/pm/view'
 import type { Block } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import { annexedRanges, entriesByBlock } from '#shared/reading/render/printedFields.ts'
-import { BlockDecorations } from './blockDecorations.ts'
-import { cachedBlocks } from './blocks.ts'
 import type { TypedPlanState } from './typedPlan.ts'
 
 export type Notes = readonly { from: number; to: number }[]
@@ -15,7 +12,7 @@ export type Notes = readonly { from: number; to: number }[]
 export const sameItems = <T>(a: readonly T[], b: readonly T[]): boolean =>
   a.length === b.length && a.every((item, index) => item === b[index])
 
-const NO_NOTES: Notes = []
+export const NO_NOTES: Notes = []
 const entriesOf = memoizeWeak(entriesByBlock)
 const known = new WeakMap<Block, { entries: readonly Reading[]; notes: Notes }>()
 
@@ -51,45 +48,3 @@ export const noteDecorations = (text: string, notes: Notes, start = 0): Decorati
       Decoration.inline(to - lastLength, to, { class: 'annex-note-end' }),
     ]
   })
-
-const sources = new WeakMap<Node, { inputs: readonly unknown[]; source: DecorationSource }>()
-
-/** ProseMirror skips a node whose decorations are the same object. */
-function memoized(node: Node, inputs: readonly unknown[], create: () => DecorationSource): DecorationSource {
-  const before = sources.get(node)
-  if (before && sameItems(before.inputs, inputs)) return before.source
-  const source = create()
-  sources.set(node, { inputs, source })
-  return source
-}
-
-/** The notes in a top-level list or table. */
-export function nestedNotes(top: Node, plan: Plan): DecorationSource | undefined {
-  const noted = new Map<unknown, Block>(
-    cachedBlocks(top).flatMap((block) => (notesOf(plan, block).length > 0 ? [[block.id, block]] : [])),
-  )
-  if (noted.size === 0) return undefined
-  /** A list item or a cell is one block, whose text is that of its paragraphs. */
-  const visit = (node: Node): DecorationSource | undefined => {
-    const block = noted.get(node.attrs['id'])
-    const inside = new Map<Node, DecorationSource>()
-    let end = 0
-    for (const child of node.children) {
-      const source = child.isTextblock ? undefined : visit(child)
-      if (source) inside.set(child, source)
-      if (!block || !child.isTextblock) continue
-      const [text, notes] = [child.textBetween(0, child.content.size, '', '\n'), notesOf(plan, block)]
-      const start = block.text.indexOf(text, end)
-      if (start < 0) continue
-      end = start + text.length
-      inside.set(
-        child,
-        memoized(child, [notes], () => DecorationSet.create(child, noteDecorations(text, notes, start))),
-      )
-    }
-    return inside.size === 0
-      ? undefined
-      : memoized(node, [...inside.values()], () => new BlockDecorations([], inside))
-  }
-  return visit(top)
-}

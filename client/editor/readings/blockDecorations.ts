@@ -99,7 +99,13 @@ export const signatureIds = (blocks: readonly Block[]): ReadonlySet<unknown> | u
   signatures.get(blocks)
 
 /** A list or a table gets the first of its blocks. */
-export type DecorateBlock = (node: Node, block: Block) => DecorationSource | undefined
+export type DecorateBlock = (
+  node: Node,
+  block: Block,
+) => { inside?: DecorationSource | undefined; bar?: string | null }
+
+export const barDecoration = (node: Node, position: number, bar: string): Decoration =>
+  Decoration.node(position, position + node.nodeSize, { 'data-bar': bar })
 
 /**
  * Numbers, month headings, readings and the signature's alignment are decorations, not stored text. `monthless` has,
@@ -123,7 +129,7 @@ export function decorateBlocks(
     const ofPage = decoratePage(node, position, index)
     const [block, label, printed] = [blocks[index], labels[index], monthless[index]]
     const own = block && decorateReadings?.(node, block)
-    if (own !== undefined) inside.set(node, own)
+    if (own?.inside) inside.set(node, own.inside)
     // Lists and tables span several blocks and have no numbers or month headings.
     if (!node.isTextblock) {
       around.push(...ofPage)
@@ -139,6 +145,7 @@ export function decorateBlocks(
     around.push(...ofPage.filter(({ from, to }) => from < to))
     if (label.number.trim() !== '')
       around.push(Decoration.node(position, position + node.nodeSize, numberAttributes(label.number)))
+    if (own?.bar) around.push(barDecoration(node, position, own.bar))
     if (signature.has(block.id))
       around.push(Decoration.node(position, position + node.nodeSize, { class: 'signature' }))
   })

@@ -14,8 +14,10 @@ import { lastReading } from '../../sync/merge/lastReading.ts'
 import { bindingOf } from '../yjs/binding.ts'
 import { undoRepairKey } from '../yjs/safeUndo.ts'
 import { repairTails } from '../yjs/undoTails.ts'
-import { nestedNotes, type Notes, notesOf, sameItems } from './annexNotes.ts'
+import { type Notes, notesOf, sameItems } from './annexNotes.ts'
 import { shownReadings } from './entryRefs.ts'
+import { barOf, keyOfSums, type SumMark, sumMarksOf } from './lineMarks.ts'
+import { nestedMarks } from './nestedMarks.ts'
 import { decorateReadings } from './readingMarks.ts'
 import { type PlanReader, readerKey, type TypedPlanState } from './typedPlan.ts'
 
@@ -25,22 +27,23 @@ export const findingsOf = memoizeWeak(({ plan, front, blocks }: TypedPlanState):
 
 const cache = new WeakMap<
   Node,
-  { readings: readonly Reading[]; notes: Notes | null; language: Language; set: DecorationSet }
+  { readings: readonly Reading[]; notes: Notes | null; sums: string; language: Language; set: DecorationSet }
 >()
 
-/** `decorateReadings`, memoized by node, readings, notes and language. */
+/** `decorateReadings`, memoized by node, readings, notes, sums and language. */
 function readingsOf(
   node: Node,
   id: BlockId,
   readings: readonly Reading[],
   notes: Notes | null,
+  marks: readonly SumMark[],
 ): DecorationSet {
   const before = cache.get(node)
-  const language = currentLanguage()
-  if (before?.language === language && before.notes === notes && sameItems(before.readings, readings))
-    return before.set
-  const set = decorateReadings(node, id, readings, notes)
-  cache.set(node, { readings, notes, language, set })
+  const [language, sums] = [currentLanguage(), keyOfSums(marks)]
+  const isSame = before?.language === language && before.notes === notes && before.sums === sums
+  if (isSame && sameItems(before.readings, readings)) return before.set
+  const set = decorateReadings(node, id, readings, notes, marks)
+  cache.set(node, { readings, notes, sums, language, set })
   return set
 }
 
@@ -56,10 +59,13 @@ export const Reader = Extension.create({
         const { plan } = reader.read(text)
         const hasAnnex = text.front.fields === 'annex'
         return (node, block) => {
-          if (!node.isTextblock) return hasAnnex ? nestedNotes(node, plan) : undefined
-          const own = shownReadings(plan, block.id)
-          if (own.length === 0) return undefined
-          return readingsOf(node, block.id, own, hasAnnex ? notesOf(plan, block) : null)
+          if (!node.isTextblock) return { inside: nestedMarks(node, plan, hasAnnex) }
+          const [own, sums] = [shownReadings(plan, block.id), sumMarksOf(plan).get(block.id) ?? []]
+          const notes = hasAnnex ? notesOf(plan, block) : null
+          const inside =
+            own.length + sums.length > 0 ? readingsOf(node, block.id, own, notes, sums) : undefined
+          // A summary has no rows, and its goal blocks keep their look.
+          return { inside, bar: text.front.summary ? null : barOf(plan, node) }
         }
       },
       signatureLines,

@@ -9,6 +9,7 @@ import { noteDecorations, type Notes } from './annexNotes.ts'
 import { type Chip, goalChips, itemChips } from './chips.ts'
 import { refOf } from './entryRefs.ts'
 import { type EntryRef, LABELLED_AS, markFixTrigger, requestFix } from './fixRequest.ts'
+import { sumDecorations, type SumMark } from './lineMarks.ts'
 import { isCorrected } from './targetWords.ts'
 
 type EntryChip = Chip & { entry: EntryRef }
@@ -106,6 +107,7 @@ export function decorateReadings(
   id: BlockId,
   readings: readonly Reading[],
   notes: Notes | null,
+  sums: readonly SumMark[],
 ): DecorationSet {
   const { size } = node.content
   const text = node.textBetween(0, size, '', '\n')
@@ -113,8 +115,9 @@ export function decorateReadings(
   const decorations = marks.map(({ start, end, words, isOpen }) =>
     Decoration.inline(start, end, { class: isOpen ? 'reading reading-open' : 'reading', title: words }),
   )
+  decorations.push(...sumDecorations(sums, size))
   if (notes) decorations.push(...noteDecorations(text, notes))
-  else
+  else if (readings.length > 0)
     for (const { start, end } of tailsIn(text))
       // A label that opens its block, as in 目标：发展会员30人, introduces the sentence itself.
       if (start > 0) decorations.push(Decoration.inline(start, end, { class: 'tail' }))

@@ -63,6 +63,9 @@ export function SumMenu({ editor, sum, onAnswered, ...placement }: Props): React
       : words.sums[as]
   return (
     <AnswerMenu {...placement} label={label} unanswered={typed.isWordsOnly ? 'notSuggestible' : unanswered}>
+      <p className="menu-label" aria-hidden>
+        {label}
+      </p>
       {shown.form !== 'whole' && <MenuItem onClick={() => setStep('total')}>{words.enterTotal}</MenuItem>}
       <MenuRadioGroup
         label={words.sumIs}

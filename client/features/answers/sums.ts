@@ -1,8 +1,9 @@
 /** What a sum is now, and which answers it can take. */
 import type { Sum } from '#shared/plan/plan.ts'
 import { mayBeForeign } from '#shared/reading/reader/sums/looseFigures.ts'
+import { parseMoney } from '#shared/reading/reader/values/money.ts'
 import { budgetsIn, type PlacedSum, sumsOfBlock } from '#shared/writing/costs/sums.ts'
-import type { DecideSum, Operation, SumRef } from '#shared/writing/operations.ts'
+import type { DecideSum, Operation, Passage, SumRef } from '#shared/writing/operations.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { textOf } from './giveAnswer.ts'
 
@@ -50,6 +51,14 @@ export function findSum(typed: TypedPlanState, sum: Sum): ShownSum | null {
   if (isPart || !textOf(typed, sum.block).startsWith(sum.quote, sum.start)) return null
   const form = sum.amount.per !== undefined || isForeign(typed, sum) ? 'partial' : 'whole'
   return { sum, state: 'leftOut', form, isFigure: true }
+}
+
+/** Selected words that are a figure, which the reader took for no sum. */
+export function figureIn(typed: TypedPlanState, { block, start, end }: Passage): ShownSum | null {
+  const words = textOf(typed, block).slice(start, end)
+  const quote = words.trim()
+  const amount = parseMoney(quote, typed.text.conventions.currency)
+  return amount && findSum(typed, { block, start: start + words.indexOf(quote), quote, title: '', amount })
 }
 
 export function answersTo({ form, isFigure, state }: ShownSum): SumAnswer[] {

@@ -1,7 +1,10 @@
 import type { Editor, EditorEvents } from '@tiptap/core'
 import { CircleAlert, ListChecks } from 'lucide-react'
-import { type CSSProperties, useEffect, useRef } from 'react'
+import { type ComponentType, type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
+import { NODES } from '#shared/text/schema.ts'
+import { depthOfBlock } from '../../editor/commands/passages.ts'
 import { cursorElement, requestEntry } from '../../editor/format/entries.ts'
 import { isLong } from '../../editor/layout/longText.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
@@ -20,13 +23,15 @@ import { Button } from '../../ui/Button.tsx'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { formatField } from './fieldWords.ts'
 import { fieldFormWords } from './messages.ts'
-import { useEntryAtCursor } from './useEntryAtCursor.ts'
+import { useLineAtCursor } from './useLineAtCursor.ts'
 import './fieldTools.css'
 
 const KINDS = ['goal', 'monthlyItem'] as const
 
-const cursorLine = ({ view, state: { selection } }: Editor): Node | null =>
-  selection.$from.depth === 0 ? null : view.nodeDOM(selection.$from.before())
+function cursorLine({ view, state }: Editor): Node | null {
+  const depth = depthOfBlock(state)
+  return depth === 0 ? null : view.nodeDOM(state.selection.$from.before(depth))
+}
 const lastBlock = ({ view }: Editor): Node | null => view.dom.lastElementChild
 
 /** Gives an element on the sheet the place of a block, as CSS variables. */
@@ -71,12 +76,10 @@ function useBeside(editor: Editor, blockOf: (editor: Editor) => Node | null) {
   return ref
 }
 
-/** The way into the fields of the entry at the cursor: in the margin beside it, or above a phone's keyboard. */
+/** The way into the fields of the entry at the cursor. */
 function BlockFields({ editor, entry }: { editor: Editor; entry: EntryRef }) {
   const words = useMessages(fieldFormWords)
   const { doubt, list } = useMessages(readingWords)
-  const ref = useBeside(editor, cursorLine)
-  const keyboard = useKeyboardHeight()
   // Plain values, so that typing renders nothing until one changes.
   const values = usePlanSelector(editor, ({ plan }) => {
     const reading = readingAt(plan, entry)
@@ -92,20 +95,35 @@ function BlockFields({ editor, entry }: { editor: Editor; entry: EntryRef }) {
   })
   const label = words.change(words.fields, values || words.none)
   return (
-    <div ref={ref} className="block-fields" style={{ '--keyboard': `${keyboard}px` } as CSSProperties}>
-      <button
-        type="button"
-        data-open={isOpen}
-        title={label}
-        aria-label={label}
-        aria-haspopup="dialog"
-        aria-keyshortcuts={ariaKeys('blockMenu')}
-        // The text keeps the focus, which a phone needs to go on showing this.
-        onMouseDown={(event) => event.preventDefault()}
-        onClick={({ currentTarget }) => requestFix(currentTarget, entry, null)}
-      >
-        {isOpen ? <CircleAlert size={16} aria-hidden /> : <ListChecks size={16} aria-hidden />}
-      </button>
+    <button
+      type="button"
+      className="block-fields"
+      data-open={isOpen}
+      title={label}
+      aria-label={label}
+      aria-haspopup="dialog"
+      aria-keyshortcuts={ariaKeys('blockMenu')}
+      // The text keeps the focus, which a phone needs to go on showing this.
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={({ currentTarget }) => requestFix(currentTarget, entry, null)}
+    >
+      {isOpen ? <CircleAlert size={16} aria-hidden /> : <ListChecks size={16} aria-hidden />}
+    </button>
+  )
+}
+
+/** The buttons of the cursor's line: in the margin beside it, or above a phone's keyboard. */
+function LineButtons({ editor, children }: { editor: Editor; children: ReactNode }) {
+  const ref = useBeside(editor, cursorLine)
+  const keyboard = useKeyboardHeight()
+  return (
+    <div
+      ref={ref}
+      className="line-buttons"
+      data-heading={editor.state.selection.$from.parent.type.name === NODES.heading}
+      style={{ '--keyboard': `${keyboard}px` } as CSSProperties}
+    >
+      {children}
     </div>
   )
 }
@@ -138,13 +156,20 @@ function Prompts({ editor }: { editor: Editor }) {
   )
 }
 
+type Props = { editor: Editor; LineButton: ComponentType<{ editor: Editor; block: BlockId }> }
+
 /** What the sheet offers for writing goals and items. */
-export function FieldTools({ editor }: { editor: Editor }) {
-  const entry = useEntryAtCursor(editor)
+export function FieldTools({ editor, LineButton }: Props) {
+  const { block, entry } = useLineAtCursor(editor)
   const showsPrompts = usePlanSelector(editor, isStarting)
   return (
     <>
-      {entry && <BlockFields key={entry.block} editor={editor} entry={entry} />}
+      {block && (
+        <LineButtons key={block} editor={editor}>
+          <LineButton editor={editor} block={block} />
+          {entry && <BlockFields editor={editor} entry={entry} />}
+        </LineButtons>
+      )}
       {showsPrompts && <Prompts editor={editor} />}
       <HeadingNotice editor={editor} />
     </>

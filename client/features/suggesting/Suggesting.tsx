@@ -24,7 +24,8 @@ import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
 import { useLeaveWarning } from '../../ui/useLeaveWarning.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { PlacementLine } from '../annex/PlacementLine.tsx'
-import { AddMenu, FieldTools } from '../fieldEditor/FieldTools.tsx'
+import { TextAnswers } from '../answers/TextAnswers.tsx'
+import { AddMenu } from '../fieldEditor/FieldTools.tsx'
 import { FieldsPopoverHost } from '../fieldEditor/FieldsPopoverHost.tsx'
 import { LazyTaskTable } from '../table/LazyTaskTable.tsx'
 import { suggestingWords } from './messages.ts'
@@ -107,7 +108,7 @@ function CopyEditor({
           extensions={extensions}
         >
           {maySuggest && editor !== null && <WritingTools editor={editor} isWordsOnly />}
-          {maySuggest && editor !== null && <FieldTools editor={editor} />}
+          {maySuggest && editor !== null && <TextAnswers editor={editor} />}
           <PlacementLine session={copy.session} editor={editor} mayChange={false} />
         </PlanEditor>
         {showsTable && editor !== null && (

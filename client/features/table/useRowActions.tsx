@@ -23,7 +23,7 @@ type Options = {
   isPage: boolean
   comments: { commenting: Commenting; isOpen: boolean } | undefined
   onGo: (block: BlockId) => void
-  menuItems: (line: Line) => ReactNode
+  menuItems: (line: Line, onSum: (sum: Sum) => void) => ReactNode
 }
 
 type RowAction = (row: ShownRow, button: HTMLElement, at: Cursor) => void
@@ -82,7 +82,7 @@ export function useRowActions(
       commenting={comments?.isOpen ? comments.commenting : undefined}
       onClose={() => setMenu(null)}
     >
-      {menuItems(menuLine)}
+      {menuItems(menuLine, (sum) => setSumMenu({ ...menu, sum }))}
     </RowMenu>
   )
   const element = (

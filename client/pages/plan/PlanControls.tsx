@@ -15,12 +15,12 @@ import { WritingTools } from '../../editor/toolbar/WritingTools.tsx'
 import { RoundLine } from '../../features/adoption/ballot/RoundLine.tsx'
 import { OutboxNotes } from '../../features/adoption/OutboxNotes.tsx'
 import { PlacementLine } from '../../features/annex/PlacementLine.tsx'
+import { TextAnswers } from '../../features/answers/TextAnswers.tsx'
 import { RefusedComments } from '../../features/comments/RefusedComments.tsx'
 import { SectionButtons } from '../../features/comments/SectionButtons.tsx'
 import { JoinRequests } from '../../features/committee/JoinRequests.tsx'
 import { frozenSource } from '../../features/export/frozenCopy.ts'
 import { handleBrowserPrint } from '../../features/export/print/printPlan.ts'
-import { FieldTools } from '../../features/fieldEditor/FieldTools.tsx'
 import { FieldsPopoverHost } from '../../features/fieldEditor/FieldsPopoverHost.tsx'
 import { MonthHeadingPicker } from '../../features/months/MonthHeadingPicker.tsx'
 import { DraftsNote, VolatileDraftsWarning } from '../../features/status/DraftsNote.tsx'
@@ -183,7 +183,7 @@ export function TextTools({ screen }: Props) {
       </Toolbar>
       <LinkTools editor={editor} journal={screen.session.journal} />
       <WritingTools editor={editor} />
-      <FieldTools editor={editor} />
+      <TextAnswers editor={editor} />
       {placement}
       <MonthHeadingPicker editor={editor} />
       <UndoNotice editor={editor} />

@@ -1,3 +1,6 @@
+import { expect } from 'vitest'
+import { z } from 'zod'
+import { Plan } from '#shared/plan/plan.ts'
 import { mount, type MountedPlan, type MountOptions } from './mount.ts'
 
 export const TABLE_PLAN = `2027年工会工作计划
@@ -25,3 +28,18 @@ export async function mountTable(
   await plan.table.openTab()
   return plan
 }
+
+/** The typed plan of the text that the server has. */
+export const storedPlan = async (plan: MountedPlan): Promise<Plan> =>
+  z.object({ plan: Plan }).parse(await plan.backend.typedPlan(plan.id)).plan
+
+/** Polls the server's rows: the goals, the items after their months, and the costs with their sums. */
+export const rowsOf = (plan: MountedPlan) =>
+  expect.poll(async () => {
+    const { goals, monthly, costs = [] } = await storedPlan(plan)
+    return [
+      ...goals.map(({ title }) => `goal ${title}`),
+      ...monthly.map(({ months, title }) => `${months.join()} ${title}`),
+      ...costs.map(({ title, amount }) => `cost ${title} ${amount.value}`),
+    ].map((row) => row.replace(/[。.]$/u, ''))
+  })

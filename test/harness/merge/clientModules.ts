@@ -18,7 +18,7 @@ export const { findCommands } = await import('../../../client/editor/slash/comma
 export const { applyToEditor, runOperations } = await import('../../../client/editor/commands/write.ts')
 export const { addFirstTask, drawnMonths, retypeMonth } =
   await import('../../../client/editor/commands/retypeMonth.ts')
-export const { markSelection } = await import('../../../client/editor/commands/readAs.ts')
+export const { selectedPassages } = await import('../../../client/editor/commands/passages.ts')
 export const { readText } = await import('../../../client/editor/paste/readText.ts')
 export const { openEntry } = await import('../../../client/features/fieldEditor/openEntry.ts')
 export const { draftOf } = await import('../../../client/features/fieldEditor/draft.ts')

@@ -14,7 +14,7 @@ import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { asOneUndo } from '../../../client/editor/yjs/undo.ts'
 import { testId } from '../../harness/ids.ts'
-import { applyToEditor, markSelection, runOperations } from '../../harness/merge/clientModules.ts'
+import { applyToEditor, runOperations, selectedPassages } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
 import { entryWith, linesIn, rowsIn, textOf } from '../../harness/operations.ts'
 import { SuggestedPlan } from '../../harness/suggesting.ts'
@@ -301,7 +301,11 @@ test('[R11] one undo takes back a value and the confirmation that it gave', () =
 test('[R13] selected words on a cell’s second line become a goal in place of their item', () => {
   const author = new HeadlessEditor(docWithCells(MONTHS))
   author.selectAfter('2.', '插花讲座')
-  markSelection(author.editor, 'goal')
+  const passages = selectedPassages(author.editor.state)
+  runOperations(
+    author.editor,
+    passages.map((of) => ({ type: 'kind', of, kind: 'goal' })),
+  )
   expect(rowsOf(author).slice(2)).toMatchObject([
     { kind: 'monthlyItem', entry: { quote: '读书活动' } },
     { kind: 'goal', entry: { quote: '插花讲座' }, months: [5] },

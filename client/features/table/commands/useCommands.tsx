@@ -1,14 +1,15 @@
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef } from 'react'
+import type { Sum } from '#shared/plan/plan.ts'
+import { toolbarWords } from '../../../editor/messages/toolbar.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { isShortcut, type Shortcut } from '../../../lib/shortcuts.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { Menu, MenuItem } from '../../../ui/Menu.tsx'
+import { Menu, MenuItem, MenuSeparator } from '../../../ui/Menu.tsx'
 import { cursorAt } from '../cursor.ts'
 import type { GridContext, GridHandlers } from '../gridContext.ts'
 import type { Line } from '../lines.ts'
-import { KindItems } from '../review/KindItems.tsx'
-import { reviewWords } from '../review/messages.ts'
 import { commandWords } from './messages.ts'
+import { RowAnswers } from './RowAnswers.tsx'
 import { runCommand, type RunCommand } from './runCommand.ts'
 import { clearCells, fillDown } from './setCells.ts'
 import { useClipboard } from './useClipboard.ts'
@@ -18,7 +19,7 @@ import { useReordering } from './useReordering.ts'
 export type Commands = {
   handlers: GridHandlers
   /** For the ⋯ menu of a row. */
-  menuItems: (line: Line) => ReactNode
+  menuItems: (line: Line, onSum: (sum: Sum) => void) => ReactNode
   /** For the bar of the ticked rows. */
   barButtons: ReactNode
   dialog: ReactNode
@@ -29,7 +30,7 @@ export function useCommands(grid: GridContext): Commands {
   const { editor, typed, columns, selection } = grid
   const { kind, rows, group } = selection
   const words = useMessages(commandWords)
-  const { changeKind } = useMessages(reviewWords)
+  const { lineMenu } = useMessages(toolbarWords)
   const drawn = useRef(grid)
   useLayoutEffect(() => {
     drawn.current = grid
@@ -55,7 +56,7 @@ export function useCommands(grid: GridContext): Commands {
     event.preventDefault()
   }
 
-  const menuItems = ({ group: own, row }: Line): ReactNode =>
+  const menuItems = ({ group: own, row }: Line, onSum: (sum: Sum) => void): ReactNode =>
     editor &&
     row && (
       <>
@@ -63,8 +64,9 @@ export function useCommands(grid: GridContext): Commands {
         {row !== own.rows.at(-1) && (
           <MenuItem onClick={() => shift(own, [row], 1)}>{words.moveDown}</MenuItem>
         )}
-        <KindItems rows={[row]} run={run} isWordsOnly={typed.isWordsOnly} />
-        {!typed.isWordsOnly && <MenuItem onClick={() => dropRows([row])}>{words.keepWords}</MenuItem>}
+        <MenuSeparator />
+        <RowAnswers rows={[row]} {...{ typed, run, dropRows, onSum }} />
+        <MenuSeparator />
         <MenuItem onClick={() => deleteRows([row])}>{words.delete}</MenuItem>
       </>
     )
@@ -73,10 +75,9 @@ export function useCommands(grid: GridContext): Commands {
     menuItems,
     barButtons: (
       <>
-        <Menu trigger={<Button>{changeKind}</Button>}>
-          <KindItems rows={rows} run={run} isWordsOnly={typed.isWordsOnly} />
+        <Menu trigger={<Button>{lineMenu}</Button>}>
+          <RowAnswers {...{ rows, typed, run, dropRows }} />
         </Menu>
-        {!typed.isWordsOnly && <Button onClick={() => dropRows(rows)}>{words.keepWords}</Button>}
         <Button onClick={() => deleteRows(rows)}>{words.delete}</Button>
       </>
     ),

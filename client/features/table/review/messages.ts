@@ -1,5 +1,4 @@
 import { messages } from '../../../i18n/messages.ts'
-import { plural } from '../../../i18n/readings.ts'
 
 /** "No more than £2,200" would not fit into a question. */
 const withoutBound = (sum: string): string => sum.replace(/^(?:[a-z]+ )+(?=\p{Sc})/iu, '')
@@ -36,10 +35,6 @@ export const reviewWords = messages({
     settled: (count: number) => `不计入合计的金额（${count}笔）`,
     settledAs: { leftOut: '不计入', subtotal: '小计或重复' },
     change: '更改…',
-    changeKind: '改类别…',
-    kinds: { goal: '改为目标', monthlyItem: '改为工作', cost: '改为经费' },
-    kindChanged: (count: number) => `已改${count}项的类别。`,
-    kindNotSuggestible: '建议只能改动文字，不能改类别',
   },
   en: {
     correct: 'Correct…',
@@ -72,9 +67,5 @@ export const reviewWords = messages({
     settled: (count) => `Sums that are not in the total (${count})`,
     settledAs: { leftOut: 'not counted', subtotal: 'a subtotal or repeat' },
     change: 'Change…',
-    changeKind: 'Change kind…',
-    kinds: { goal: 'Change to a goal', monthlyItem: 'Change to work', cost: 'Change to a cost' },
-    kindChanged: (count) => `Changed the kind of ${plural(count, 'row')}.`,
-    kindNotSuggestible: 'A suggestion can change only words, not the kind',
   },
 })

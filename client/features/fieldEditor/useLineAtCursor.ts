@@ -3,6 +3,7 @@ import { useCallback, useSyncExternalStore } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { type Reading, valueSpans } from '#shared/reading/reader/fields/spans.ts'
 import { NODES } from '#shared/text/schema.ts'
+import { blockAtCursor } from '../../editor/commands/passages.ts'
 import { inlineText } from '../../editor/commands/replaceText.ts'
 import { refOf, shownReadings } from '../../editor/readings/entryRefs.ts'
 import type { EntryRef } from '../../editor/readings/fixRequest.ts'
@@ -30,7 +31,16 @@ function entryAtCursor(editor: Editor): EntryRef | null {
   return kind === undefined ? null : { block, kind, index: 0 }
 }
 
-export function useEntryAtCursor(editor: Editor): EntryRef | null {
+type CursorLine = { block: BlockId | null; entry: EntryRef | null }
+
+/** The cursor rests in the title until she puts it somewhere, so a title counts only if it gives an entry. */
+function lineAtCursor(editor: Editor): CursorLine {
+  const entry = entryAtCursor(editor)
+  const isTitle = editor.state.selection.$from.parent.attrs['level'] === 0
+  return { block: isTitle && entry === null ? null : blockAtCursor(editor.state), entry }
+}
+
+export function useLineAtCursor(editor: Editor): CursorLine {
   const subscribe = useCallback(
     (listener: () => void) => {
       const unsubscribe = planStoreOf(editor).subscribe(listener)
@@ -42,8 +52,6 @@ export function useEntryAtCursor(editor: Editor): EntryRef | null {
     },
     [editor],
   )
-  // A string, so that typing renders nothing until the entry changes.
-  return JSON.parse(
-    useSyncExternalStore(subscribe, () => JSON.stringify(entryAtCursor(editor))),
-  ) as EntryRef | null
+  // A string, so that typing renders nothing until the line or its entry changes.
+  return JSON.parse(useSyncExternalStore(subscribe, () => JSON.stringify(lineAtCursor(editor)))) as CursorLine
 }
