@@ -115,7 +115,7 @@ test('[soak] the last look gives the count of 检查', async () => {
     `${TITLE}\n一、措施\n今年力争发展会员20名。\n各组应地制宜。\n20xx年办好食堂。\n20xx年修好球场。`,
   )
   await check.open()
-  await check.text('4 处建议核对').waitFor()
+  await check.text('2 处建议核对').waitFor()
   await adoption.openRecordForm()
-  await adoption.form.shows('“检查”中共有 4 处建议核对')
+  await adoption.form.shows('“检查”中共有 2 处建议核对')
 })

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react'
+import { type ReactNode, useDeferredValue, useEffect, useRef, useSyncExternalStore } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import type { Question } from '#shared/questions/question.ts'
@@ -87,8 +87,10 @@ export function useQuestions(
   }
 
   const request = useSyncExternalStore(tableTarget.subscribe, tableTarget.get)
+  // A table that opens for a request waits until the dialog that sent it has given up the focus.
+  const isDrawn = useDeferredValue(true, request === null)
   useEffect(() => {
-    if (request === null) return
+    if (request === null || !isDrawn) return
     tableTarget.set(null)
     goTo(request)
   })
