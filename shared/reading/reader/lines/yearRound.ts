@@ -2,9 +2,11 @@
 import type { NewBlock } from '../items/monthRun.ts'
 import { itemsInProse } from '../items/prose.ts'
 import { repetitionIn } from '../phrases/recurrence.ts'
+import { isAllYear } from '../values/time.ts'
 
-/** Whether a sentence's only time is a frequency that cannot repeat within one month. */
+/** Whether a sentence's only time is the whole year, or a frequency that cannot repeat within one month. */
 function outlastsMonth(text: string): boolean {
+  if (isAllYear(text.split(/[，,:：]/u)[0])) return true
   // 三是… counts on in the month's own list.
   const found = /^[一二三四五六七八九]是/u.test(text) ? null : repetitionIn(text)
   // "Monthly meeting" names one event of its month.

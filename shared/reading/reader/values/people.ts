@@ -27,6 +27,8 @@ const ENGLISH_ROLE = withFlags('i', ENGLISH_BODY, pattern`\b${ENGLISH_OFFICES}$`
 
 /** Press/Web officers, 文体/宣传委员: the word before the slash shares the noun after it. */
 function sharesNoun(left: string, right: string): boolean {
+  // 正/副主席, Men's/Ladies' captain: one character, or a possessive, is nobody's name.
+  if (/^\p{Script=Han}$|^\S+(?:['’]s|s['’])$/u.test(left)) return true
   const [next = ''] = right.split(/[/／]/u).slice(-1)
   if (/^\p{Script=Han}{2}$/u.test(left))
     return next.length > left.length && WHOLE_NAME.test(next) && !PERSON.test(next) && !WHOLE_NAME.test(left)
