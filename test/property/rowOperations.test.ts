@@ -171,7 +171,7 @@ scenario({
     sync()
     const [{ editor }, colleague] = [new HeadlessEditor(doc), new HeadlessEditor(theirs)]
     for (let count = 1; count <= sampled(3, 4); count++) {
-      const text = textOfDoc(doc)
+      const [text, stored] = [textOfDoc(doc), blocksOfDoc(doc)]
       const [operations, meant] = anyOperations(text, random, titles)
       const { change, refused } = write(text, operations, testId)
       const after = readText(applyToText(text, change))
@@ -186,7 +186,7 @@ scenario({
       expect(blocksOfDoc(plain), story).toEqual(blocksOfDoc(doc))
       expect([linesIn(textOfDoc(doc)), seenIn(textOfDoc(doc))], story).toEqual([linesIn(after), meant])
       editor.commands.undo()
-      expect(blocksOfDoc(doc), story).toEqual({ front: text.front, blocks: text.blocks })
+      expect(blocksOfDoc(doc), story).toEqual(stored)
       editor.commands.redo()
       colleague.selectAfter('服务')
       colleague.type('好')

@@ -6,8 +6,9 @@ import type { Mark } from '#shared/plan/marks.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { READ_AS, type ReadAs } from '#shared/plan/readAs.ts'
 import type { Verdicts } from '#shared/plan/verdicts.ts'
+import { overlap } from './fields/spans.ts'
 import { markerLength } from './items/proseTask.ts'
-import type { Span } from './text/clauses.ts'
+import { sentencesIn, type Span } from './text/clauses.ts'
 
 type EntryMark = Mark & ReadAs
 type Kind = 'goal' | 'item'
@@ -34,7 +35,14 @@ function withLineMark(block: Block, kind: Kind): Block {
   const own = lineMarkOf(block)
   if (own ? isWholeLine(text, { start: own.from, end: own.to }) : entryMarksOf(block).length > 0) return block
   const { as = kind, months = '' } = own ?? {}
-  const mark: Mark = { name: READ_AS, as, months, key: -1, from: markerLength(text), to: text.length }
+  // A sentence that has none of the mark is new, and may be another row.
+  const pieces = entryMarksOf(block).map(({ from, to }) => ({ start: from, end: to }))
+  const touched = sentencesIn(text).filter((sentence) => pieces.some((piece) => overlap(piece, sentence)))
+  const [from, to] = [
+    Math.max(markerLength(text), touched[0]?.start ?? 0),
+    touched.at(-1)?.end ?? text.length,
+  ]
+  const mark: Mark = { name: READ_AS, as, months, key: -1, from, to }
   return { ...block, marks: [...marks.filter(({ name }) => name !== READ_AS), mark] }
 }
 
@@ -48,7 +56,7 @@ const hasLineAnswers = memoizeWeak((verdicts: Verdicts): boolean =>
   Object.keys(verdicts).some((key) => / is_(?:goal|item)$/u.test(key)),
 )
 
-/** Extends the mark of each answered line to all of its words. */
+/** Extends the mark of each answered line over the words that were retyped or added. */
 export function withLineAnswers<T extends Block>(blocks: T[], verdicts: Verdicts | undefined): (T | Block)[] {
   if (verdicts === undefined || !hasLineAnswers(verdicts)) return blocks
   return blocks.map((block) => {

@@ -237,6 +237,16 @@ describe('R19 the answer to a line', () => {
     expect(rowsWith(textOf(page), '插花').map(({ owners }) => owners)).toEqual([['孙丽']])
   })
 
+  test('does not take in a sentence that a colleague has added meanwhile', () => {
+    const page = open()
+    const add = (own: HeadlessEditor) => {
+      own.selectAfter('收拾出来。')
+      own.type('9月举办棋赛。')
+    }
+    apart(page, add, () => answerLine(page, '阅览室', 'goal'))
+    expect([kinds(page, '阅览室'), kinds(page, '棋赛')]).toEqual([['goal'], ['monthlyItem']])
+  })
+
   test('does not take in a line that is joined to it', () => {
     const page = open('9月举办棋赛。')
     answerLine(page, '感谢大家', 'plain')

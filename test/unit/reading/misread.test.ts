@@ -160,6 +160,8 @@ test.each([
   ['Events/Social officers', ['Events/Social officers']],
   ['Health/Safety/Welfare reps, Tom', ['Health/Safety/Welfare reps', 'Tom']],
   ['文体/宣传委员', ['文体/宣传委员']],
+  ['男/女队长', ['男/女队长']],
+  ['Boys’/Girls’ coach', ['Boys’/Girls’ coach']],
   ['Mia/Omar', ['Mia', 'Omar']],
   ['Treasurer/Events officer', ['Treasurer', 'Events officer']],
   ['Mia/Vice Chair', ['Mia', 'Vice Chair']],
@@ -201,6 +203,13 @@ describe('recurring work after the last month', () => {
       { months: [12] },
       { months: [], recurrence: {} },
     ])
+  })
+
+  test('is no task of that month if it starts with the whole year', () => {
+    const { monthly } = planOf(
+      'Club plan 2027\nNovember\nQuiz\nDecember\nParty\nAll year, we lend out tools.',
+    )
+    expect(monthly.filter(({ months }) => months.includes(12))).toMatchObject([{ title: 'Party' }])
   })
 
   test.each([
