@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { CalendarCheck, Coins, Layers, Pilcrow, Target } from 'lucide-react'
+import { CalendarDays, Table, Target, TextAlignStart } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { usePlanSelector } from '../../editor/readings/planStore.ts'
@@ -9,7 +9,8 @@ import { ariaKeys, keysLabel } from '../../lib/shortcuts.ts'
 import { lineSubject, stateOf } from './lines.ts'
 import { answerWords } from './messages.ts'
 
-const ICONS = { goal: Target, monthlyItem: CalendarCheck, cost: Coins, plain: Pilcrow, mixed: Layers }
+/** Icons that other tools have, because a new one would load with the editor. */
+const ICONS = { goal: Target, monthlyItem: CalendarDays, cost: Table, plain: TextAlignStart, mixed: Table }
 
 /** Shows what the cursor's line was read as, and opens the line menu. */
 export function LineButton({ editor, block }: { editor: Editor; block: BlockId }): ReactNode {

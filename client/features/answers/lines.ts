@@ -8,8 +8,10 @@ import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
 import { signatureLines } from '#shared/reading/render/signatures.ts'
 import { type PlacedSum, sumsAt } from '#shared/writing/costs/sums.ts'
 import type { Operation, Passage, RowRef } from '#shared/writing/operations.ts'
+import { write } from '#shared/writing/write.ts'
 import { readingsIn, refOf } from '../../editor/readings/entryRefs.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { newBlockId } from '../../editor/schema/ids.ts'
 import { lineOf, textOf } from './giveAnswer.ts'
 import { showSum } from './sums.ts'
 
@@ -112,8 +114,8 @@ function bodyOf({ lines, scope }: Subject): readonly Line[] {
 
 function kindsOf(typed: TypedPlanState, line: Line): LineAnswer[] {
   const kinds: LineAnswer[] = entriesIn(typed, line).map(kindOf)
-  if (sumsInLine(typed, line).some(({ role }) => role === 'cost')) kinds.push('cost')
-  return kinds.length > 0 ? kinds : ['plain']
+  if (kinds.length > 0) return kinds
+  return sumsInLine(typed, line).some(({ role }) => role === 'cost') ? ['cost'] : ['plain']
 }
 
 /** Null if its rows are of several kinds. */
@@ -134,14 +136,37 @@ export function mayBeCost(typed: TypedPlanState, sums: readonly PlacedSum[]): bo
 export const offersCost = (typed: TypedPlanState, subject: Subject): boolean =>
   bodyOf(subject).every((line) => mayBeCost(typed, sumsInLine(typed, line)))
 
-function kindOperations(typed: TypedPlanState, line: Line, kind: RowRef['kind']): Operation[] {
+/** Whether the writer does these operations without changing a word. */
+function keepsWords(typed: TypedPlanState, operations: readonly Operation[]): boolean {
+  const { change, refused } = write(typed, operations, newBlockId)
+  return refused.size === 0 && change.steps.every(({ type }) => type !== 'edit')
+}
+
+/** The rows that a whole line has change their kind and keep their titles. Any other words become one row. */
+function kindOperations(
+  typed: TypedPlanState,
+  line: Line,
+  kind: RowRef['kind'],
+  isWhole: boolean,
+): Operation[] {
   const entries = entriesIn(typed, line)
-  // A cost takes the place of an entry, and a row of a table may list several entries.
-  const isByEntry = kind === 'cost' ? entries.length > 0 : entries.length > 1 && line.passages.length > 1
-  if (!isByEntry) return [{ type: 'kind', of: line.name, kind }]
-  return entries
-    .filter((one) => (kind === 'cost' ? entries.length === 1 || one.amount : kindOf(one) !== kind))
-    .map((one) => ({ type: 'kind', of: refOf(one, readingsIn(typed.plan, one.block)), kind }))
+  const others = entries.filter((one) =>
+    kind === 'cost' ? entries.length === 1 || one.amount : isWhole && kindOf(one) !== kind,
+  )
+  const refTo = (one: Reading): RowRef => refOf(one, readingsIn(typed.plan, one.block))
+  const drop = (one: Reading): Operation => ({ type: 'drop', entry: refTo(one) })
+  const byRow = others.map((one): Operation => {
+    // Words that gave both a goal and a task only lose one of them.
+    const isTwin = entries.some(
+      (twin) => kindOf(twin) === kind && twin.block === one.block && overlap(quoteSpan(twin), quoteSpan(one)),
+    )
+    return isTwin ? drop(one) : { type: 'kind', of: refTo(one), kind }
+  })
+  // A row in running text may need a label to keep its time or its budget as another kind.
+  const isInProse = kind !== 'cost' && others.some(({ source }) => source === 'prose')
+  return byRow.length > 0 && (!isInProse || keepsWords(typed, byRow))
+    ? byRow
+    : [...others.map(drop), { type: 'kind', of: line.name, kind }]
 }
 
 export function lineOperations(typed: TypedPlanState, subject: Subject, answer: LineAnswer): Operation[] {
@@ -150,5 +175,5 @@ export function lineOperations(typed: TypedPlanState, subject: Subject, answer: 
   const body = bodyOf(subject)
   // Of several lines, those that are right stay as they were read.
   const wrong = body.filter((line) => body.length === 1 || kindsOf(typed, line).some((one) => one !== answer))
-  return wrong.flatMap((line) => kindOperations(typed, line, answer))
+  return wrong.flatMap((line) => kindOperations(typed, line, answer, subject.scope !== 'words'))
 }

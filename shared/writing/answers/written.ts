@@ -18,7 +18,10 @@ function plainLine({ first }: WorkingCopy, operation: Operation): string[] {
   }
   const entry =
     operation.type === 'drop' && operation.entry.kind !== 'cost' && entryIn(first, operation.entry)
-  return entry && !entry.span && fillsBlock(entry) ? [entry.block.id] : []
+  if (!entry || entry.span || !fillsBlock(entry)) return []
+  // A task that fills its line may have a goal among its words, which stays.
+  const rows = [...first.plan.goals, ...first.plan.monthly].filter(({ block }) => block === entry.block.id)
+  return rows.length > 1 ? [] : [entry.block.id]
 }
 
 /** The sums that the author decided or entered, as they are after the last step. */

@@ -19,6 +19,7 @@ export const { applyToEditor, runOperations } = await import('../../../client/ed
 export const { addFirstTask, drawnMonths, retypeMonth } =
   await import('../../../client/editor/commands/retypeMonth.ts')
 export const { selectedPassages } = await import('../../../client/editor/commands/passages.ts')
+export const lineMenu = await import('../../../client/features/answers/lines.ts')
 export const { readText } = await import('../../../client/editor/paste/readText.ts')
 export const { openEntry } = await import('../../../client/features/fieldEditor/openEntry.ts')
 export const { draftOf } = await import('../../../client/features/fieldEditor/draft.ts')
