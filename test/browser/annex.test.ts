@@ -1,8 +1,8 @@
-import mammoth from 'mammoth'
 import { expect, test } from 'vitest'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
 import { PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
+import { readWord } from '../pages/adoption.ts'
 
 const { chair, member, visit, open, leave } = await fullStack()
 
@@ -98,24 +98,12 @@ October:
 
 /** Word draws the numbers of its lists itself. */
 const withoutNumber = (line: string): string => line.replace(/^(?:\d[.、]|[一二三]、)\s*/u, '')
-const wordsOf = (html: string): string => html.replaceAll(/<[^>]+>/gu, '')
-const all = (html: string, tag: string): string[] =>
-  html.match(new RegExp(`<(${tag})\\b.*?</\\1>`, 'gsu')) ?? []
 
 /** The first cell after the row's number that holds only a sum. */
 const sumIn = (cells: string[] = []): number | undefined =>
   cells
     .slice(1)
     .flatMap((cell) => (/^£?[\d,]{3,}$/u.test(cell) ? Number(cell.replaceAll(/\D/gu, '')) : []))[0]
-
-/** The paragraphs of a Word file before its only table, and the cells of that table. */
-async function readWord(buffer: Buffer): Promise<{ lines: string[]; table: string[][] }> {
-  const [before = '', table = ''] = (await mammoth.convertToHtml({ buffer })).value.split('<table>')
-  return {
-    lines: all(before, String.raw`p|h\d|li`).map(wordsOf),
-    table: all(table, 'tr').map((row) => all(row, 't[dh]').map(wordsOf)),
-  }
-}
 
 test.each(JOURNEYS)(
   '[variant %$] in $locale, a plan that was shared out in the table is adopted in its own words, with the table as its annex',

@@ -13,6 +13,19 @@ export const wordText = async (buffer: Buffer): Promise<string> =>
   (await mammoth.extractRawText({ buffer })).value +
   zipEntry(buffer, 'word/footer1.xml').replace(/<[^>]+>/gu, '')
 
+const wordsOf = (html: string): string => html.replaceAll(/<[^>]+>/gu, '')
+const all = (html: string, tag: string): string[] =>
+  html.match(new RegExp(`<(${tag})\\b.*?</\\1>`, 'gsu')) ?? []
+
+/** The paragraphs of a Word file before its only table, and the cells of that table. */
+export async function readWord(buffer: Buffer): Promise<{ lines: string[]; table: string[][] }> {
+  const [before = '', table = ''] = (await mammoth.convertToHtml({ buffer })).value.split('<table>')
+  return {
+    lines: all(before, String.raw`p|h\d|li`).map(wordsOf),
+    table: all(table, 'tr').map((row) => all(row, 't[dh]').map(wordsOf)),
+  }
+}
+
 /** 提交表决, and the other dialogs of a round. */
 export class VoteForm extends Dialog {
   readonly meetingName = this.root.getByRole('textbox', { name: 'Meeting' })
