@@ -98,7 +98,7 @@ const JOURNEYS: Journey[] = [
     text: `Tarnside Rowing Club: Plan for 2027
 Calendar
 April
-- Spring regatta (Margaret), costing £4,500
+- Spring regatta, £4,500 (Margaret)
 - Bring dry clothes
 Other work
 Somebody has to sort out the old trophies.

@@ -60,6 +60,9 @@ test('[R14] an amber sum takes each answer from the text, shows it, and gives it
 
 test('a click in a sum leaves the cursor there, so that its figure can be typed', async () => {
   const plan = await mount(TEXT, EN)
+  await plan.editor.block('Nets').click()
+  await plan.editor.cursorSettled()
+  expect(await plan.answers.sumButton.count()).toBe(0)
   await plan.editor.find('.sum', '£140').click()
   await plan.answers.sumButton.waitFor()
   await plan.press('End', 'Backspace', '5')

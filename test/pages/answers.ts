@@ -54,8 +54,17 @@ export class Answers extends Region {
     await this.root.waitFor()
   }
 
-  async openSum(words: Name): Promise<void> {
-    await this.editor.find('.sum, .reading', words).first().click()
+  async openSum(words: string): Promise<void> {
+    // A sum that is not underlined has no element of its own.
+    await this.editor.selectAfter('', words)
+    const [x, y] = await this.page.evaluate(() => {
+      const range = getSelection()?.getRangeAt(0)
+      range?.startContainer.parentElement?.scrollIntoView({ block: 'center' })
+      const { left, top, width, height } = range?.getBoundingClientRect() ?? new DOMRect()
+      return [left + width / 2, top + height / 2]
+    })
+    await this.editor.selectAfter(words)
+    await this.page.mouse.click(x, y)
     await this.sumButton.click()
     await this.root.waitFor()
   }
@@ -88,7 +97,7 @@ export class Answers extends Region {
     await this.choose(answer)
   }
 
-  async setSum(words: Name, answer: Name): Promise<void> {
+  async setSum(words: string, answer: Name): Promise<void> {
     await this.openSum(words)
     await this.choose(answer)
   }

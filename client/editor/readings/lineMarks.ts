@@ -26,7 +26,7 @@ export function barOf(plan: Plan, node: Node): string | null {
   return bar === (USUAL_BARS[node.type.name] ?? 'none') || node.content.size === 0 ? null : bar
 }
 
-export type SumMark = { from: number; to: number; state: 'settled' | 'leftOut' | 'undecided' }
+export type SumMark = { from: number; to: number; state: 'settled' | 'undecided' }
 
 const markOf = ({ start, quote }: Sum, state: SumMark['state']): SumMark => ({
   from: start,
@@ -34,14 +34,14 @@ const markOf = ({ start, quote }: Sum, state: SumMark['state']): SumMark => ({
   state,
 })
 
-/** By block. The counted budget of an entry is marked as its field. */
+/** By block. A sum that she left out has no mark, and the counted budget of an entry has that of its field. */
 export const sumMarksOf = memoizeWeak(({ costs = [], budget }: Plan): ReadonlyMap<unknown, SumMark[]> => {
   const marks = new Map<unknown, SumMark[]>()
   const add = (sum: Sum, state: SumMark['state']): void =>
     void marks.set(sum.block, [...(marks.get(sum.block) ?? []), markOf(sum, state)])
   const { stated, subtotals = [], leftOut = [] } = budget ?? {}
   for (const sum of [...costs, ...subtotals, ...(stated ? [stated] : [])]) add(sum, 'settled')
-  for (const sum of leftOut) add(sum, sum.isDecided ? 'leftOut' : 'undecided')
+  for (const sum of leftOut) if (!sum.isDecided) add(sum, 'undecided')
   return marks
 })
 

@@ -52,16 +52,30 @@ function lineRequest(editor: Editor): Request | null {
 }
 
 /** A click in a sum only shows the button of its menu, because she may mean to edit the figure. */
-function sumRequest(editor: Editor, { target }: MouseEvent): Request | null {
+function sumRequest(editor: Editor, { clientX, clientY }: MouseEvent): Request | null {
   const { state, view } = editor
-  const words = target instanceof Element && getSelection()?.isCollapsed && target.closest('.sum, .reading')
-  const typed = words && typedPlanOf(state)
-  if (!words || !typed) return null
-  const range = { from: view.posAtDOM(words, 0), to: view.posAtDOM(words, words.childNodes.length) }
-  const [sum] = passagesIn(state, [range]).flatMap((passage) => sumsAt(typed, passage))
-  return sum
-    ? { shown: showSum(typed, sum), isOpen: false, place: onSheet(editor, words.getBoundingClientRect()) }
-    : null
+  const at = getSelection()?.isCollapsed ? view.posAtCoords({ left: clientX, top: clientY })?.pos : undefined
+  if (at === undefined) return null
+  // The characters on both sides of the click.
+  const { parent, parentOffset } = state.doc.resolve(at)
+  const [from, to] = [at - Math.min(1, parentOffset), at + 1]
+  const typed = parent.isTextblock ? typedPlanOf(state) : undefined
+  const [hit] = typed ? passagesIn(state, [{ from, to }]) : []
+  const sum = typed && hit && sumsAt(typed, hit)[0]
+  if (!typed || !hit || !sum) return null
+  const shift = from - hit.start
+  const [first, last] = [
+    view.coordsAtPos(sum.words.start + shift),
+    view.coordsAtPos(sum.words.end + shift, -1),
+  ]
+  // A sum that wraps has its button under the click.
+  const [left, right] = first.bottom <= last.top ? [clientX, clientX] : [first.left, last.right]
+  if (clientX < left || clientX > right) return null
+  return {
+    shown: showSum(typed, sum),
+    isOpen: false,
+    place: onSheet(editor, { top: last.top, bottom: last.bottom, left, right }),
+  }
 }
 
 /** The buttons of the cursor's line, and both menus in the text. */
