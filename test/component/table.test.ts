@@ -283,7 +283,7 @@ test('a row shows its doubt and leads to its words, and the table comes back as 
   const plan = await mountTable('2027年工作计划\n一、月度安排\n三月份：\n1、春游\n2、羽毛球赛，报名费50元')
   const { table, editor } = plan
   await table.groupBy('section')
-  await table.row('羽毛球赛').text('“50元”是这项工作的全部经费吗').waitFor()
+  await table.row('羽毛球赛').button('50元计入吗？').waitFor()
   await table.row('羽毛球赛').goButton.click()
   await expect.poll(() => editor.hasFocus()).toBe(true)
   await plan.type('春季')
