@@ -82,7 +82,8 @@ function partAnswers(stored: PartAnswer[], parts: Part[], isPlain: boolean, hold
     .map((part): PartAnswer => {
       const [old, isNew] = [moved?.(part) ?? answers.get(part), isDecided?.(part)]
       if (old && 'sum' in part && !isNew && lapseOf(old, part)) return old
-      const answer = answerOf(part, old, holding)
+      // A total that she enters replaces the figure that she had left out, and needs no verdict to count.
+      const answer = answerOf(part, isNew && old?.answer === 'leftOut' ? undefined : old, holding)
       const hasBasis = (isNew ? !answersLapse : old?.basis) && (answer === 'counted' || answer === 'sum')
       const { title, values, shape } = part
       return { answer, title, values, shape, basis: hasBasis && 'sum' in part ? basisOf(part) : '' }

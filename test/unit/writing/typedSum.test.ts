@@ -73,3 +73,10 @@ test.each(['组织春游，每人50元', '组织春游，每人50元，自愿参
     expect([costsOf(after), uncountedSums(after.plan)]).toEqual([[`${words} 2000`], []])
   },
 )
+
+test('a total that is entered for a figure that was left out counts', () => {
+  const text = inBudget('Prizes: £50\nHall: KSh 5,000')
+  const left = written(text, { ...counting(text), as: 'leftOut' })
+  const after = written(left, { ...counting(text), total: '30' })
+  expect(after.plan.costs?.map(({ amount }) => amount.value)).toEqual([50, 30])
+})
