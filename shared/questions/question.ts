@@ -38,7 +38,7 @@ export type Question =
   | (SumPlace & { kind: 'wrong-total'; parts: Amount; kept: { as: 'stated' | 'subtotal' } | { key: string } })
   /** Whether the costs include the budgets of the goals and items. */
   | (Place & { kind: 'combination' })
-  /** Whether a row is work at all. */
+  /** Whether a row is the one that she had dropped. */
   | (EntryPlace & { kind: 'work' })
   /** Which reading of a row's words holds. Without `choices`, she confirms the row or corrects it. */
   | (EntryPlace & { kind: 'doubt'; choices: Exclude<EntryQuestion, { kind: 'undated' }> | null })

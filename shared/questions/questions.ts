@@ -18,7 +18,7 @@ export function openQuestions(
   if (text.front?.summary) return []
   const sums = sumQuestions(text, table)
   const placed = [
-    ...workQuestions(text, table),
+    ...workQuestions(table),
     ...doubtQuestions(table, sums),
     ...sums,
     ...wrongTotalQuestions(text, table),

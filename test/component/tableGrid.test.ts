@@ -211,12 +211,12 @@ test('a conflict about a deleted row has a row of its own, and not its neighbour
 })
 
 test('the grid is one tab stop, and keys reach a group’s sum and the buttons in a cell', async () => {
-  const plan = await mountTable(TABLE_PLAN.replace('1、春游', '1、春游的事家属也可以来'))
+  const plan = await mountTable(TABLE_PLAN.replace('1、春游', '1、春游，可申请补助900元'))
   const { table } = plan
   const tabStops = () =>
     table.grid.locator('*').evaluateAll((all) => all.filter(({ tabIndex }) => tabIndex >= 0).length)
   const { heading, sum } = table.group('4月')
-  await table.row('春游').button('保留原文，不再计入').waitFor()
+  await table.row('春游').button('900元计入吗？').waitFor()
   expect(await tabStops()).toBe(1)
   await table.row('志愿服务').cell('title').click()
   await plan.press('ArrowDown', 'ArrowRight', 'ArrowRight')
@@ -227,12 +227,13 @@ test('the grid is one tab stop, and keys reach a group’s sum and the buttons i
     await table.grid.getByRole('columnheader', { name: '经费' }).getAttribute('aria-colindex'),
   ]).toEqual(['4', '6', '6'])
   await plan.press('ArrowLeft', 'ArrowDown', 'Enter')
-  expect(await hasFocus(table.row('春游').button('保留原文，不再计入'))).toBe(true)
+  expect(await hasFocus(table.row('春游').button('900元计入吗？'))).toBe(true)
   expect(await tabStops()).toBe(1)
   await plan.press('Escape', 'F2')
   await table.input.waitFor()
-  await plan.press('Escape', 'Enter', 'ArrowRight', 'Enter')
-  await table.row('春游').button('保留原文，不再计入').waitFor({ state: 'detached' })
+  await plan.press('Escape', 'Enter', 'Enter')
+  await plan.page.getByRole('menuitemradio', { name: '不计入' }).press('Enter')
+  await table.row('春游').button('900元计入吗？').waitFor({ state: 'detached' })
   expect(await table.focused()).toMatch(/^春游.* title$/u)
 })
 

@@ -55,16 +55,6 @@ test('[soak][R5] a heading that may start with a list number takes one click', a
   await table.button(/处待确认/u).waitFor({ state: 'detached' })
 })
 
-test('[soak][R12] a row that reads like a remark is dropped or kept in one click', async () => {
-  const plan = await mountTable(`${SCHEDULE}三月：\n1、棋赛\n2、家属也可以来\n3、会员可以借书`)
-  const { table } = plan
-  await table.row('家属').answer('保留原文，不再计入')
-  await table.row('借书').answer('列入任务表')
-  await expect.poll(() => table.group('3月').titles()).toEqual(['棋赛', '会员可以借书'])
-  await table.button(/处待确认/u).waitFor({ state: 'detached' })
-  await text(plan).toContain('家属也可以来')
-})
-
 test('[R14] the sum menu in a row counts a sum that may be its budget, or leaves it out', async () => {
   const { table } = await mountTable(
     'Plan 2027\n## Schedule\nMarch:\n1. AGM in the hall. Hall hire is £45.\n2. Picnic (Budget: £5 a head)',
@@ -144,17 +134,16 @@ test('[R12] 检查 folds away a line that gave no row, and does not count it', a
 
 test('[R14] the last look begins with money, and has one line for each kind', async () => {
   const { adoption } = await mount(
-    `${SCHEDULE}三月：\n1、家属也可以来\n2、会员可以借书\n3、春游，车费200元（经费：250元）\n4、棋赛，奖品300元（经费：350元）\n三、经费来源\n上级补助5000元。\n行政拨款3000元。`,
+    `${SCHEDULE}三月：\n1、春游，车费200元（经费：250元）\n2、棋赛，奖品300元（经费：350元）\n三、经费来源\n上级补助5000元。\n行政拨款3000元。`,
   )
   await adoption.openRecordForm()
   await expect
     .poll(async () =>
-      (await adoption.form.root.locator('.last-look-row > .grow').allInnerTexts()).slice(0, 3),
+      (await adoption.form.root.locator('.last-look-row > .grow').allInnerTexts()).slice(0, 2),
     )
     .toEqual([
       '还有 4 笔金额没有确定，合计可能不全',
       expect.stringMatching(/^经费是“250元”.*（同类的还有 1 处）$/u),
-      '有 2 项可能不是工作，如“家属也可以来”',
     ])
 })
 

@@ -13,7 +13,7 @@ export function questionText(question: Question): string {
     return words.wrongTotal(sumText(question.sum.amount), sumText(question.parts))
   if (question.kind === 'doubt' && question.entry.doubt)
     return why(question.entry.doubt.reason, question.entry.doubt.readings)
-  if (question.kind === 'work' && question.entry.doubt?.reason === 'reworded') return why('reworded', [])
+  if (question.kind === 'work') return why('reworded', [])
   if (question.kind !== 'sum') return messagesNow(questionWords).asks[question.kind]
   const reasons: Partial<Record<string, string>> = words.reasons
   // The sum's own button asks what an `unclear-sum` would.
