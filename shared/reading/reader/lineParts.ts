@@ -96,16 +96,20 @@ function figuresBeside({ sum, line }: SumPart): { rates: number[]; figures: numb
   return { rates, figures: figures.filter((_, at) => at !== own) }
 }
 
-/** A hash of what a total was worked out from, such as the 300 and 86 of 每人300元，共86人. '' if its line has no rate. */
+/** The number and a hash of the figures that a total comes from, such as the 300 and 86 of 每人300元，共86人. '' if its line has no rate. */
 export function basisOf(part: SumPart): string {
   const { rates, figures } = figuresBeside(part)
-  return rates.length === 0 || part.shape === 'rate' ? '' : digestOf([...rates, ...figures].join())
+  return rates.length === 0 || part.shape === 'rate'
+    ? ''
+    : `${figures.length}x${digestOf([...rates, ...figures].join())}`
 }
 
 /** Whether the rate or the count has changed since she entered this total, and no longer gives it. */
 export function isOutdated({ basis }: PartAnswer, part: SumPart): boolean {
   if (basis === '' || [basis, ''].includes(basisOf(part))) return false
   const { rates, figures } = figuresBeside(part)
+  // A figure that was deleted contradicts nothing.
+  if (figures.length < parseInt(basis, 10)) return false
   return !rates.some((rate) => figures.some((count) => times(rate, count) === part.sum.amount.value))
 }
 

@@ -74,9 +74,12 @@ function partAnswers(stored: PartAnswer[], parts: Part[], isPlain: boolean, hold
     hasVerdict(part, verdicts) ||
     moved?.(part) !== undefined ||
     ('entry' in part && asReadKey(part.entry) in verdicts)
-  const open = (isPlain ? parts.filter((part) => !answers.has(part)) : unsure).filter(
-    (part) => !isSettled(part),
+  // A merge may know by the rows where a lost answer has gone.
+  const isFound = lost.every(({ answer }) =>
+    unsure.some((part) => answerOf(part, undefined, holding) === answer),
   )
+  const unanswered = isPlain ? parts.filter((part) => !answers.has(part)) : isFound ? [] : unsure
+  const open = unanswered.filter((part) => !isSettled(part))
   const now = parts
     .filter((part) => !open.includes(part))
     .map((part): PartAnswer => {
@@ -84,9 +87,15 @@ function partAnswers(stored: PartAnswer[], parts: Part[], isPlain: boolean, hold
       if (old && 'sum' in part && !isNew && lapseOf(old, part)) return old
       // A total that she enters replaces the figure that she had left out, and needs no verdict to count.
       const answer = answerOf(part, isNew && old?.answer === 'leftOut' ? undefined : old, holding)
-      const hasBasis = (isNew ? !answersLapse : old?.basis) && (answer === 'counted' || answer === 'sum')
+      const basis = isNew ? !answersLapse && 'sum' in part && basisOf(part) : old?.basis
       const { title, values, shape } = part
-      return { answer, title, values, shape, basis: hasBasis && 'sum' in part ? basisOf(part) : '' }
+      return {
+        answer,
+        title,
+        values,
+        shape,
+        basis: ((answer === 'counted' || answer === 'sum') && basis) || '',
+      }
     })
   const all = [...now, ...(open.length > 0 ? lost : [])]
   return all.some(isAnswer) ? all : []

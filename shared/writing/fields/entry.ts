@@ -82,11 +82,13 @@ export function entryIn(
       : null
   const key = kind === 'goal' ? 'goals' : 'monthly'
   const listed = text.plan[key].filter((one) => one.block === id)
-  const start = listed[index]?.start
-  if (start === undefined) return block.kind === kind && index === 0 ? entry : null
-  // The plan leaves out entries that were rejected or are past.
-  const firstAt = (readings: readonly Reading[]): number => readings.findIndex((one) => one.start === start)
-  return { ...entry, index: firstAt(reading[key]) + index - firstAt(listed) }
+  const own = listed[index]
+  if (own === undefined) return block.kind === kind && index === 0 ? entry : null
+  // The plan leaves out entries that were rejected or are past. Two goals may start with the same words.
+  const isAlike = (one: Reading): boolean =>
+    one.start === own.start && ('task' in one || ('metric' in own && one.metric === own.metric))
+  const alike = reading[key].flatMap((one, at) => (isAlike(one) ? at : []))
+  return { ...entry, index: alike[index - listed.findIndex(isAlike)] ?? -1 }
 }
 
 /** The smallest edit from one text to another, so that formats and comments around it stay. */
