@@ -172,7 +172,7 @@ export function run(copy: WorkingCopy, operation: Operation, all: readonly Opera
     case 'sum':
       return decide(copy, operation)
     case 'figure':
-      // Leaving it out is only a verdict, which `write` adds.
+      // It is in no total as it stands.
       return operation.as === 'leftOut' ? null : countFigure(copy, operation)
     case 'budget':
       return setBudget(copy, operation.words)

@@ -2,7 +2,7 @@
 import { isResolvedKey } from '#shared/plan/answers.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { COSTS_INCLUDE_ENTRIES, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
+import { COSTS_INCLUDE_ENTRIES, type Verdicts } from '#shared/plan/verdicts.ts'
 import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { pickVerdicts, wordVerdicts } from './answers/hold.ts'
@@ -119,8 +119,6 @@ function changeOf(
     if (isWritten) Object.assign(answers, renameVerdicts(copy, operation))
     if (isWritten && operation.type === 'costsInclude')
       answers[COSTS_INCLUDE_ENTRIES] = operation.entries ? 'right' : 'wrong'
-    if (isWritten && operation.type === 'figure' && operation.as === 'leftOut')
-      Object.assign(answers, sumVerdicts(operation.sum, 'leftOut'))
     if (isWritten && operation.type === 'drop' && operation.entry.kind !== 'cost' && operation.entry.span)
       Object.assign(answers, dropProse(copy.first, operation.entry.block, operation.entry.span))
   }

@@ -2,7 +2,7 @@
 import { fieldsIn } from '#shared/plan/fields.ts'
 import type { Plan, Sum } from '#shared/plan/plan.ts'
 import { REST_OF_VALUE } from '#shared/reading/reader/sums/lineSums.ts'
-import { mayBeForeign } from '#shared/reading/reader/sums/looseFigures.ts'
+import { mayBeForeign } from '#shared/reading/reader/sums/foreignSums.ts'
 import { cellsOf } from '#shared/reading/reader/sums/tableSums.ts'
 import { withTotal } from '#shared/reading/reader/values/money.ts'
 import { sumsIn } from '#shared/reading/reader/values/proseSums.ts'

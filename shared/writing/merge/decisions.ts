@@ -2,7 +2,6 @@
  * A verdict is stored under the words that it is about. If Anna drops 踏青 and Ben renames it 春游, her verdict would no
  * longer find its row, so the merge stores each verdict again under the merged words.
  */
-import type { Sum } from '#shared/plan/plan.ts'
 import { startsFrom } from '#shared/plan/renames.ts'
 import {
   decidedRole,
@@ -13,10 +12,6 @@ import {
   verdictKey,
   type Verdicts,
 } from '#shared/plan/verdicts.ts'
-import { looseFigures } from '#shared/reading/reader/sums/looseFigures.ts'
-import type { Cells } from '#shared/reading/table/cells.ts'
-import { cellsOfSum } from '#shared/reading/table/costRows.ts'
-import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'
 import { mapVersions, SIDES } from '#shared/text/merge/node.ts'
@@ -124,29 +119,12 @@ const sumsWithin = (row: PlanRow): PlacedSum[] => [
   ...sumsOfBlock(row.version.text, row.block).filter(({ sum }) => row.cells.title.includes(sum.quote)),
 ]
 
-const figuresIn = (
-  { text }: Version,
-  ids: ReadonlySet<string>,
-): { block: string; cells: Cells; sum: Sum }[] =>
-  text.text.blocks
-    .flatMap((block) => (ids.has(block.id) ? looseFigures(block) : []))
-    .map(({ sum }) => ({ block: sum.block, cells: cellsOfSum(sum), sum }))
-
-/** A figure without a unit, the 800 of 场地800, is no sum of the plan. If a member dismissed it, the table must not offer it again. */
-function dismissedFigures({ versions }: Merge, merged: Version): Verdicts {
-  const ids = judgedIn(merged)
-  const dismissed = Object.values(versions)
-    .flatMap((version) => [...matchRows(figuresIn(version, ids), figuresIn(merged, ids))])
-    .filter(([, old]) => decidedRole(old.sum, merged.verdicts) === 'leftOut')
-  return Object.fromEntries(dismissed.flatMap(([{ sum }]) => Object.entries(sumVerdicts(sum, 'leftOut'))))
-}
-
 /** The verdicts that `merged` lacks, and a conflict for each sum about which the sides decided differently. */
 export function mergeDecisions(merge: Merge, merged: Version): Report & { verdicts: Verdicts } {
   const { versions, all } = merge
   if (!Object.values(versions).some(hasVerdicts)) return { verdicts: {}, conflicts: [] }
   const { verdicts: ofSums, conflicts } = mergeRoles(merge, merged)
-  const verdicts = { ...dismissedFigures(merge, merged), ...entryVerdicts(all, merged), ...ofSums }
+  const verdicts = { ...entryVerdicts(all, merged), ...ofSums }
   for (const wanted of all.filter((one) => one.contested.includes('row') || hasRivalVerdicts(one))) {
     const own = wanted.model ?? wanted.ours ?? wanted.theirs
     for (const row of [own, wanted.model && locate(all, merged).get(wanted)])

@@ -1,7 +1,6 @@
 /** Edits that the words alone would lose or put on another row. Each pair reaches the server in both orders. */
 import { describe, expect, test } from 'vitest'
 import { decidedRole } from '#shared/plan/verdicts.ts'
-import { looseFigures } from '#shared/reading/reader/sums/looseFigures.ts'
 import { taskTableOf } from '#shared/reading/table/table.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { costWith, entryWith, linesIn, tableOf } from '../../harness/operations.ts'
@@ -143,22 +142,6 @@ test('a dismissed sum stays dismissed when both type in its paragraph', () =>
     [retype('上年结余', '据统计去年共剩下')],
     ({ plan }) => expect(plan.budget?.leftOut).toMatchObject([{ quote: '1800元', isDecided: true }]),
   ))
-
-const figureIn = ({ text }: ReadText) => {
-  const found = text.blocks.flatMap(looseFigures).find(({ sum }) => sum.amount.value === 800)
-  if (found === undefined) throw new Error('no figure')
-  return found.sum
-}
-
-test('so does a figure without a unit', () => {
-  const dismissed = operation((text) => ({ type: 'figure', sum: figureIn(text), as: 'leftOut' }))
-  expectBoth(
-    '## 一、主要工作\n5月举办歌会，场地800。',
-    [dismissed, retype('800。', '800。欢迎参加。')],
-    [retype('场地', '礼堂场地')],
-    (kept) => expect(decidedRole(figureIn(kept), kept.front.verdicts)).toBe('leftOut'),
-  )
-})
 
 test.for<[string, Edit[], Edit[], string[]]>([
   [

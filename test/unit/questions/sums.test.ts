@@ -5,7 +5,7 @@ import { totalBudget } from '#shared/reading/budget/total.ts'
 import { applyToText } from '#shared/writing/change.ts'
 import { readText } from '#shared/writing/write.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { looseFigures } from '#shared/reading/reader/sums/looseFigures.ts'
+import { parseMoney } from '#shared/reading/reader/values/money.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { costsIn, linesIn, planOf, rowsIn, written } from '../../harness/operations.ts'
 
@@ -22,9 +22,11 @@ function answered(text: ReadText, name: string): ReadText {
   return 'operation' in answer ? written(text, answer.operation) : readText(applyToText(text, answer.change))
 }
 
-function firstFigure({ blocks, text }: ReadText): Sum {
-  const { sum } = blocks.flatMap((block) => looseFigures(block))[0] ?? expect.unreachable()
-  return { ...sum, amount: { ...sum.amount, unit: text.conventions.currency } }
+/** These words of the last line, as the sum menu takes a selected figure. */
+function figure({ blocks, text }: ReadText, quote: string): Sum {
+  const { id, text: line } = blocks.at(-1) ?? expect.unreachable()
+  const amount = parseMoney(quote, text.conventions.currency) ?? expect.unreachable()
+  return { block: id, start: line.indexOf(quote), quote, title: '', amount }
 }
 
 describe('[R14] a figure that nothing accounts for', () => {
@@ -35,7 +37,7 @@ describe('[R14] a figure that nothing accounts for', () => {
     ['午餐每人40', '800', '午餐每人40（经费：800元）', [800]],
   ])('becomes a cost, or is left out: %s', (body, total, line, values) => {
     const text = inBudget(body)
-    const sum = firstFigure(text)
+    const sum = figure(text, /(?:每人)?\d+/u.exec(body.split('\n').at(-1) ?? '')?.[0] ?? '')
     const counted = written(text, { type: 'figure', sum, as: 'cost', ...(total && { total }) })
     expect([
       linesIn(counted).at(-1),
@@ -48,7 +50,7 @@ describe('[R14] a figure that nothing accounts for', () => {
 
   test('becomes the total budget', () => {
     const text = inBudget('奖品：300元\n拢共900')
-    const after = written(text, { type: 'figure', sum: firstFigure(text), as: 'stated' })
+    const after = written(text, { type: 'figure', sum: figure(text, '900'), as: 'stated' })
     expect([after.plan.budget?.stated?.amount.value, openQuestions(after)]).toEqual([900, []])
   })
 })

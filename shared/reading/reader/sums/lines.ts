@@ -244,5 +244,6 @@ export function isNameAndPrice({ blocks: [block], sums: [found, other], isRow }:
   if (/[\p{L}\p{N}]/u.test(rest) || /[。；;]|\. \p{Lu}/u.test(name)) return false
   if (/(?:[:：–—…=]|\s-|\.\.)\s*$/u.test(name)) return true
   const isShort = name.length <= maxLabel(name) && name.trim().split(' ').length <= MAX_NAME_WORDS
-  return isShort && !rest.includes('.')
+  // A full stop makes a sentence of it, unless it ends a list's line.
+  return isShort && (markerLength(text) > 0 || !/[.。]/u.test(rest))
 }
