@@ -17,7 +17,7 @@ const LAYERS: Record<string, string> = {
   shared: 'wire documents record questions writing reading text plan',
   'shared/record': 'reminders+search .+adoption+consultation+progress',
   'shared/reading': 'proofreading paper table budget inputs typing render reader',
-  'shared/reading/reader': '. gaps lines sums repairs fields items goals front phrases values text',
+  'shared/reading/reader': '. gaps lines sums repairs fields tables items goals front phrases values text',
   'shared/writing': 'import merge doc .+costs+answers fields',
   'shared/text': 'merge .',
   'shared/text/merge': 'applying merging matching .',

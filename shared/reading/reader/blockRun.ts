@@ -15,7 +15,7 @@ import {
   isStage,
   sectionKind,
 } from './front/sections.ts'
-import type { CellContext } from './items/cells.ts'
+import type { CellContext } from './tables/cells.ts'
 import { dayOfLabel, listDepth, monthsOfList } from './items/datedLists.ts'
 import { dottedValue, gluedNumber, LINES_TO_NEXT } from './lines/gluedNumbers.ts'
 import { isPeriodLine } from './front/period.ts'

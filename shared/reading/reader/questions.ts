@@ -9,7 +9,7 @@ import { verdictKey } from '#shared/plan/verdicts.ts'
 import { hasOwnField, type Reading } from './fields/spans.ts'
 import type { Gap } from './gaps/gap.ts'
 import { gapsOf } from './gaps/gaps.ts'
-import { cellContexts } from './items/cells.ts'
+import { cellContexts } from './tables/cells.ts'
 import { withoutStruck } from './text/struck.ts'
 import { isCompleteTime } from './values/time.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { layoutOf } from '#shared/reading/reader/items/tableLayout.ts'
+import { layoutOf } from '#shared/reading/reader/tables/tableLayout.ts'
 import { withColumnRole } from '../../../client/editor/format/withColumnRole.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'

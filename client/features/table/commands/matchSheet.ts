@@ -1,5 +1,5 @@
 /** Finds the table's row for each pasted row, and says which of them the author must confirm. */
-import { isTotalRow } from '#shared/reading/reader/items/tables.ts'
+import { isTotalRow } from '#shared/reading/reader/phrases/columnNames.ts'
 import { parseMoney } from '#shared/reading/reader/values/money.ts'
 import { matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRows.ts'
 import type { DataColumn } from '../cursor.ts'

@@ -1,8 +1,8 @@
 /** Finds a table that was copied one cell to a line by its shape, where the reader does not know its column names. */
 import { type MarkedText, trimMarkedText } from '#shared/plan/marks.ts'
 import { isTitle, sectionKind } from '../../reader/front/sections.ts'
-import { isDate } from '../../reader/items/columnContent.ts'
-import { columnOf, isColumnName } from '../../reader/items/tables.ts'
+import { isDate } from '../../reader/tables/columnContent.ts'
+import { columnOf, isColumnName } from '../../reader/phrases/columnNames.ts'
 import { splitLines, TABLE } from '../../reader/text/lines.ts'
 import { joinCellLines } from '../../reader/repairs/cellLines.ts'
 import { MAX_TABLE_LINES } from '../../reader/repairs/gridRows.ts'

@@ -1,5 +1,5 @@
 /** Finds the columns of a row that has fewer cells than its table, as one below a merged cell has after copying. */
-import { isDateCell, isOwner } from '../../reader/items/columnContent.ts'
+import { isDateCell, isOwner } from '../../reader/tables/columnContent.ts'
 import { namesWork } from '../../reader/items/workWords.ts'
 import { leadingWhen } from '../../reader/phrases/when.ts'
 import type { GridCell } from './builder.ts'

@@ -1,8 +1,8 @@
 /** Tells the last rows of a table from the notes and the signature below it. */
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { isIssuer } from '../../reader/front/signature.ts'
-import { isDateCell, timeOfCell } from '../../reader/items/columnContent.ts'
-import { columnOf } from '../../reader/items/tables.ts'
+import { isDateCell, timeOfCell } from '../../reader/tables/columnContent.ts'
+import { columnOf } from '../../reader/phrases/columnNames.ts'
 import { endsSchedule } from '../../reader/lines/scheduleEnds.ts'
 
 const ROW_NUMBER = /^(?:\d{1,3}[.、]?|[….]+)$/u

@@ -1,8 +1,8 @@
 /** Looks in a table for a text column, dated rows or amounts that gave nothing. A table has at most one gap. */
 import type { Block, ColumnRole } from '#shared/plan/block.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
-import { calendarWeeks } from '../items/calendarGrid.ts'
-import { namesMonths } from '../items/cells.ts'
+import { calendarWeeks } from '../tables/calendarGrid.ts'
+import { namesMonths } from '../tables/cells.ts'
 import {
   type Column,
   DAY_AND_MONTH,
@@ -14,10 +14,10 @@ import {
   meanLength,
   shareOf,
   timeOfCell,
-} from '../items/columnContent.ts'
-import { cellsOfRow, columnsOfTable, layoutOf, type TableLayout } from '../items/tableLayout.ts'
-import { type ScheduleRow, scheduleRows } from '../items/tableRows.ts'
-import { isDetailColumn } from '../items/tables.ts'
+} from '../tables/columnContent.ts'
+import { cellsOfRow, columnsOfTable, layoutOf, type TableLayout } from '../tables/tableLayout.ts'
+import { type ScheduleRow, scheduleRows } from '../tables/tableRows.ts'
+import { isDetailColumn } from '../phrases/columnNames.ts'
 import { namesWork } from '../items/workWords.ts'
 import {
   type Finding,

@@ -6,7 +6,7 @@ import { frequencyIn } from '../phrases/recurrence.ts'
 import { thirdLength } from '../phrases/thirds.ts'
 import { beginsWithMonths } from './monthNumbers.ts'
 import { BULLET, splitAtSpaces, splitEvents, splitTasks, taskNumber } from './schedule.ts'
-import { firstCell } from './tables.ts'
+import { firstCell } from '../phrases/columnNames.ts'
 
 export type NewBlock = Omit<Block, 'id'>
 

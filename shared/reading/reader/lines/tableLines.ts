@@ -8,7 +8,7 @@ import {
   isTotalRow,
   monthCellOf,
   spacedColumns,
-} from '../items/tables.ts'
+} from '../phrases/columnNames.ts'
 import { type Line, TABLE } from '../text/lines.ts'
 import { whenOf } from '../phrases/when.ts'
 

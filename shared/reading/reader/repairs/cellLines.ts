@@ -1,6 +1,6 @@
 /** Tables copied as one cell per line: joins the cells of each row into one line. */
 import type { ColumnRole } from '#shared/plan/block.ts'
-import { columnsOf, isColumnName } from '../items/tables.ts'
+import { columnsOf, isColumnName } from '../phrases/columnNames.ts'
 import { joinLines, type Line, type LineRange, TABLE } from '../text/lines.ts'
 import { pattern } from '../text/patterns.ts'
 import { whenOf } from '../phrases/when.ts'

@@ -1,5 +1,5 @@
 /** Tables copied as one cell per line, each followed by a bar. A line of bars, one per empty cell, closes a row. */
-import { columnsOf } from '../items/tables.ts'
+import { columnsOf } from '../phrases/columnNames.ts'
 import { joinRanges, type Line, type LineRange } from '../text/lines.ts'
 
 const ENDS_WITH_BAR = /[|｜]$/u

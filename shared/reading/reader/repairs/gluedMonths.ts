@@ -2,7 +2,7 @@
  * A 月份 | 工作 table copied without separators, so that a month's number runs into its first task's.
  * 11、年会 / 2、总结 / 21、走访 are January's two tasks and February's first.
  */
-import { spacedColumns } from '../items/tables.ts'
+import { spacedColumns } from '../phrases/columnNames.ts'
 import type { Line } from '../text/lines.ts'
 
 /** This many months in order show that the numbers are not a plain list. */

@@ -2,7 +2,7 @@
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { isTitle } from '../front/sections.ts'
 import { BULLET, splitAtSpaces } from '../items/schedule.ts'
-import { spacedColumns } from '../items/tables.ts'
+import { spacedColumns } from '../phrases/columnNames.ts'
 import type { Line } from '../text/lines.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { monthPhrases } from '../phrases/dates.ts'

@@ -1,7 +1,7 @@
 /** A sum of the text, with what its own line or row says about it. */
 import { memoize } from '#shared/plan/memoize.ts'
 import type { Amount, Sum } from '#shared/plan/plan.ts'
-import { withoutPadding } from '../items/tables.ts'
+import { withoutPadding } from '../phrases/columnNames.ts'
 import { COMES_IN } from '../phrases/spending.ts'
 import { withFlags } from '../text/patterns.ts'
 import type { LiveBlock } from '../text/struck.ts'

@@ -2,7 +2,7 @@
 import type { Block } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Plan, Section, SectionKind } from '#shared/plan/plan.ts'
-import { statedUnit } from '../items/cells.ts'
+import { statedUnit } from '../tables/cells.ts'
 import { markerLength } from '../items/proseTask.ts'
 import type { Conventions } from '../phrases/conventions.ts'
 import { trimTrailing } from '../text/clauses.ts'

@@ -1,7 +1,7 @@
 import { tailsIn, withoutLabelled } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Dropped, MonthlyItem, Plan, Section } from '#shared/plan/plan.ts'
-import { isTotalRow } from '#shared/reading/reader/items/tables.ts'
+import { isTotalRow } from '#shared/reading/reader/phrases/columnNames.ts'
 import { statedPeopleIn } from '#shared/reading/reader/phrases/people.ts'
 import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
 import type { TrackedMeasure } from '#shared/record/progress/baseline.ts'

@@ -9,7 +9,7 @@ import {
   timeOfCell,
   withSharedNames,
 } from './columnContent.ts'
-import { columnOf, columnsOf, isColumnName, withoutPadding } from './tables.ts'
+import { columnOf, columnsOf, isColumnName, withoutPadding } from '../phrases/columnNames.ts'
 
 /** A row's cells by column, left to right. A merged cell appears in every position it covers. */
 export type CellsByColumn = ReadonlyMap<number, Block>

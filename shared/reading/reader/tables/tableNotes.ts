@@ -3,7 +3,7 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { isRejectable } from '#shared/plan/verdicts.ts'
 import { datesIn } from '../phrases/dates.ts'
-import { namesWork } from './workWords.ts'
+import { namesWork } from '../items/workWords.ts'
 
 type ItemTest = (item: MonthlyItem) => boolean
 

@@ -3,7 +3,7 @@ import type { Block } from '#shared/plan/block.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { isDateCell, timeOfCell, WEEK_COLUMN } from './columnContent.ts'
 import { type CellsByColumn, HEADER_SEARCH_ROWS } from './tableLayout.ts'
-import { columnOf } from './tables.ts'
+import { columnOf } from '../phrases/columnNames.ts'
 
 const WEEKDAY =
   /^(?:星期|[周週])?[日天一二三四五六]$|^(?:sun|mon|tue|wed|thu|fri|sat)[a-z]{0,6}$|^[SMTWF][uoehra]?$/iu

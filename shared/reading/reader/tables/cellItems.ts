@@ -10,10 +10,10 @@ import { leadingWhen } from '../phrases/when.ts'
 import { moneyIn } from '../values/proseSums.ts'
 import { isAllYear } from '../values/time.ts'
 import type { CellContext } from './cells.ts'
-import { itemOf, type ItemReading, trimTask, withDay } from './items.ts'
-import { markerLength } from './proseTask.ts'
-import { splitAtSpaces, splitTasks, taskNumber } from './schedule.ts'
-import { EMPTY_CELL } from './tables.ts'
+import { itemOf, type ItemReading, trimTask, withDay } from '../items/items.ts'
+import { markerLength } from '../items/proseTask.ts'
+import { splitAtSpaces, splitTasks, taskNumber } from '../items/schedule.ts'
+import { EMPTY_CELL } from '../phrases/columnNames.ts'
 
 /** A line that ends like this goes on in the next. */
 const OPEN_END = /(?:[，,、]|以及|(?<![参參])[与與]|\b(?:and|or|of|the|for|to|with|in|at))\s*$/u

@@ -8,11 +8,11 @@ import { isSpreadsheetError } from '../phrases/amounts.ts'
 import { type Conventions, conventionsOf, spellTimes } from '../phrases/conventions.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { leadingWhen } from '../phrases/when.ts'
-import { isSameValue } from './readerState.ts'
+import { isSameValue } from '../items/readerState.ts'
 import { hasStruck } from '../text/struck.ts'
 import { type CalendarWeek, calendarWeeks } from './calendarGrid.ts'
 import { hasText } from './columnContent.ts'
-import { isPending } from './items.ts'
+import { isPending } from '../items/items.ts'
 import {
   cellsOfRow,
   HEADER_SEARCH_ROWS,
@@ -23,7 +23,7 @@ import {
   UNIT,
 } from './tableLayout.ts'
 import { NO_TIME, scheduleRows, type RowTime } from './tableRows.ts'
-import { columnOf } from './tables.ts'
+import { columnOf } from '../phrases/columnNames.ts'
 
 /** What its row and column say about a cell of a schedule. */
 export type CellContext = RowTime & {

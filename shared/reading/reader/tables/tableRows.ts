@@ -16,7 +16,7 @@ import {
   type CellsByColumn,
   type TableLayout,
 } from './tableLayout.ts'
-import { columnOf, EMPTY_CELL, isTimeAfterTask, isTotalRow } from './tables.ts'
+import { columnOf, EMPTY_CELL, isTimeAfterTask, isTotalRow } from '../phrases/columnNames.ts'
 
 /** `day` is the day or days, if the row names them, and `words` the text of its time cells. */
 export type RowTime = When & { day: string | null; words: string }

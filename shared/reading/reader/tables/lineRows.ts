@@ -5,8 +5,8 @@ import { amountIn } from '../phrases/amounts.ts'
 import { whenOf } from '../phrases/when.ts'
 import { goalsInCell, itemInRow } from './cellItems.ts'
 import { rowContexts } from './cells.ts'
-import { isPending, type ItemContext, type ItemReading } from './items.ts'
-import { alignedCells, cellsIn, columnOf, EMPTY_CELL, includesTimeCell } from './tables.ts'
+import { isPending, type ItemContext, type ItemReading } from '../items/items.ts'
+import { alignedCells, cellsIn, columnOf, EMPTY_CELL, includesTimeCell } from '../phrases/columnNames.ts'
 
 /** The cells of a row whose month cell is the block's month heading. A time without a month (每季度) stays in its text. */
 function cellsAfterTime(text: string, columns: readonly ColumnRole[], months: readonly number[]): string[] {

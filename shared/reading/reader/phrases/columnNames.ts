@@ -2,10 +2,10 @@
 import type { ColumnRole } from '#shared/plan/block.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
-import { datesIn } from '../phrases/dates.ts'
-import { monthHeadingOf } from '../phrases/monthHeadings.ts'
+import { datesIn } from './dates.ts'
+import { monthHeadingOf } from './monthHeadings.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { whenOf } from '../phrases/when.ts'
+import { whenOf } from './when.ts'
 
 const BAR = /[|｜\t\n]/u
 /** A bar at the end of a line and the line break count as one separator. */

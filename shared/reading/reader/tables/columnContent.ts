@@ -5,8 +5,8 @@ import { typedNumber } from '#shared/plan/numbering.ts'
 import { BODY_SUFFIX } from '../values/people.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { whenOf } from '../phrases/when.ts'
-import { columnOf, EMPTY_CELL, isDescriptionColumn, isDetailColumn } from './tables.ts'
-import { isAction, namesWork } from './workWords.ts'
+import { columnOf, EMPTY_CELL, isDescriptionColumn, isDetailColumn } from '../phrases/columnNames.ts'
+import { isAction, namesWork } from '../items/workWords.ts'
 
 /** A column's header, '' if the table has none, and its own cells with text in the first rows. */
 export type Column = { name: string; cells: readonly Block[] }
