@@ -26,6 +26,9 @@ const LAYERS: Record<string, string> = {
   server: '.+bin+build+cli+library http features relay ops store lib',
 }
 
+/** The modules of `shared/reading/reader` that other code may import. All but the first two only pass on what it needs. */
+const READER_MODULES = 'read matchRows answers entries frontMatter gaps lines sums text values'
+
 /** Each plugin, and those that it may import. The core imports only the files directly in a `plugins` folder. */
 const PLUGINS: Record<string, string[]> = {
   year: [],
@@ -89,6 +92,10 @@ const BARE_MERGE: Pattern = {
   importNames: ['mergeTrees'],
   message: 'It knows no rows. Use mergePlans.',
 }
+const INNER_READER: Pattern = {
+  group: ['**/reader/**', ...names(READER_MODULES).map((name) => `!**/reader/${name}.ts`)],
+  message: 'Import the reader through one of READER_MODULES.',
+}
 const BY_ALIAS: Pattern = { regex: '^(\\.\\./)+shared/', message: 'Import it as #shared/….' }
 const NODE = ['node:*', 'node:*/*', 'ws', 'kysely']
 
@@ -109,6 +116,7 @@ const forbiddenIn = (folder: string): Pattern[] => [
   ...packagesOutside(folder),
   otherPlugins(folder),
   ...(/^shared\/(?:text|writing)\/merge/u.test(folder) ? [] : [BARE_MERGE]),
+  ...(folder.startsWith('shared/reading/reader') ? [] : [INNER_READER]),
 ]
 
 /** The packages and top-level folders that a folder may not import. */

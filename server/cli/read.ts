@@ -17,10 +17,9 @@ import {
   type PlansToImport,
   readAsOnePlan,
 } from '#shared/writing/import/withoutPreview.ts'
-import { gapsOf } from '#shared/reading/reader/gaps/gaps.ts'
+import { gapsOf, summarise, type Summary } from '#shared/reading/reader/gaps.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
-import { summarise, type Summary } from '#shared/reading/reader/summarise.ts'
+import { withSourceOffsets } from '#shared/reading/reader/lines.ts'
 import { targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
 import { errorMessage } from '../lib/errors.ts'
 import { terminalLanguage, tr } from '../lib/locale.ts'

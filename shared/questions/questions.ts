@@ -1,5 +1,5 @@
 /** The one list of what the screen asks. Programs get the reader's longer list (reader/questions.ts). */
-import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { withoutStruck } from '#shared/reading/reader/text.ts'
 import { type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
 import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { combinationQuestions } from './combination.ts'

@@ -1,7 +1,6 @@
 /** What `gongni check` lists beyond the screen's questions. 检查 folds it away, outside its count. */
 import type { Plan } from '#shared/plan/plan.ts'
-import { questionsOf } from '#shared/reading/reader/questions.ts'
-import { questionText } from '#shared/reading/reader/questionText.ts'
+import { questionsOf, questionText } from '#shared/reading/reader/gaps.ts'
 import type { Place, ReadPlan } from './question.ts'
 import { inOrder } from './sumPlaces.ts'
 

@@ -1,7 +1,7 @@
 /** Asks about each sum that is in no total without the author's word (RULES R14). The sum menu answers it. */
 import type { LeftOutSum, Sum } from '#shared/plan/plan.ts'
-import { isDoubtful } from '#shared/reading/reader/fields/doubts.ts'
-import { mayBeForeign } from '#shared/reading/reader/sums/foreignSums.ts'
+import { isDoubtful } from '#shared/reading/reader/entries.ts'
+import { mayBeForeign } from '#shared/reading/reader/sums.ts'
 import type { TaskRow, TaskTable } from '#shared/reading/table/table.ts'
 import { entryPlace } from './entryPlace.ts'
 import type { Answer, QuestionOf, ReadPlan, SumPlace } from './question.ts'

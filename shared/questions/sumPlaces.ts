@@ -2,11 +2,15 @@
 import type { Block } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { type Passage, passageOf } from '#shared/reading/reader/gaps/gap.ts'
-import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
-import { clausesOf, type Span } from '#shared/reading/reader/text/clauses.ts'
-import { overlapping } from '#shared/reading/reader/text/spanSearch.ts'
-import { type LiveBlock, withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { type Passage, passageOf } from '#shared/reading/reader/gaps.ts'
+import { markerLength } from '#shared/reading/reader/entries.ts'
+import {
+  clausesOf,
+  type LiveBlock,
+  overlapping,
+  type Span,
+  withoutStruck,
+} from '#shared/reading/reader/text.ts'
 import { costRows } from '#shared/reading/table/costRows.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
 import type { ReadPlan, SumPlace } from './question.ts'

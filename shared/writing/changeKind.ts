@@ -1,19 +1,19 @@
 /** Makes a goal or an item of some words by marking them, so the text stays as it is (RULES R13). */
 import { endOfWords, tailsIn } from '#shared/plan/fields.ts'
 import { droppedKey, rejectedBlocks, verdictKey, withoutRejected } from '#shared/plan/verdicts.ts'
-import type { Placed } from '#shared/reading/reader/fields/placed.ts'
-import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
-import { isWholeLine } from '#shared/reading/reader/lineAnswers.ts'
-import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
-import { clausesOf, type Span } from '#shared/reading/reader/text/clauses.ts'
 import {
+  type EntryKind,
   hasField,
   kindOf,
+  markerLength,
   overlap,
+  type Placed,
   quoteSpan,
   type Reading,
   sentenceAround,
-} from '#shared/reading/reader/fields/spans.ts'
+} from '#shared/reading/reader/entries.ts'
+import { isWholeLine } from '#shared/reading/reader/answers.ts'
+import { clausesOf, type Span } from '#shared/reading/reader/text.ts'
 import { writtenSpan } from './editEntry.ts'
 import { entryMark, lineMark } from './fields/blockText.ts'
 import { placedOf } from './fields/entry.ts'

@@ -8,13 +8,16 @@ import {
   verdictKey,
   type Verdicts,
 } from '#shared/plan/verdicts.ts'
-import { sentencesOfBlock } from '#shared/reading/reader/dropped.ts'
-import type { Placed } from '#shared/reading/reader/fields/placed.ts'
-import { kindOf, overlap } from '#shared/reading/reader/fields/spans.ts'
-import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
-import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
-import { readBlock } from '#shared/reading/reader/readBlock.ts'
-import type { Span } from '#shared/reading/reader/text/clauses.ts'
+import {
+  kindOf,
+  markerLength,
+  overlap,
+  type Placed,
+  readBlock,
+  sentencesOfBlock,
+} from '#shared/reading/reader/entries.ts'
+import { monthHeadingOf } from '#shared/reading/reader/values.ts'
+import type { Span } from '#shared/reading/reader/text.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { editEntry, linesOf, removeBlock, writtenSpan } from './editEntry.ts'
 import { entriesOf, type Entry, placedOf } from './fields/entry.ts'

@@ -1,9 +1,8 @@
 /** Turns edits of an entry's text, which has its field lines but no struck words, into steps of its blocks. */
 import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { fieldLinesBelow, MAX_FIELD_LINES } from '#shared/reading/reader/fields/readFields.ts'
-import type { Span } from '#shared/reading/reader/text/clauses.ts'
-import { type LiveBlock, withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { fieldLinesBelow, MAX_FIELD_LINES } from '#shared/reading/reader/entries.ts'
+import { type LiveBlock, type Span, withoutStruck } from '#shared/reading/reader/text.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { editsBetween } from '#shared/text/suggestion.ts'
 import type { Passage } from './operations.ts'

@@ -1,8 +1,8 @@
 /** A few rows of a long table, which read as they do in the whole. Writing one row then takes no longer than in a short table. */
 import type { Block } from '#shared/plan/block.ts'
-import { type CellContext, cellContexts } from '#shared/reading/reader/tables/cells.ts'
-import type { Conventions } from '#shared/reading/reader/phrases/conventions.ts'
-import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { type CellContext, cellContexts } from '#shared/reading/reader/entries.ts'
+import type { Conventions } from '#shared/reading/reader/values.ts'
+import { withoutStruck } from '#shared/reading/reader/text.ts'
 import type { Entry } from './fields/entry.ts'
 
 /** A shorter table is read whole. */

@@ -2,10 +2,8 @@
 import { endOfWords } from '#shared/plan/fields.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { renumbered } from '#shared/plan/paragraphNumbers.ts'
-import type { Placed } from '#shared/reading/reader/fields/placed.ts'
-import { overlap } from '#shared/reading/reader/fields/spans.ts'
-import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
-import { clausesOf, sentencesIn, type Span } from '#shared/reading/reader/text/clauses.ts'
+import { markerLength, overlap, type Placed } from '#shared/reading/reader/entries.ts'
+import { clausesOf, sentencesIn, type Span } from '#shared/reading/reader/text.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { entriesOf, type Entry } from './fields/entry.ts'
 

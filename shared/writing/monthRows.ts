@@ -1,11 +1,15 @@
 /** A schedule that is a table with a row for each month. An item's words stand in the row of its month. */
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { kindOf, overlap, type Reading } from '#shared/reading/reader/fields/spans.ts'
-import { parseField } from '#shared/reading/reader/fields/values.ts'
-import { NO_TASK } from '#shared/reading/reader/tables/cells.ts'
-import { timeOfCell } from '#shared/reading/reader/tables/columnContent.ts'
-import { EMPTY_CELL } from '#shared/reading/reader/phrases/columnNames.ts'
+import {
+  kindOf,
+  NO_TASK,
+  overlap,
+  parseField,
+  type Reading,
+  timeOfCell,
+} from '#shared/reading/reader/entries.ts'
+import { EMPTY_CELL } from '#shared/reading/reader/values.ts'
 import { editEntry, rewriteCell, writtenSpan } from './editEntry.ts'
 import { entriesOf, type Entry, placedOf } from './fields/entry.ts'
 import type { Changes } from './fields/rewrite.ts'

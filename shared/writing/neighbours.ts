@@ -1,6 +1,6 @@
 /** The screen previews what an operation does to the other rows of its sentence. A program is refused instead. */
 import { FIELD_NAMES } from '#shared/plan/fields.ts'
-import { overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
+import { overlap, quoteSpan } from '#shared/reading/reader/entries.ts'
 import { applyToText, type Change } from './change.ts'
 import type { Operation } from './operations.ts'
 import { type AnyRow, followRows, rowsOf, valueOf } from './rowValues.ts'

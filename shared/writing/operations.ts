@@ -1,8 +1,8 @@
 /** What can be done to a plan's goals, items and costs. Every reference is to the text as the caller read it. */
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Part, Sum } from '#shared/plan/plan.ts'
-import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
-import type { Span } from '#shared/reading/reader/text/clauses.ts'
+import type { EntryKind } from '#shared/reading/reader/entries.ts'
+import type { Span } from '#shared/reading/reader/text.ts'
 import type { Changes } from './fields/rewrite.ts'
 
 /** A goal or an item, by its index among those of its kind in its block. */

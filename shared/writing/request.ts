@@ -1,7 +1,7 @@
 /** Checks a program's operations against a text, and writes all of them or none. */
 import type { BlockId } from '#shared/plan/ids.ts'
-import { FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
-import { textOffsets } from '#shared/reading/reader/sourceOffsets.ts'
+import { FIELDS_OF } from '#shared/reading/reader/entries.ts'
+import { textOffsets } from '#shared/reading/reader/lines.ts'
 import type { Change, Text } from './change.ts'
 import { entryIn } from './fields/entry.ts'
 import type { Changes } from './fields/rewrite.ts'

@@ -1,7 +1,7 @@
 /** Moves the rows of a table: beside another row, or to the place of a new month. */
 import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { parseField } from '#shared/reading/reader/fields/values.ts'
+import { parseField } from '#shared/reading/reader/entries.ts'
 import { rewriteCell, rotateWords } from './editEntry.ts'
 import { entriesOf, type Entry } from './fields/entry.ts'
 import type { Rewrite } from './fields/rewrite.ts'

@@ -1,6 +1,6 @@
 /** A text's rows, for comparing what two versions say rather than how they say it. */
 import type { FieldName } from '#shared/plan/fields.ts'
-import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { withoutStruck } from '#shared/reading/reader/text.ts'
 import { type CostRow, costRows } from '#shared/reading/table/costRows.ts'
 import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'

@@ -1,5 +1,5 @@
 /** Hands one operation to the code that writes it. */
-import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
+import { isSameValue } from '#shared/reading/reader/entries.ts'
 import { addEntry } from './addEntry.ts'
 import { addCost } from './costs/addCost.ts'
 import { reorderCosts } from './costs/editCost.ts'

@@ -1,7 +1,7 @@
 /** Adds and removes the rows of a schedule that is a table. */
 import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { type CellContext, NO_TASK } from '#shared/reading/reader/tables/cells.ts'
+import { type CellContext, NO_TASK } from '#shared/reading/reader/entries.ts'
 import { rewriteCell } from './editEntry.ts'
 import { monthsInWords, UNDECIDED } from './fields/fieldWords.ts'
 import { monthsLike } from './fields/monthsLike.ts'

@@ -11,8 +11,7 @@ import {
   verdictKey,
   type Verdicts,
 } from '#shared/plan/verdicts.ts'
-import type { Reading } from '#shared/reading/reader/fields/spans.ts'
-import { formerRejections } from '#shared/reading/reader/formerRejections.ts'
+import { formerRejections, type Reading } from '#shared/reading/reader/entries.ts'
 import { formerEntry } from './costs/formerEntry.ts'
 import { costAt } from './costs/sums.ts'
 import { entryIn, readingOf } from './fields/entry.ts'

@@ -5,12 +5,16 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import type { Verdict } from '#shared/plan/verdicts.ts'
-import { fieldLinesBelow, MAX_FIELD_LINES } from '#shared/reading/reader/fields/readFields.ts'
-import { kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
-import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
-import type { CellContext } from '#shared/reading/reader/tables/cells.ts'
+import {
+  type CellContext,
+  type EntryKind,
+  fieldLinesBelow,
+  kindOf,
+  MAX_FIELD_LINES,
+  type Reading,
+} from '#shared/reading/reader/entries.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
-import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { withoutStruck } from '#shared/reading/reader/text.ts'
 import { indexAtWords } from '#shared/reading/reader/matchRows.ts'
 import { applyStep, type Step, type Text } from './change.ts'
 import { excerptAround } from './excerpt.ts'

@@ -1,5 +1,5 @@
 import type { Block, ColumnRole } from '#shared/plan/block.ts'
-import { cellsOfRow, type TableLayout } from '#shared/reading/reader/tables/tableLayout.ts'
+import { cellsOfRow, type TableLayout } from '#shared/reading/reader/entries.ts'
 
 /** Stores a column's role in the header cells. The role moves there, unless several columns can or do share it. */
 export function withColumnRole(

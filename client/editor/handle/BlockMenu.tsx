@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { Reading } from '#shared/reading/reader/fields/spans.ts'
+import type { Reading } from '#shared/reading/reader/entries.ts'
 import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'

@@ -3,7 +3,7 @@ import { Decoration } from '@tiptap/pm/view'
 import type { Block } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import type { Reading } from '#shared/reading/reader/fields/spans.ts'
+import type { Reading } from '#shared/reading/reader/entries.ts'
 import { annexedRanges, entriesByBlock } from '#shared/reading/render/printedFields.ts'
 import type { TypedPlanState } from './typedPlan.ts'
 

@@ -2,7 +2,7 @@
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
+import { kindOf, type Reading } from '#shared/reading/reader/entries.ts'
 import type { EntryRef } from './fixRequest.ts'
 
 const byBlock = memoizeWeak(({ goals, monthly }: Plan) =>

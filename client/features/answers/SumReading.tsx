@@ -1,4 +1,4 @@
-import { parseMoney } from '#shared/reading/reader/values/money.ts'
+import { parseMoney } from '#shared/reading/reader/values.ts'
 import type { Refusal } from '#shared/writing/operations.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { sumText } from '../fieldEditor/readingText.ts'

@@ -1,7 +1,7 @@
 /** What a sum is now, and which answers it can take. */
 import type { Sum } from '#shared/plan/plan.ts'
-import { mayBeForeign } from '#shared/reading/reader/sums/foreignSums.ts'
-import { parseMoney } from '#shared/reading/reader/values/money.ts'
+import { mayBeForeign } from '#shared/reading/reader/sums.ts'
+import { parseMoney } from '#shared/reading/reader/values.ts'
 import { budgetsIn, type PlacedSum, sumsOfBlock } from '#shared/writing/costs/sums.ts'
 import type { DecideSum, Operation, Passage, SumRef } from '#shared/writing/operations.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'

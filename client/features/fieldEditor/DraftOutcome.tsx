@@ -1,4 +1,4 @@
-import { kindOf } from '#shared/reading/reader/fields/spans.ts'
+import { kindOf } from '#shared/reading/reader/entries.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
 import { previewRowMove } from '#shared/writing/write.ts'
 import { useMessages } from '../../i18n/messages.ts'

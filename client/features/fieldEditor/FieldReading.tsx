@@ -1,6 +1,6 @@
 import type { FieldName } from '#shared/plan/fields.ts'
-import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
-import { spellTime } from '#shared/reading/reader/values/time.ts'
+import { doubtedField } from '#shared/reading/reader/entries.ts'
+import { spellTime } from '#shared/reading/reader/values.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { redlineOf } from '#shared/plan/wordDifference.ts'
-import type { Span } from '#shared/reading/reader/text/clauses.ts'
+import type { Span } from '#shared/reading/reader/text.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
 
 /** Where `after` differs from `before`. A deletion is an empty span. */

@@ -3,25 +3,30 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import { narrow } from '#shared/plan/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type Entry, readingOf, withText } from '#shared/writing/fields/entry.ts'
-import { emptyField, type FieldValues, parseField } from '#shared/reading/reader/fields/values.ts'
-import { isClock } from '#shared/reading/reader/fields/readFields.ts'
-import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
+import {
+  type BlockReading,
+  doubtedField,
+  emptyField,
+  type FieldValues,
+  isClock,
+  parseField,
+  readBlock,
+  type Reading,
+} from '#shared/reading/reader/entries.ts'
 import { type Rewrite, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
 import { isMovedBy } from '#shared/writing/fields/writeField.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { type BlockReading, readBlock } from '#shared/reading/reader/readBlock.ts'
-import { withTotal } from '#shared/reading/reader/values/money.ts'
-import { isOpenAnswer } from '#shared/reading/reader/values/open.ts'
 import {
   isCompleteTime,
   isOnlyMonths,
+  isOpenAnswer,
   spellTime,
   withMonth,
   withoutMonth,
-} from '#shared/reading/reader/values/time.ts'
+  withTotal,
+} from '#shared/reading/reader/values.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
-import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import { langFor } from '#shared/writing/fields/fieldWords.ts'
 import type { OpenedEntry } from './openEntry.ts'
 

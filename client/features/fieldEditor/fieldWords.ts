@@ -1,7 +1,7 @@
 /** Between the form's fields, which hold words, and the values that the typed plan has. */
 import type { FieldName } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { type EntryKind, type FieldValues, parseField } from '#shared/reading/reader/fields/values.ts'
+import { type EntryKind, type FieldValues, parseField } from '#shared/reading/reader/entries.ts'
 import { formatAmount, formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'
 import { FIX_FIELDS, type FixField as RequestedField, LABELLED_AS } from '../../editor/readings/fixRequest.ts'
 import { readingWords } from '../../i18n/readings.ts'

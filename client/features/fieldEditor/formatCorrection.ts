@@ -1,6 +1,6 @@
 import type { FixFields } from '#shared/plan/fix.ts'
 import type { Goal } from '#shared/plan/plan.ts'
-import { correctedAmount } from '#shared/reading/reader/corrections.ts'
+import { correctedAmount } from '#shared/reading/reader/entries.ts'
 import { formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'
 import type { fieldFormWords } from './messages.ts'
 import { amountWords, type ReadingWords, targetWords } from '../../editor/readings/targetWords.ts'

@@ -1,8 +1,8 @@
 /** The people and months that one click adds to a field's words, or takes out. */
 import type { Plan } from '#shared/plan/plan.ts'
 import { monthOrder } from '#shared/plan/term.ts'
-import { parseField } from '#shared/reading/reader/fields/values.ts'
-import { namesIn } from '#shared/reading/reader/values/people.ts'
+import { parseField } from '#shared/reading/reader/entries.ts'
+import { namesIn } from '#shared/reading/reader/values.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { formatField } from './fieldWords.ts'
 

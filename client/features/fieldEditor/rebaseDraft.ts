@@ -1,5 +1,5 @@
 /** Finds a draft's entry in a text that colleagues have edited since it was opened, and what they changed in it. */
-import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { withoutStruck } from '#shared/reading/reader/text.ts'
 import { matchRowsWithEvidence } from '#shared/reading/reader/matchRows.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import { isWholeBlock } from '#shared/writing/fields/entry.ts'

@@ -1,6 +1,6 @@
 /** Changes the fields of several entries in one undo step. */
 import type { Editor } from '@tiptap/core'
-import { namesIn } from '#shared/reading/reader/values/people.ts'
+import { namesIn } from '#shared/reading/reader/values.ts'
 import { langFor } from '#shared/writing/fields/fieldWords.ts'
 import { runOperations } from '../../editor/commands/write.ts'
 import type { EntryRef } from '../../editor/readings/fixRequest.ts'

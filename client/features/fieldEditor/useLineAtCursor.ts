@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { useCallback, useSyncExternalStore } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { type Reading, valueSpans } from '#shared/reading/reader/fields/spans.ts'
+import { type Reading, valueSpans } from '#shared/reading/reader/entries.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { blockAtCursor } from '../../editor/commands/passages.ts'
 import { inlineText } from '../../editor/commands/replaceText.ts'

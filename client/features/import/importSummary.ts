@@ -1,6 +1,6 @@
 import type { Block, Front } from '#shared/plan/block.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { summarise } from '#shared/reading/reader/summarise.ts'
+import { summarise } from '#shared/reading/reader/gaps.ts'
 import { importWords } from './messages.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'
 

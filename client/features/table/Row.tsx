@@ -1,5 +1,5 @@
 import { memo, type ReactNode } from 'react'
-import { isCompleteTime } from '#shared/reading/reader/values/time.ts'
+import { isCompleteTime } from '#shared/reading/reader/values.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { useLanguage } from '../../i18n/language.ts'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { ceilingOf, type Sum } from '#shared/plan/plan.ts'
 import { hasKeptBudgets } from '#shared/reading/budget/kept.ts'
-import { sumsOf } from '#shared/reading/reader/sums/add.ts'
+import { sumsOf } from '#shared/reading/reader/sums.ts'
 import { sumWords } from '#shared/reading/table/costRows.ts'
 import { excessOf, type TaskTable } from '#shared/reading/table/table.ts'
 import { useMessages } from '../../i18n/messages.ts'

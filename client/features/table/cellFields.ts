@@ -1,8 +1,7 @@
 /** Between a cell's words and the fields of its entry. */
 import type { Plan } from '#shared/plan/plan.ts'
-import { parseField } from '#shared/reading/reader/fields/values.ts'
-import { frequencyPhrase } from '#shared/reading/reader/phrases/recurrence.ts'
-import { isAllYear } from '#shared/reading/reader/values/time.ts'
+import { parseField } from '#shared/reading/reader/entries.ts'
+import { frequencyPhrase, isAllYear } from '#shared/reading/reader/values.ts'
 import { onOneLine } from '#shared/reading/table/cells.ts'
 import type { Changes } from '../fieldEditor/draft.ts'
 import type { OpenedEntry } from '../fieldEditor/openEntry.ts'

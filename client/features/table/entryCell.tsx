@@ -1,7 +1,7 @@
 /** A cell of a goal or an item, for `CellEditor`. */
 import type { Editor } from '@tiptap/core'
 import type { ReactNode } from 'react'
-import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
+import { doubtedField } from '#shared/reading/reader/entries.ts'
 import { onOneLine } from '#shared/reading/table/cells.ts'
 import { MonthButtons } from '../../editor/toolbar/MonthButtons.tsx'
 import { messagesNow } from '../../i18n/messages.ts'

@@ -1,7 +1,7 @@
 import type * as Y from 'yjs'
 import { formatDate } from '#shared/plan/formatDate.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { monthName } from '#shared/reading/reader/values/time.ts'
+import { monthName } from '#shared/reading/reader/values.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { blockText, walk } from '#shared/reading/render/walk.ts'
 import { type Answer, closingDate, type Consultation, type Decision } from '#shared/record/consultation.ts'

@@ -4,7 +4,7 @@ import { type FileContents, FileHash } from '#shared/plan/files/file.ts'
 import { imageLabel, printedSize } from '#shared/plan/image.ts'
 import { INDENT_EM } from '#shared/plan/layout.ts'
 import { type Masthead, mastheadOf } from '#shared/plan/masthead.ts'
-import { NOTE_INDENTS, type NoticePart } from '#shared/reading/reader/front/noticeParts.ts'
+import { NOTE_INDENTS, type NoticePart } from '#shared/reading/reader/frontMatter.ts'
 import { isCompactAnnex } from '#shared/reading/render/annex.ts'
 import type { LaidOut } from '#shared/reading/render/layout.ts'
 import type {

@@ -2,7 +2,7 @@
 import { ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
-import { sumsOf } from '#shared/reading/reader/sums/add.ts'
+import { sumsOf } from '#shared/reading/reader/sums.ts'
 import { budgetLines, keptLines } from '#shared/reading/budget/words.ts'
 import type { RenderedPlan } from '#shared/reading/paper/render.ts'
 import { type AnnexIndex, asTyped, isCompactAnnex } from '#shared/reading/render/annex.ts'

@@ -22,7 +22,7 @@ import {
 } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
-import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { withoutStruck } from '#shared/reading/reader/text.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'

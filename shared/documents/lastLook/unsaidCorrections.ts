@@ -2,12 +2,9 @@ import type { Block } from '#shared/plan/block.ts'
 import type { Finding } from '#shared/plan/check.ts'
 import { narrow } from '#shared/plan/numerals.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { isPending } from '#shared/reading/reader/items/items.ts'
-import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
-import { deadlineOf } from '#shared/reading/reader/phrases/deadlines.ts'
-import { figuresIn } from '#shared/reading/reader/values/figures.ts'
-import { thirdIn } from '#shared/reading/reader/phrases/thirds.ts'
-import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
+import { isPending } from '#shared/reading/reader/entries.ts'
+import { deadlineOf, figuresIn, monthPhrases, thirdIn } from '#shared/reading/reader/values.ts'
+import { toSimplified } from '#shared/reading/reader/text.ts'
 
 /** Whether a person could find a corrected value in the block. Corrected owners and amounts are printed after it. */
 function isSaid(reading: Goal | MonthlyItem, field: string, block: Block): boolean {

@@ -1,4 +1,4 @@
-import { wordStarts } from '#shared/reading/reader/text/wordStarts.ts'
+import { wordStarts } from '#shared/reading/reader/text.ts'
 import { textWidth } from '../export/characters.ts'
 
 /** Characters of 二号 type that fit a line of the portrait page, with a margin for other fonts. */

@@ -1,7 +1,7 @@
 /** Finds the figures, dates, names and honours in a text, under keys that survive rewording. */
 import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import { narrow, valueOf } from '#shared/plan/numerals.ts'
-import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
+import { toSimplified } from '#shared/reading/reader/text.ts'
 import type { Fact } from '#shared/text/factWarnings.ts'
 import { splitNumber } from '../review/newBlocks.ts'
 import { namesWork, termSet } from './terms.ts'

@@ -1,6 +1,6 @@
 /** Removes what an assistant or a colleague wrote around the revised text. */
 import { similarity } from '#shared/plan/similarity.ts'
-import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
+import { toSimplified } from '#shared/reading/reader/text.ts'
 import type { Printed } from '../review/base.ts'
 import { lineKey, unitKey, unitsOf } from '../review/lineUnits.ts'
 import { splitNumber } from '../review/newBlocks.ts'

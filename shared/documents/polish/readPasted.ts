@@ -1,6 +1,6 @@
 /** Reads pasted text into lines and tables, without Markdown's marks. */
 import { DIVIDER, FENCE, plainMarkdown, RULE } from '#shared/reading/inputs/markdown.ts'
-import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
+import { monthHeadingOf } from '#shared/reading/reader/values.ts'
 import type { Printed } from '../review/base.ts'
 import { lineKey, unitKey, unitsOf } from '../review/lineUnits.ts'
 import { cellText, tableBlock, textBlock, type WordBlock } from '../review/wordBody.ts'

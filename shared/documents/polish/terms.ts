@@ -1,6 +1,6 @@
 /** Compares wordings by their terms, which needs no dictionary of Chinese words. */
 import { memoize } from '#shared/plan/memoize.ts'
-import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
+import { toSimplified } from '#shared/reading/reader/text.ts'
 
 const NUMERAL = '[\\d一二两三四五六七八九十]+'
 /** A day is a date only after its month: 一日游 and 一日捐 are names. */

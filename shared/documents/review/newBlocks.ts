@@ -1,7 +1,7 @@
 /** Builds the nodes for what a reviewer typed. */
 import { CELL_ROWS, type HeadingLevel } from '#shared/plan/block.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
-import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
+import { monthHeadingOf } from '#shared/reading/reader/values.ts'
 import { type Attrs, createNode, type Node } from '#shared/text/merge/node.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'
 import { NODES } from '#shared/text/schema.ts'

@@ -3,7 +3,7 @@ import { type Amount, ceilingOf, type Goal, type MonthlyItem, type Plan } from '
 import type { RenderedDocument } from '../render/tree.ts'
 import { isReleased, withCurrentBudgets } from './reread.ts'
 import { type Entry, totalBudget } from './total.ts'
-import { currencyKey } from '../reader/values/currencies.ts'
+import { currencyKey } from '../reader/values.ts'
 
 type KeptItem = Pick<MonthlyItem, 'block' | 'task' | 'months'> & { budget: number | null }
 

@@ -1,9 +1,7 @@
 /** Releases up to 0.5 froze the first number of a budget: 100 for 100元×40人. The adopted words are what counts. */
 import { fieldsIn, isFieldLine } from '#shared/plan/fields.ts'
 import { type Amount, ceilingOf, type MonthlyItem, type Plan } from '#shared/plan/plan.ts'
-import { columnOf } from '../reader/phrases/columnNames.ts'
-import { parseMoney } from '../reader/values/money.ts'
-import { moneyIn, sumsIn } from '../reader/values/proseSums.ts'
+import { columnOf, moneyIn, parseMoney, sumsIn } from '../reader/values.ts'
 import type { RenderedDocument } from '../render/tree.ts'
 import { textOf } from '../render/walk.ts'
 import type { Entry } from './total.ts'

@@ -2,11 +2,8 @@
 import { withoutLabelled } from '#shared/plan/fields.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import type { Amount, Goal, MonthlyItem, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
-import { add, sumsOf } from '../reader/sums/add.ts'
-import { budgetedEntries, combinationOf } from '../reader/sums/combination.ts'
-import { costOf } from '../reader/sums/entryCost.ts'
-import { currencyKey } from '../reader/values/currencies.ts'
-import { moneyIn } from '../reader/values/proseSums.ts'
+import { add, budgetedEntries, combinationOf, costOf, sumsOf } from '../reader/sums.ts'
+import { currencyKey, moneyIn } from '../reader/values.ts'
 import { showAmount } from '../render/notes.ts'
 import type { BudgetTotal, Combination, LEFT_OUT } from './schema.ts'
 

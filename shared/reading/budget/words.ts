@@ -1,5 +1,5 @@
 import type { Amount, Plan } from '#shared/plan/plan.ts'
-import { sumsOf } from '../reader/sums/add.ts'
+import { sumsOf } from '../reader/sums.ts'
 import { showAmount } from '../render/notes.ts'
 import { type CostedPlan, hasKeptBudgets } from './kept.ts'
 import { type BudgetTotal, LEFT_OUT } from './schema.ts'

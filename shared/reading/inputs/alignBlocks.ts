@@ -1,7 +1,7 @@
 import type { Block, Front } from '#shared/plan/block.ts'
 import { type Layout, layoutFields, pageField } from '#shared/plan/layout.ts'
 import { partsOf } from '#shared/plan/sourceOf.ts'
-import { signatureIndexes } from '../reader/front/signature.ts'
+import { signatureIndexes } from '../reader/frontMatter.ts'
 import { withSigners } from '../render/signatures.ts'
 
 /** Alignment, indent and page starts by line number, from 0. */

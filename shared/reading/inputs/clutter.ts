@@ -1,11 +1,9 @@
 /** Finds the lines of a copied web page that are not the plan's: menus, bylines, notices and related links. */
 import type { Block } from '#shared/plan/block.ts'
 import { type BlockLabel, typedNumber } from '#shared/plan/numbering.ts'
-import { isTitle } from '../reader/front/sections.ts'
-import { signingMonthLine } from '../reader/front/signingMonth.ts'
-import { TABLE } from '../reader/text/lines.ts'
-import { monthHeadingOf } from '../reader/phrases/monthHeadings.ts'
-import { toSimplified } from '../reader/text/toSimplified.ts'
+import { isTitle, signingMonthLine } from '../reader/lines.ts'
+import { TABLE, toSimplified } from '../reader/text.ts'
+import { monthHeadingOf } from '../reader/values.ts'
 import {
   isAlwaysClutter,
   isFootClutter,

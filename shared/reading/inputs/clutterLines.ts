@@ -3,7 +3,7 @@
  * line that a plan could have too (时间：…, 来源：工会经费, 制作二维码) counts only in the right place.
  */
 import { memoize } from '#shared/plan/memoize.ts'
-import { pattern, withFlags, words } from '../reader/text/patterns.ts'
+import { pattern, withFlags, words } from '../reader/text.ts'
 
 const COLON = String.raw`\s?[:：]\s?`
 const FILE_TYPE = words`docx? word wps pdf txt pptx? xlsx?`

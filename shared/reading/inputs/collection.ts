@@ -1,9 +1,9 @@
 import { cut } from '#shared/plan/marks.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { valueOf } from '#shared/plan/numerals.ts'
-import { titleOf } from '../reader/front/front.ts'
-import { isTitle } from '../reader/front/sections.ts'
-import { TABLE } from '../reader/text/lines.ts'
+import { titleOf } from '../reader/frontMatter.ts'
+import { isTitle } from '../reader/lines.ts'
+import { TABLE } from '../reader/text.ts'
 import type { DocumentText } from './docx/document.ts'
 
 /** A line that begins one of several plans in a text: 工会工作计划篇二, 第三篇：…, 【篇4】, 社区工作计划5. */

@@ -1,7 +1,7 @@
 import type { HeadingLevel } from '#shared/plan/block.ts'
 import { type Mark, splitMarkedLines, type MarkedText } from '#shared/plan/marks.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
-import { TABLE } from '../reader/text/lines.ts'
+import { TABLE } from '../reader/text.ts'
 import type { Cell } from './docx/cell.ts'
 import type { DocumentText } from './docx/document.ts'
 import { Omissions } from './omissions.ts'

@@ -3,8 +3,8 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { keepNumbers, type Wanted } from '#shared/plan/keepNumbers.ts'
 import { type BlockLabel, blockLabels } from '#shared/plan/numbering.ts'
 import { headOf, partsOf, sourceOf } from '#shared/plan/sourceOf.ts'
-import type { MarkedHeadings } from '../reader/text/lines.ts'
-import { readSource } from '../reader/source.ts'
+import type { MarkedHeadings } from '../reader/text.ts'
+import { readSource } from '../reader/lines.ts'
 
 /** A block with the place of its own characters in the text, without the white space around them. */
 type Placed = { block: Block; wanted: Wanted; from: number; to: number }

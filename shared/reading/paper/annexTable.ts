@@ -1,9 +1,8 @@
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import { uncountedSums } from '../budget/total.ts'
 import { showSums } from '../budget/words.ts'
-import { sumsOf } from '../reader/sums/add.ts'
-import { balanceKindOf } from '../reader/sums/balance.ts'
-import { currencyKey } from '../reader/values/currencies.ts'
+import { balanceKindOf, sumsOf } from '../reader/sums.ts'
+import { currencyKey } from '../reader/values.ts'
 import {
   ANNEX_COLUMNS,
   annexCellId,

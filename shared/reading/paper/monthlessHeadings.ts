@@ -1,7 +1,7 @@
 import type { Block, Front } from '#shared/plan/block.ts'
 import { sameRun } from '#shared/plan/numbering.ts'
 import type { MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { isAllYear } from '../reader/values/time.ts'
+import { isAllYear } from '../reader/values.ts'
 
 const MONTHLESS_HEADINGS = {
   chinese: { repeats: '全年：', other: '其他：' },

@@ -5,7 +5,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
 import type { Entry } from '../budget/total.ts'
-import { fieldLinesBelow } from '../reader/fields/readFields.ts'
+import { fieldLinesBelow } from '../reader/entries.ts'
 import { budgetText, isFormula, printedEdits, type TextEdit } from '../render/printedFields.ts'
 
 const isList = ({ type }: NodeJson): boolean => type === NODES.bulletList || type === NODES.orderedList

@@ -1,5 +1,5 @@
 /** The titles of a compact annex as 0.8 printed them. The codes of its plans depend on this result. */
-import { PHRASES } from '../reader/fields/spans.ts'
+import { PHRASES } from '../reader/entries.ts'
 import type { TaskRow } from '../table/table.ts'
 
 /** A shorter rest says too little: 完成. */

@@ -5,7 +5,7 @@ import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { printChinese, valueOf } from '#shared/plan/numerals.ts'
 import type { Period } from '#shared/plan/plan.ts'
-import { pattern, withFlags } from '../reader/text/patterns.ts'
+import { pattern, withFlags } from '../reader/text.ts'
 import { type Hit, plainText, rangeOf, type Rule } from './rule.ts'
 
 const NUMBER = '\\d{1,2}|[一二三四五六七八九十]{1,3}'

@@ -2,7 +2,7 @@
 import type { Block } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { valueOf } from '#shared/plan/numerals.ts'
-import { pattern, withFlags } from '../reader/text/patterns.ts'
+import { pattern, withFlags } from '../reader/text.ts'
 import {
   CHECKED,
   FIVE_YEAR_PLANS,

@@ -1,5 +1,5 @@
 import { maskedYearIn } from '#shared/plan/maskedYear.ts'
-import { withFlags } from '../reader/text/patterns.ts'
+import { withFlags } from '../reader/text.ts'
 import { blockRule, rangeOf } from './rule.ts'
 
 const HAN = String.raw`\p{Script=Han}`

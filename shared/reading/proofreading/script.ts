@@ -1,6 +1,6 @@
 /** Rules and lists are written once, in Simplified characters. Conversion keeps a text's length. */
 import type { Plan } from '#shared/plan/plan.ts'
-import { toSimplified } from '../reader/text/toSimplified.ts'
+import { toSimplified } from '../reader/text.ts'
 import { CHARACTER_PAIRS } from './lists/characters.ts'
 
 function converter(from: 0 | 1): (text: string) => string {

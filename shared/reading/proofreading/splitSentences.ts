@@ -1,4 +1,4 @@
-import { unwrap } from '../reader/repairs/wrappedLines.ts'
+import { unwrap } from '../reader/lines.ts'
 import { blockRule } from './rule.ts'
 
 /** A line break, with the line before it and, unconsumed, the line after it. */

@@ -1,5 +1,5 @@
 /** Doubled words, and words and idioms that are written wrongly. */
-import { pattern, withFlags, words } from '../reader/text/patterns.ts'
+import { pattern, withFlags, words } from '../reader/text.ts'
 import { WRONG_WORDS } from './lists/wrongWords.ts'
 import { blockRule, rangeOf, type Rule } from './rule.ts'
 import { inScript } from './script.ts'

@@ -2,8 +2,6 @@
  * Blocks → the typed Plan. Pure and deterministic (RULES R1). A block's reading depends only on the block
  * and its context (readBlock.ts), and a run's only on its blocks and the state before it (blockRun.ts), so
  * `makeReader` caches both (RULES R2).
- *
- * Other code imports single files of the grammar: one index of them would put the whole reader into the first load.
  */
 import { type Block, type Front, isSetSignature } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'

@@ -1,10 +1,15 @@
 /** How a typed budget is printed: `=400*20` is the sum 8000元, with the working 400元×20. */
 import { isBlank } from '#shared/plan/fields.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
-import { HAS_CURRENCY } from '../reader/values/currencies.ts'
-import { parseMoney } from '../reader/values/money.ts'
-import { MAX_VALUE_LENGTH, plainForm, plainValue } from '../reader/values/numbers.ts'
-import { productOf, TIMES } from '../reader/values/price.ts'
+import {
+  HAS_CURRENCY,
+  MAX_VALUE_LENGTH,
+  parseMoney,
+  plainForm,
+  plainValue,
+  productOf,
+  TIMES,
+} from '../reader/values.ts'
 import { showAmount } from './notes.ts'
 
 /** `working` is all that the words say beside the sum: its arithmetic, its parts or a remark. */

@@ -1,6 +1,5 @@
 import type { Block } from '#shared/plan/block.ts'
-import { type NoticeLine, noticeParts } from '../reader/front/noticeParts.ts'
-import { signatureIndexes } from '../reader/front/signature.ts'
+import { type NoticeLine, noticeParts, signatureIndexes } from '../reader/frontMatter.ts'
 import { withSigners } from './signatures.ts'
 
 /** The block that follows the body: the signature, or the list of attachments above it. Undefined if it is unsigned. */

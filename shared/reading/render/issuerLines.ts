@@ -1,5 +1,5 @@
 import type { Block } from '#shared/plan/block.ts'
-import { signatureIndexes } from '../reader/front/signature.ts'
+import { signatureIndexes } from '../reader/frontMatter.ts'
 
 /** Enough for joint issuers, their date and a few empty lines. */
 const LINES_BEFORE = 10

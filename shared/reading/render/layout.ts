@@ -1,4 +1,4 @@
-import type { NoticePart } from '../reader/front/noticeParts.ts'
+import type { NoticePart } from '../reader/frontMatter.ts'
 import type { RenderedBlock } from './tree.ts'
 
 /** What an output needs beyond the stored layout. Only Word has all of it, and it is never stored. */

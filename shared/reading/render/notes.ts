@@ -1,8 +1,8 @@
 import type { Block } from '#shared/plan/block.ts'
 import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import type { Amount, Deadline, Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { itemOf } from '../reader/items/items.ts'
-import { parseTime } from '../reader/values/time.ts'
+import { itemOf } from '../reader/entries.ts'
+import { parseTime } from '../reader/values.ts'
 
 const LABELS = {
   'zh-Hans': { owner: '负责人：', amount: '经费：', about: '约', '>=': '不少于', '<=': '不超过' },

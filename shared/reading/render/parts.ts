@@ -1,4 +1,4 @@
-import { type NoticeLine, type NoticePart, noticeParts } from '../reader/front/noticeParts.ts'
+import { type NoticeLine, type NoticePart, noticeParts } from '../reader/frontMatter.ts'
 import { ANNEX_IDS } from './annex.ts'
 import type { LaidOut } from './layout.ts'
 import type { TextBlock } from './tree.ts'

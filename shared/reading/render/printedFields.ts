@@ -10,9 +10,9 @@ import {
 } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { type LiveBlock, withoutStruck } from '../reader/text/struck.ts'
-import { parseMoney } from '../reader/values/money.ts'
-import { quantitiesIn } from '../reader/goals/quantities.ts'
+import { type LiveBlock, withoutStruck } from '../reader/text.ts'
+import { parseMoney } from '../reader/values.ts'
+import { quantitiesIn } from '../reader/entries.ts'
 import { type PrintedBudget, printedBudget } from './budgetWords.ts'
 import { showAmount } from './notes.ts'
 

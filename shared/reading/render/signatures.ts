@@ -1,10 +1,9 @@
 /** A signature with the people who sign it. Their names need the reader, which issuerLines.ts does without. */
 import type { Block } from '#shared/plan/block.ts'
-import { signedOnIn } from '../reader/front/front.ts'
-import { isIssuer, MAX_LINE } from '../reader/front/signature.ts'
-import { MAX_SIGNATURE_LINES, mayBeSigner } from '../reader/lines/closingLines.ts'
-import { toSimplified } from '../reader/text/toSimplified.ts'
-import { isPerson, isWholeName } from '../reader/values/people.ts'
+import { isIssuer, MAX_LINE, signedOnIn } from '../reader/frontMatter.ts'
+import { MAX_SIGNATURE_LINES, mayBeSigner } from '../reader/lines.ts'
+import { toSimplified } from '../reader/text.ts'
+import { isPerson, isWholeName } from '../reader/values.ts'
 import { issuerLines } from './issuerLines.ts'
 
 /** An office and a name with nothing between them: 工会主席王芳. */

@@ -3,11 +3,9 @@ import { isBlank, withoutLabelled } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { budgetWords, type Entry } from '../budget/total.ts'
 import type { Cells } from '../reader/matchRows.ts'
-import { trimTrailing } from '../reader/text/clauses.ts'
+import { trimTrailing } from '../reader/text.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
-import { parseQuantity } from '../reader/values/quantity.ts'
-import { parseTime } from '../reader/values/time.ts'
-import { numericDates } from '../reader/values/time/numericDates.ts'
+import { numericDates, parseQuantity, parseTime } from '../reader/values.ts'
 import { formatMonths, showAmount } from '../render/notes.ts'
 
 type Lang = Plan['lang']

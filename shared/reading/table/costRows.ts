@@ -1,7 +1,7 @@
 /** A plan's costs as rows of the task table. A cost has only a title and a budget. */
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { moneyIn } from '../reader/values/proseSums.ts'
+import { moneyIn } from '../reader/values.ts'
 import { showAmount } from '../render/notes.ts'
 import type { Cells } from './cells.ts'
 import type { TaskRow, TaskTable } from './table.ts'

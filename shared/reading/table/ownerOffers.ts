@@ -2,10 +2,8 @@
 import { isGiven, ownerAnswersOf } from '#shared/plan/ownerAnswers.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { givenName, type Verdicts } from '#shared/plan/verdicts.ts'
-import { subjectsOfWill } from '../reader/agents.ts'
-import { maskFields, rowOfAnswer } from '../reader/fields/namedOwners.ts'
-import { overlap, quoteSpan, sentenceAround } from '../reader/fields/spans.ts'
-import { nameFinder } from '../reader/phrases/knownNames.ts'
+import { nameFinder, subjectsOfWill } from '../reader/values.ts'
+import { maskFields, overlap, quoteSpan, rowOfAnswer, sentenceAround } from '../reader/entries.ts'
 import type { TableBlock, TaskRow } from './table.ts'
 
 /** An owner that was cleared or kept as words (待定) is the author's answer too. */

@@ -1,10 +1,8 @@
 /** Reads a printed row back into the words of its entry's fields: the inverse of `printedRows`. */
 import { FIELD_NAMES, type FieldName, isBlank } from '#shared/plan/fields.ts'
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
-import { isPending } from '../reader/items/items.ts'
-import { parseFrequency } from '../reader/values/frequency.ts'
-import { parseMoney } from '../reader/values/money.ts'
-import { costsNothing } from '../reader/values/open.ts'
+import { isPending } from '../reader/entries.ts'
+import { costsNothing, parseFrequency, parseMoney } from '../reader/values.ts'
 import type { AnnexColumn } from '../render/annex.ts'
 import { moneyWithUnit, showAmount } from '../render/notes.ts'
 import { onOneLine } from './cells.ts'

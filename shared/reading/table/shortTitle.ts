@@ -1,12 +1,9 @@
 /** A row's title without the words that its other columns repeat. */
 import type { Plan } from '#shared/plan/plan.ts'
 import { givenName } from '#shared/plan/verdicts.ts'
-import { PHRASES } from '../reader/fields/spans.ts'
-import { EVENT_VERBS } from '../reader/items/workWords.ts'
-import { ROLES } from '../reader/phrases/people.ts'
-import { pattern, withFlags } from '../reader/text/patterns.ts'
-import { toSimplified } from '../reader/text/toSimplified.ts'
-import { BUDGET_WORD, NAMES_BUDGET, TOTAL } from '../reader/values/budgetWords.ts'
+import { EVENT_VERBS, PHRASES } from '../reader/entries.ts'
+import { BUDGET_WORD, NAMES_BUDGET, ROLES, TOTAL } from '../reader/values.ts'
+import { pattern, toSimplified, withFlags } from '../reader/text.ts'
 import type { TaskRow } from './table.ts'
 
 type Row = Pick<TaskRow, 'entry' | 'cells' | 'cost' | 'leftOut'>

@@ -5,12 +5,11 @@ import { type Amount, ceilingOf, type Plan, type Section, type Sum } from '#shar
 import { sum } from '#shared/plan/sum.ts'
 import { type TermMonth, termOf } from '#shared/plan/term.ts'
 import type { CostedPlan } from '../budget/kept.ts'
-import { type BudgetLine, statedTotal } from '../reader/sums/stated.ts'
+import { type BudgetLine, statedTotal } from '../reader/sums.ts'
 import type { Combination } from '../budget/schema.ts'
 import { type Entry, type LeftOut, totalBudget, wrongTotals } from '../budget/total.ts'
-import { currencyKey } from '../reader/values/currencies.ts'
-import type { EntryKind } from '../reader/fields/values.ts'
-import { isAllYear } from '../reader/values/time.ts'
+import { currencyKey, isAllYear } from '../reader/values.ts'
+import type { EntryKind } from '../reader/entries.ts'
 import { type Cells, cellsOf } from './cells.ts'
 
 /** A block in text order, without struck words. */

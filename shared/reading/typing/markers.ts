@@ -2,11 +2,9 @@
 import { isFieldLine } from '#shared/plan/fields.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { listKey, listMarker, nextMarker, paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
-import type { NewBlock } from '../reader/items/monthRun.ts'
-import { endsSchedule } from '../reader/lines/scheduleEnds.ts'
-import { isDetailLine } from '../reader/phrases/details.ts'
-import { monthHeadingOf } from '../reader/phrases/monthHeadings.ts'
-import { moneyIn } from '../reader/values/proseSums.ts'
+import type { NewBlock } from '../reader/entries.ts'
+import { endsSchedule } from '../reader/lines.ts'
+import { isDetailLine, moneyIn, monthHeadingOf } from '../reader/values.ts'
 import { type Part, type ReadPart, readParts } from './parts.ts'
 
 const isSentence = (words: string): boolean => /[。.]$/u.test(words.trim())

@@ -3,7 +3,7 @@ import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { type BlockLabel, sameRun, typedNumber } from '#shared/plan/numbering.ts'
 import { listMarker } from '#shared/plan/paragraphNumbers.ts'
-import { monthHeadingOf } from '../reader/phrases/monthHeadings.ts'
+import { monthHeadingOf } from '../reader/values.ts'
 import { readWithMarkers } from './markers.ts'
 import { isEntry, type NewLine, partsOf } from './parts.ts'
 

@@ -2,11 +2,10 @@
 import type { Block, HeadingLevel } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { BlockLabel } from '#shared/plan/numbering.ts'
-import type { NewBlock } from '../reader/items/monthRun.ts'
-import { joinRecords } from '../reader/items/records.ts'
-import { LineReader } from '../reader/lines/lineReader.ts'
-import { joinTimeLines } from '../reader/phrases/clock.ts'
-import { type Line, splitLines, TABLE, UNFINISHED } from '../reader/text/lines.ts'
+import { joinRecords, type NewBlock } from '../reader/entries.ts'
+import { LineReader } from '../reader/lines.ts'
+import { joinTimeLines } from '../reader/values.ts'
+import { type Line, splitLines, TABLE, UNFINISHED } from '../reader/text.ts'
 
 /** What the editor knows about a line that its author has just typed. */
 export type NewLine = {

@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
+import { withSourceOffsets } from '#shared/reading/reader/lines.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { canonical } from '../journal.ts'

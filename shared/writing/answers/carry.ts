@@ -17,10 +17,16 @@ import {
   type Verdicts,
   withoutRejected,
 } from '#shared/plan/verdicts.ts'
-import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
-import { entryMarksOf, isWholeLine } from '#shared/reading/reader/lineAnswers.ts'
-import { answersOf, type Part, rowParts, sumParts } from '#shared/reading/reader/lineParts.ts'
-import { linesWithSums } from '#shared/reading/reader/sums/lines.ts'
+import { markerLength } from '#shared/reading/reader/entries.ts'
+import {
+  answersOf,
+  entryMarksOf,
+  isWholeLine,
+  type Part,
+  rowParts,
+  sumParts,
+} from '#shared/reading/reader/answers.ts'
+import { linesWithSums } from '#shared/reading/reader/sums.ts'
 import { applyStep, type Change, type Step } from '../change.ts'
 import { entryMark, lineMark } from '../fields/blockText.ts'
 import type { ReadText } from '../workingCopy.ts'

@@ -11,20 +11,23 @@ import {
 import type { Block } from '#shared/plan/block.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
 import { asReadKey, decidedRole, type Verdicts, withoutRejected } from '#shared/plan/verdicts.ts'
-import { hasVerdict, lapseOf } from '#shared/reading/reader/heldAnswers.ts'
-import { entryMarksOf, isWholeLine, lineMarkOf } from '#shared/reading/reader/lineAnswers.ts'
 import {
   basisOf,
+  entryMarksOf,
   follow,
+  hasVerdict,
   isAboutRow,
   isAnswer,
+  isWholeLine,
+  lapseOf,
+  lineMarkOf,
   type Part,
   type RowPart,
   rowParts,
   sumParts,
-} from '#shared/reading/reader/lineParts.ts'
+} from '#shared/reading/reader/answers.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
-import { linesWithSums } from '#shared/reading/reader/sums/lines.ts'
+import { linesWithSums } from '#shared/reading/reader/sums.ts'
 
 export const pickVerdicts = (verdicts: Verdicts = {}, isKept: (key: string) => boolean): Verdicts =>
   Object.fromEntries(Object.entries(verdicts).filter(([key]) => isKept(key)))

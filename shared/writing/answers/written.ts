@@ -1,8 +1,7 @@
 /** Which lines a list of operations answers. */
 import { answersByBlock, lineKey } from '#shared/plan/answers.ts'
 import { blockOfKey, isRejection, isSumKey, type Verdicts } from '#shared/plan/verdicts.ts'
-import { isWholeLine } from '#shared/reading/reader/lineAnswers.ts'
-import type { Part } from '#shared/reading/reader/lineParts.ts'
+import { isWholeLine, type Part } from '#shared/reading/reader/answers.ts'
 import { budgetsIn, sumsAt, sumsOfPlan } from '../costs/sums.ts'
 import { fillsBlock } from '../deleteEntry.ts'
 import { entryIn } from '../fields/entry.ts'

@@ -4,13 +4,13 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import type { Amount, Plan, Sum } from '#shared/plan/plan.ts'
 import {
   BALANCE_KINDS,
+  BALANCE_LABELS,
   type BalanceKind,
   balanceKindOf,
   balanceLines,
   balanceOf,
   signedValue,
-} from '#shared/reading/reader/sums/balance.ts'
-import { BALANCE_LABELS } from '#shared/reading/reader/sums/balanceLabels.ts'
+} from '#shared/reading/reader/sums.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
 import type { Step } from '../change.ts'
 import { deleteBlock } from '../deleteEntry.ts'

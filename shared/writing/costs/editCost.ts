@@ -1,6 +1,6 @@
 /** Changes, deletes and reorders costs. */
 import type { Sum } from '#shared/plan/plan.ts'
-import { workingStart } from '#shared/reading/reader/values/working.ts'
+import { workingStart } from '#shared/reading/reader/values.ts'
 import { deleteBlock } from '../deleteEntry.ts'
 import type { Changes } from '../fields/rewrite.ts'
 import { removal } from '../lists.ts'

@@ -1,8 +1,7 @@
 /** What becomes of an entry's sums when it is dropped or made a cost, and of a cost that is made an entry. */
 import { ceilingOf } from '#shared/plan/plan.ts'
 import { decidedRole } from '#shared/plan/verdicts.ts'
-import { kindOf, overlap, quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
-import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
+import { type EntryKind, kindOf, overlap, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
 import { formatAmount } from '#shared/reading/render/notes.ts'
 import { addEntry } from '../addEntry.ts'
 import { changeKind, type ToEntry } from '../changeKind.ts'

@@ -1,7 +1,7 @@
 /** A cost that was a goal or an item still has that entry's words, so it is renamed and deleted as that entry. */
 import { endOfWords } from '#shared/plan/fields.ts'
 import { withoutRejected } from '#shared/plan/verdicts.ts'
-import { kindOf, overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
+import { kindOf, overlap, quoteSpan } from '#shared/reading/reader/entries.ts'
 import { deleteEntry, dropEntry, fillsBlock } from '../deleteEntry.ts'
 import { writtenSpan } from '../editEntry.ts'
 import { entryMark } from '../fields/blockText.ts'

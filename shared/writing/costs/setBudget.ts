@@ -1,6 +1,6 @@
 /** Sets or clears the total budget that the plan states. */
 import type { Plan } from '#shared/plan/plan.ts'
-import { sentencesIn } from '#shared/reading/reader/text/clauses.ts'
+import { sentencesIn } from '#shared/reading/reader/text.ts'
 import type { Refusal } from '../operations.ts'
 import type { WorkingCopy } from '../workingCopy.ts'
 import { addToBudgetSection, removeEmptySection } from './budgetSection.ts'

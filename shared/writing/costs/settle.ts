@@ -11,7 +11,7 @@ import {
   sumVerdicts,
   type Verdicts,
 } from '#shared/plan/verdicts.ts'
-import { overlap, quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
+import { overlap, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import type { Passage, Refusal } from '../operations.ts'
 import type { ExpectedSum, WorkingCopy } from '../workingCopy.ts'

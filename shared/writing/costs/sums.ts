@@ -2,12 +2,16 @@
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import type { Reading } from '#shared/reading/reader/fields/spans.ts'
+import type { Reading } from '#shared/reading/reader/entries.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
-import { claimsOf } from '#shared/reading/reader/sums/claims.ts'
-import { type Line, linesWithSums, withoutDuplicates } from '#shared/reading/reader/sums/lines.ts'
-import { hasPeriod } from '#shared/reading/reader/sums/stated.ts'
-import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
+import {
+  claimsOf,
+  hasPeriod,
+  type Line,
+  linesWithSums,
+  withoutDuplicates,
+} from '#shared/reading/reader/sums.ts'
+import { toSimplified } from '#shared/reading/reader/text.ts'
 import type { CostRef, Passage, SumRef } from '../operations.ts'
 
 export type PlacedSum = Line['sums'][number] & {

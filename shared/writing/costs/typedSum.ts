@@ -1,11 +1,8 @@
 /** Counts a rate, a bare figure or a sum that was only partly read, as the author says. Her words stay. */
 import { fieldsIn } from '#shared/plan/fields.ts'
 import type { Plan, Sum } from '#shared/plan/plan.ts'
-import { REST_OF_VALUE } from '#shared/reading/reader/sums/lineSums.ts'
-import { mayBeForeign } from '#shared/reading/reader/sums/foreignSums.ts'
-import { cellsOf } from '#shared/reading/reader/sums/tableSums.ts'
-import { withTotal } from '#shared/reading/reader/values/money.ts'
-import { sumsIn } from '#shared/reading/reader/values/proseSums.ts'
+import { cellsOf, mayBeForeign, REST_OF_VALUE } from '#shared/reading/reader/sums.ts'
+import { sumsIn, withTotal } from '#shared/reading/reader/values.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
 import { writtenSpan } from '../editEntry.ts'
 import type { DecideFigure, Passage, Refusal } from '../operations.ts'

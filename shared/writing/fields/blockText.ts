@@ -3,8 +3,8 @@ import type { Block } from '#shared/plan/block.ts'
 import { hashOf } from '#shared/plan/hash.ts'
 import { type Mark, type MarkedText, markTypesPerUnit, marksOf } from '#shared/plan/marks.ts'
 import { READ_AS, type ReadAs } from '#shared/plan/readAs.ts'
-import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
-import type { Span } from '#shared/reading/reader/text/clauses.ts'
+import type { EntryKind } from '#shared/reading/reader/entries.ts'
+import type { Span } from '#shared/reading/reader/text.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 
 /** Where words are after an edit. They take in their replacement, and are empty if they were deleted. */

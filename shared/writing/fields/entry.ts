@@ -5,14 +5,20 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { type Verdicts, withoutRejected } from '#shared/plan/verdicts.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import type { PlanText } from '#shared/reading/reader/blockRun.ts'
-import type { Span } from '#shared/reading/reader/text/clauses.ts'
+import {
+  type BlockContext,
+  type EntryKind,
+  kindOf,
+  NO_BLOCK_CONTEXT,
+  type Placed,
+  type PlanText,
+  readEntries,
+  type Reading,
+  wordsAt,
+} from '#shared/reading/reader/entries.ts'
+import type { Span } from '#shared/reading/reader/text.ts'
 import type { BlockSource, PlanReading } from '#shared/reading/reader/read.ts'
-import { type BlockContext, NO_BLOCK_CONTEXT, readEntries } from '#shared/reading/reader/readBlock.ts'
-import { includesTimeCell } from '#shared/reading/reader/phrases/columnNames.ts'
-import type { Placed } from '#shared/reading/reader/fields/placed.ts'
-import { kindOf, type Reading, wordsAt } from '#shared/reading/reader/fields/spans.ts'
-import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
+import { includesTimeCell } from '#shared/reading/reader/values.ts'
 
 export type Entry = {
   kind: EntryKind

@@ -1,8 +1,7 @@
 /** The item of a scheme for one event has its name in the title, and may have its owner on another line. */
 import { applyEdit, BLANK, type FieldName } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { isEventLine } from '#shared/reading/reader/fields/eventEntries.ts'
-import { type WordsOf, wordsOf } from '#shared/reading/reader/items/scheme.ts'
+import { isEventLine, type WordsOf, wordsOf } from '#shared/reading/reader/entries.ts'
 import { type Entry, sentenceOf, wordsOfField } from './entry.ts'
 import { asOneValue } from './labels.ts'
 import type { CellEdit } from './row.ts'

@@ -4,9 +4,14 @@ import { FIGURE_FIELDS } from '#shared/plan/figureFix.ts'
 import type { FixField } from '#shared/plan/fix.ts'
 import { langOf } from '#shared/plan/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
-import { isDoubtful } from '#shared/reading/reader/fields/doubts.ts'
-import { FIELDS_OF, hasValues, valuesIn } from '#shared/reading/reader/fields/values.ts'
+import {
+  FIELDS_OF,
+  hasValues,
+  isDoubtful,
+  kindOf,
+  type Reading,
+  valuesIn,
+} from '#shared/reading/reader/entries.ts'
 import { formatAmount, formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'
 
 type Lang = Plan['lang']

@@ -9,14 +9,20 @@ import {
   tailsIn,
   withoutBracketedFields,
 } from '#shared/plan/fields.ts'
-import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
-import { COMMITMENT } from '#shared/reading/reader/goals/englishGoals.ts'
-import { namesWork, startsWithAction } from '#shared/reading/reader/items/workWords.ts'
-import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
-import { sentencesIn, type Span } from '#shared/reading/reader/text/clauses.ts'
-import type { Placed } from '#shared/reading/reader/fields/placed.ts'
-import { isClock } from '#shared/reading/reader/fields/readFields.ts'
-import { kindOf, matchesOf, overlap, sentenceAround, wordsAt } from '#shared/reading/reader/fields/spans.ts'
+import {
+  COMMITMENT,
+  isClock,
+  kindOf,
+  markerLength,
+  matchesOf,
+  namesWork,
+  overlap,
+  type Placed,
+  sentenceAround,
+  startsWithAction,
+  wordsAt,
+} from '#shared/reading/reader/entries.ts'
+import { sentencesIn, type Span, toSimplified } from '#shared/reading/reader/text.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { entriesOf, type Entry, entryOf, isRejected, isWholeBlock, taskInLine } from './entry.ts'
 import { removal, replacements, type Wanted } from './ownWords.ts'

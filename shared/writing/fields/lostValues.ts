@@ -1,15 +1,17 @@
 /** The values to write after a new sentence, so that no cell but the title changes. */
 import type { FieldName } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { hasField, overlap, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import {
   emptyField,
   FIELDS_OF,
+  hasField,
   hasValues,
+  overlap,
   parseField,
+  type Reading,
   valuesIn,
-} from '#shared/reading/reader/fields/values.ts'
-import type { Span } from '#shared/reading/reader/text/clauses.ts'
+} from '#shared/reading/reader/entries.ts'
+import type { Span } from '#shared/reading/reader/text.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
 import { type Entry, isWholeBlock, placedOf, sentenceOf, wordsOfField } from './entry.ts'
 import { monthsInWords, wordsOfValue } from './fieldWords.ts'

@@ -3,23 +3,22 @@ import { type DaySpan, includesDays } from '#shared/plan/calendar/days.ts'
 import { deletion, type FieldName, withoutBracketedFields } from '#shared/plan/fields.ts'
 import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { pattern, withFlags } from '#shared/reading/reader/text/patterns.ts'
-import { maskQuoted, type Span } from '#shared/reading/reader/text/clauses.ts'
-import { areGuessedOwners, isGuessedFrequency, isTimeInName } from '#shared/reading/reader/fields/guesses.ts'
-import type { Placed } from '#shared/reading/reader/fields/placed.ts'
+import { maskQuoted, pattern, type Span, withFlags } from '#shared/reading/reader/text.ts'
 import {
+  areGuessedOwners,
   type FieldSpans,
+  isGuessedFrequency,
+  isTimeInName,
+  markerLength,
   matchesOf,
   overlap,
+  parseField,
   PHRASES,
+  type Placed,
   sentenceAround,
   separatorFor,
-} from '#shared/reading/reader/fields/spans.ts'
-import { parseField } from '#shared/reading/reader/fields/values.ts'
-import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
-import { BODY_SUFFIX, namesIn } from '#shared/reading/reader/values/people.ts'
-import { parseTime } from '#shared/reading/reader/values/time.ts'
-import { ANY_YEAR, placeDates } from '#shared/reading/reader/values/time/placeDates.ts'
+} from '#shared/reading/reader/entries.ts'
+import { ANY_YEAR, BODY_SUFFIX, namesIn, parseTime, placeDates } from '#shared/reading/reader/values.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { entriesOf, type Entry, placedOf } from './entry.ts'
 import { isInDoubt } from './readBack.ts'

@@ -1,15 +1,22 @@
 /** Reads an edit back: it must give the new value, and leave the rest alone. */
 import { type FieldName, isBlank } from '#shared/plan/fields.ts'
-import { isSameBudget } from '#shared/reading/reader/sums/entryCost.ts'
-import { isPending } from '#shared/reading/reader/items/items.ts'
-import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
-import { readBlock } from '#shared/reading/reader/readBlock.ts'
+import { isSameBudget } from '#shared/reading/reader/sums.ts'
+import {
+  doubtedField,
+  FIELDS_OF,
+  hasField,
+  hasValues,
+  isClock,
+  isPending,
+  kindOf,
+  parseField,
+  type Placed,
+  readBlock,
+  type Reading,
+  valuesIn,
+} from '#shared/reading/reader/entries.ts'
 import { entriesOf, type Entry, entryOf, placedOf, readingOf, withText, wordsOfField } from './entry.ts'
-import type { Placed } from '#shared/reading/reader/fields/placed.ts'
-import { isClock } from '#shared/reading/reader/fields/readFields.ts'
 import { rereadCells, wordsInRow } from './row.ts'
-import { hasField, kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
-import { FIELDS_OF, hasValues, parseField, valuesIn } from '#shared/reading/reader/fields/values.ts'
 
 const sameField = (name: FieldName, before: Reading, after: Reading): boolean =>
   hasValues(after, valuesIn(kindOf(before), name, before)) && before.words?.[name] === after.words?.[name]

@@ -4,12 +4,16 @@
  * A suggestion carries no marks, so there the renamed entry itself may go with the old words.
  */
 import { endOfWords, fieldDeletions, fieldsIn } from '#shared/plan/fields.ts'
-import type { Placed } from '#shared/reading/reader/fields/placed.ts'
-import { kindOf, overlap, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
-import type { EntryKind, FieldValues } from '#shared/reading/reader/fields/values.ts'
-import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
-import type { Span } from '#shared/reading/reader/text/clauses.ts'
-import { overlapping } from '#shared/reading/reader/text/spanSearch.ts'
+import {
+  type EntryKind,
+  type FieldValues,
+  kindOf,
+  markerLength,
+  overlap,
+  type Placed,
+  sentenceAround,
+} from '#shared/reading/reader/entries.ts'
+import { overlapping, type Span } from '#shared/reading/reader/text.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { entryMark, spanAfter, withMark } from './blockText.ts'
 import {

@@ -1,8 +1,7 @@
 /** Gives an entry another sentence and new fields. No other entry changes, unless it has the same words or budget. */
 import { type FieldName, isBlank } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
-import { FIELDS_OF, valuesIn } from '#shared/reading/reader/fields/values.ts'
+import { FIELDS_OF, kindOf, type Reading, valuesIn } from '#shared/reading/reader/entries.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { entriesOf, type Entry, placedOf, readingOf, withEdits, wordsOfField } from './entry.ts'
 import { type Changes, eventEdits } from './event.ts'

@@ -4,13 +4,19 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { langOf } from '#shared/plan/lang.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { type CellContext, cellContexts, isSameCellContext } from '#shared/reading/reader/tables/cells.ts'
-import { EMPTY_CELL } from '#shared/reading/reader/phrases/columnNames.ts'
-import { parseField } from '#shared/reading/reader/fields/values.ts'
-import { amountInCell } from '#shared/reading/reader/phrases/amounts.ts'
-import { parseMoney } from '#shared/reading/reader/values/money.ts'
-import { isOpenAnswer } from '#shared/reading/reader/values/open.ts'
-import { isCompleteTime } from '#shared/reading/reader/values/time.ts'
+import {
+  type CellContext,
+  cellContexts,
+  isSameCellContext,
+  parseField,
+} from '#shared/reading/reader/entries.ts'
+import {
+  amountInCell,
+  EMPTY_CELL,
+  isCompleteTime,
+  isOpenAnswer,
+  parseMoney,
+} from '#shared/reading/reader/values.ts'
 import { printedBudget } from '#shared/reading/render/budgetWords.ts'
 import { PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
 import { monthsLike } from './monthsLike.ts'

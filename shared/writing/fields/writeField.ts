@@ -4,10 +4,9 @@
  */
 import { applyEdit, BLANK, type FieldName, isBlank, withoutLabelled } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { isSameBudget } from '#shared/reading/reader/sums/entryCost.ts'
-import type { Placed } from '#shared/reading/reader/fields/placed.ts'
-import { FIELDS_OF, parseField } from '#shared/reading/reader/fields/values.ts'
-import { isAllYear } from '#shared/reading/reader/values/time.ts'
+import { isSameBudget } from '#shared/reading/reader/sums.ts'
+import { FIELDS_OF, parseField, type Placed } from '#shared/reading/reader/entries.ts'
+import { isAllYear } from '#shared/reading/reader/values.ts'
 import { printedBudget } from '#shared/reading/render/budgetWords.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'

@@ -1,7 +1,7 @@
 /** Sets an entry's owners. If its sentence names them, an answer is stored in place of a label (RULES R17). */
 import { isGiven, lastTurns, type OwnerAnswer, subjectOf } from '#shared/plan/ownerAnswers.ts'
-import { answerFor, rowOfAnswer } from '#shared/reading/reader/fields/namedOwners.ts'
-import { namesIn } from '#shared/reading/reader/values/people.ts'
+import { answerFor, rowOfAnswer } from '#shared/reading/reader/entries.ts'
+import { namesIn } from '#shared/reading/reader/values.ts'
 import { givenName } from '#shared/plan/verdicts.ts'
 import { entriesOf, type Entry, placedOf, readingOf, withEdits } from './entry.ts'
 import { editsOfRepeat, type Wanted } from './ownWords.ts'

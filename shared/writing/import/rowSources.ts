@@ -1,9 +1,8 @@
 /** Finds the entry, or else the words, that each row of an imported annex was made from. */
 import type { Block } from '#shared/plan/block.ts'
 import { bareWords } from '#shared/plan/similarity.ts'
-import { overlap, quoteSpan } from '#shared/reading/reader/fields/spans.ts'
-import { clausesOf, sentencesIn } from '#shared/reading/reader/text/clauses.ts'
-import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
+import { overlap, quoteSpan } from '#shared/reading/reader/entries.ts'
+import { clausesOf, sentencesIn, withoutStruck } from '#shared/reading/reader/text.ts'
 import { uncapitalised } from '#shared/reading/render/annex.ts'
 import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import type { RowCells } from '#shared/reading/table/rowWords.ts'

@@ -2,7 +2,7 @@
 import type { Block } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { decidedRole } from '#shared/plan/verdicts.ts'
-import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
+import { balanceLines } from '#shared/reading/reader/sums.ts'
 import { hasSameCells, matchRows } from '#shared/reading/reader/matchRows.ts'
 import { createConflict, type Report } from '#shared/text/merge/merging/conflict.ts'
 import type { Step } from '../change.ts'

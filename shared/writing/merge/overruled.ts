@@ -3,7 +3,7 @@
  * such a sum once counted, or make its task a cost. The row must then not count twice.
  */
 import { judgedBlocks, sumVerdicts, type Verdicts, withoutRejected } from '#shared/plan/verdicts.ts'
-import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
+import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/entries.ts'
 import { budgetsIn, type PlacedSum, sumsOfBlock } from '../costs/sums.ts'
 import { locate } from './locate.ts'
 import { budgetOf, lineOf, type PlanRow } from './rows.ts'

@@ -6,11 +6,17 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { bareWords } from '#shared/plan/similarity.ts'
-import { balanceKindOf } from '#shared/reading/reader/sums/balance.ts'
-import { fieldLinesBelow } from '#shared/reading/reader/fields/readFields.ts'
-import { hasField, overlap, quoteSpan, type Reading } from '#shared/reading/reader/fields/spans.ts'
-import { FIELDS_OF, valuesIn } from '#shared/reading/reader/fields/values.ts'
-import { sentencesIn } from '#shared/reading/reader/text/clauses.ts'
+import { balanceKindOf } from '#shared/reading/reader/sums.ts'
+import {
+  fieldLinesBelow,
+  FIELDS_OF,
+  hasField,
+  overlap,
+  quoteSpan,
+  type Reading,
+  valuesIn,
+} from '#shared/reading/reader/entries.ts'
+import { sentencesIn } from '#shared/reading/reader/text.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { hasSameCells } from '#shared/reading/reader/matchRows.ts'

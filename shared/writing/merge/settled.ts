@@ -1,5 +1,5 @@
 /** Removes the conflicts of words that the rows answer. If both sides change a cost, their two new totals are no question. */
-import { balanceLines } from '#shared/reading/reader/sums/balance.ts'
+import { balanceLines } from '#shared/reading/reader/sums.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { idsOf, type Node, type Side, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'

@@ -1,6 +1,6 @@
 /** Merges the members' decisions about sums. If Anna dismisses 结余300元 and Ben retypes its line, it stays dismissed. */
 import { decidedRole, isSumKey, type SumRole, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
-import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/fields/spans.ts'
+import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/entries.ts'
 import { matchRowsWithEvidence } from '#shared/reading/reader/matchRows.ts'
 import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'
 import { addTo, mapVersions, opposite, SIDES, type Versions } from '#shared/text/merge/node.ts'

@@ -239,11 +239,11 @@ describe('R19 the answer to a line', () => {
 
   test('does not take in a sentence that a colleague has added meanwhile', () => {
     const page = open()
-    const add = (own: HeadlessEditor) => {
-      own.selectAfter('收拾出来。')
-      own.type('9月举办棋赛。')
-    }
-    apart(page, add, () => answerLine(page, '阅览室', 'goal'))
+    apart(
+      page,
+      (own) => retype(own, '收拾出来。', '收拾出来。9月举办棋赛。'),
+      () => answerLine(page, '阅览室', 'goal'),
+    )
     expect([kinds(page, '阅览室'), kinds(page, '棋赛')]).toEqual([['goal'], ['monthlyItem']])
   })
 

@@ -50,9 +50,9 @@ test('[R19] a dropped row asks once its line has changed beyond recognition, unt
   expect(openQuestions(kept(changed))).toHaveLength(questions.length - 1)
 })
 
+const drop = (own: ReadText) => written(own, { type: 'drop', entry: rowsIn(own)[0] ?? expect.unreachable() })
+
 test('each of two goals in the same words can be dropped', () => {
   const text = textOf('Club plan 2027\nAims\nTwelve drivers carry 30 older people.')
-  const drop = (own: ReadText) =>
-    written(own, { type: 'drop', entry: rowsIn(own)[0] ?? expect.unreachable() })
   expect([text, drop(text), drop(drop(text))].map((one) => rowsIn(one).length)).toEqual([2, 1, 0])
 })

@@ -1,5 +1,5 @@
 import type { Block, Front } from '#shared/plan/block.ts'
-import { readSource } from '#shared/reading/reader/source.ts'
+import { readSource } from '#shared/reading/reader/lines.ts'
 import { newBlockId } from '../../../editor/schema/ids.ts'
 import { currentLanguage, type Language } from '../../../i18n/language.ts'
 import { planYear } from '../../../lib/planYear.ts'

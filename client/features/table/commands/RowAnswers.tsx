@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Sum } from '#shared/plan/plan.ts'
-import { quoteSpan } from '#shared/reading/reader/fields/spans.ts'
+import { quoteSpan } from '#shared/reading/reader/entries.ts'
 import { budgetsIn, type PlacedSum, sumsAt, sumsOfBlock } from '#shared/writing/costs/sums.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../../i18n/messages.ts'

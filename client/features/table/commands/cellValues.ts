@@ -1,10 +1,7 @@
 /** What a cell gives to a copy, and how a pasted value compares with it. */
 import { isBlank } from '#shared/plan/fields.ts'
 import { narrow } from '#shared/plan/numerals.ts'
-import { currencyKey } from '#shared/reading/reader/values/currencies.ts'
-import { parseMoney } from '#shared/reading/reader/values/money.ts'
-import { isOpenAnswer } from '#shared/reading/reader/values/open.ts'
-import { parseTime, spellTime } from '#shared/reading/reader/values/time.ts'
+import { currencyKey, isOpenAnswer, parseMoney, parseTime, spellTime } from '#shared/reading/reader/values.ts'
 import { onOneLine } from '#shared/reading/table/cells.ts'
 import { capitalised, shortTitle } from '#shared/reading/table/shortTitle.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'

@@ -1,6 +1,5 @@
 /** Finds the table's row for each pasted row, and says which of them the author must confirm. */
-import { isTotalRow } from '#shared/reading/reader/phrases/columnNames.ts'
-import { parseMoney } from '#shared/reading/reader/values/money.ts'
+import { isTotalRow, parseMoney } from '#shared/reading/reader/values.ts'
 import { matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRows.ts'
 import type { DataColumn } from '../cursor.ts'
 import { linesOf, rowsOf } from '../lines.ts'

@@ -1,6 +1,6 @@
 /** Works out which of the table's columns a pasted sheet has, and whether its titles are among them. */
-import { parseField } from '#shared/reading/reader/fields/values.ts'
-import { parseMoney } from '#shared/reading/reader/values/money.ts'
+import { parseField } from '#shared/reading/reader/entries.ts'
+import { parseMoney } from '#shared/reading/reader/values.ts'
 import { PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { currentLanguage } from '../../../i18n/language.ts'

@@ -1,6 +1,6 @@
 import { type SyntheticEvent, useMemo } from 'react'
 import { ownerOffers } from '#shared/reading/table/ownerOffers.ts'
-import { separatorFor } from '#shared/reading/reader/fields/spans.ts'
+import { separatorFor } from '#shared/reading/reader/entries.ts'
 import { runOperations } from '../../../editor/commands/write.ts'
 import { planStoreOf } from '../../../editor/readings/planStore.ts'
 import { typedPlanOf, type TypedPlanState } from '../../../editor/readings/typedPlan.ts'

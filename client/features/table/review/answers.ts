@@ -1,7 +1,7 @@
 /** The buttons of a question, in a row or in the list. Each is one undo step. A sum also has the sum menu. */
 import type { Editor } from '@tiptap/core'
 import type { Answer, QuestionOf } from '#shared/questions/question.ts'
-import { doubtedField } from '#shared/reading/reader/fields/doubts.ts'
+import { doubtedField } from '#shared/reading/reader/entries.ts'
 import { applyToEditor } from '../../../editor/commands/write.ts'
 import { FIX_FIELDS, type FixField, LABELLED_AS, requestFix } from '../../../editor/readings/fixRequest.ts'
 import { messagesNow } from '../../../i18n/messages.ts'

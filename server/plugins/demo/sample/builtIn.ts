@@ -1,6 +1,6 @@
 /** The demonstration that needs no file. The school is fictional. */
 import { BlockId } from '#shared/plan/ids.ts'
-import { readSource } from '#shared/reading/reader/source.ts'
+import { readSource } from '#shared/reading/reader/lines.ts'
 import { randomId } from '../../../store/secrets.ts'
 import { CHAIR, type SampleReport, type Script } from './script.ts'
 

@@ -1,5 +1,5 @@
 import type { IParagraphOptions, ISectionOptions, ITableBordersOptions } from 'docx'
-import { NOTE_INDENTS, type NoticePart } from '#shared/reading/reader/front/noticeParts.ts'
+import { NOTE_INDENTS, type NoticePart } from '#shared/reading/reader/frontMatter.ts'
 import type { Layout } from '#shared/reading/render/layout.ts'
 import { A4, CHARACTER, NO_INDENT } from './officialStyles.ts'
 import type { Typography } from './typography.ts'

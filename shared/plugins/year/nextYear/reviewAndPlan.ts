@@ -1,6 +1,6 @@
 /** A document that reviews one period and plans the next: 2026年上半年工作总结及下半年工作计划. */
-import { REPORT_AND_PLAN } from '#shared/reading/reader/front/sections.ts'
-import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
+import { REPORT_AND_PLAN } from '#shared/reading/reader/lines.ts'
+import { toSimplified } from '#shared/reading/reader/text.ts'
 import { changesTerm, type Shift, shiftLabel, shiftOf } from './years.ts'
 
 const YEAR = /(?:\d{4}|二[〇○零][〇○零一二三四五六七八九]{2})(?:\s?[-—–~～至/]+\s?\d{2,4})?[学學]?年?度?/u

@@ -1,7 +1,7 @@
 import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import { narrow } from '#shared/plan/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { yearOf } from '#shared/reading/reader/values/time/years.ts'
+import { yearOf } from '#shared/reading/reader/values.ts'
 import { type Edit, editText } from './editNodes.ts'
 import { otherTerm, type Term, termOfPlan } from './terms.ts'
 

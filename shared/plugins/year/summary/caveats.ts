@@ -3,7 +3,7 @@
  * look for the few characters and stems from which words of negation and delay are built.
  */
 import { keyTerms, normal } from '#shared/documents/polish/terms.ts'
-import { pattern, withFlags, words } from '#shared/reading/reader/text/patterns.ts'
+import { pattern, withFlags, words } from '#shared/reading/reader/text.ts'
 import type { Row } from '../progress/rows.ts'
 
 const NEGATION =

@@ -1,6 +1,6 @@
 /** Who the summary is by and what time it covers: its title, its opening sentence and its signature. */
 import { monthOf, yearOf } from '#shared/plan/calendar/days.ts'
-import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
+import { toSimplified } from '#shared/reading/reader/text.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 import type { Context } from './context.ts'
 import { monthAt } from './period.ts'

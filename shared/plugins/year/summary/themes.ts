@@ -1,7 +1,7 @@
 /** The default themes. A row's place in the plan or the calendar decides its theme, never its words. */
 import { monthOf, yearOf } from '#shared/plan/calendar/days.ts'
 import type { Section } from '#shared/plan/plan.ts'
-import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
+import { toSimplified } from '#shared/reading/reader/text.ts'
 import type { Row } from '../progress/rows.ts'
 import { themeFinder } from '../progress/themes.ts'
 import { fullWidthEdits } from '#shared/text/punctuation.ts'

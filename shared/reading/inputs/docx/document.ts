@@ -11,7 +11,7 @@ import {
   trimMarkedText,
 } from '#shared/plan/marks.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
-import { type MarkedHeadings, TABLE } from '../../reader/text/lines.ts'
+import { type MarkedHeadings, TABLE } from '../../reader/text.ts'
 import { alignsByLine, type LineAligns } from '../alignBlocks.ts'
 import { type LineMarks, marksByLine } from '../marked.ts'
 import type { Omission, Omissions } from '../omissions.ts'

@@ -1,7 +1,7 @@
 import { CELL_COLUMNS, type HeadingLevel } from '#shared/plan/block.ts'
 import { type Layout, pageField } from '#shared/plan/layout.ts'
 import { type Mark, type MarkedText, splitMarkedLines, trimMarkedText } from '#shared/plan/marks.ts'
-import { TABLE } from '../../reader/text/lines.ts'
+import { TABLE } from '../../reader/text.ts'
 import { alignsByLine } from '../alignBlocks.ts'
 import { UnreadableFile } from '../decode.ts'
 import { type Cell, withShares } from '../docx/cell.ts'

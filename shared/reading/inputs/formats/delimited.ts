@@ -1,5 +1,5 @@
 import { CsvError, parse } from 'csv-parse/browser/esm/sync'
-import { columnsOf, isColumnName } from '../../reader/phrases/columnNames.ts'
+import { columnsOf, isColumnName } from '../../reader/values.ts'
 import { refusalOf, UnreadableFile } from '../decode.ts'
 import type { DocumentText } from '../docx/document.ts'
 import { isMarkdown } from '../markdown.ts'

@@ -1,4 +1,4 @@
-import { markerLength } from '../../reader/items/proseTask.ts'
+import { markerLength } from '../../reader/entries.ts'
 import { UnreadableFile } from '../decode.ts'
 import type { DocumentText } from '../docx/document.ts'
 import { hasStream } from '../docx/docx.ts'

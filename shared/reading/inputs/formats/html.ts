@@ -2,7 +2,7 @@ import { type DefaultTreeAdapterTypes, parse } from 'parse5'
 import { alignField } from '#shared/plan/align.ts'
 import { HEADING_LEVELS } from '#shared/plan/block.ts'
 import { type Mark, trimMarkedText } from '#shared/plan/marks.ts'
-import { TABLE } from '../../reader/text/lines.ts'
+import { TABLE } from '../../reader/text.ts'
 import { UnreadableFile } from '../decode.ts'
 import type { DocumentText } from '../docx/document.ts'
 import {

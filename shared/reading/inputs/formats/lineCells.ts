@@ -1,8 +1,8 @@
 /** Splits a line of text into cells. A spreadsheet quotes a cell that has several lines. */
 import { cut, joinMarkedText, type MarkedText, trimMarkedText } from '#shared/plan/marks.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
-import { isDateCell } from '../../reader/tables/columnContent.ts'
-import { isColumnName } from '../../reader/phrases/columnNames.ts'
+import { isDateCell } from '../../reader/entries.ts'
+import { isColumnName } from '../../reader/values.ts'
 
 export type TextRow = MarkedText[]
 

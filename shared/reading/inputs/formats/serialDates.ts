@@ -1,7 +1,7 @@
 /** A date in a cell that lost its format shows as Excel's count of days, such as 46496. */
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
-import { isDateCell } from '../../reader/tables/columnContent.ts'
-import { columnOf } from '../../reader/phrases/columnNames.ts'
+import { isDateCell } from '../../reader/entries.ts'
+import { columnOf } from '../../reader/values.ts'
 import type { Grid, GridCell } from './builder.ts'
 import { cellText } from './cellText.ts'
 

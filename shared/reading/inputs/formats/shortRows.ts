@@ -1,7 +1,6 @@
 /** Finds the columns of a row that has fewer cells than its table, as one below a merged cell has after copying. */
-import { isDateCell, isOwner } from '../../reader/tables/columnContent.ts'
-import { namesWork } from '../../reader/items/workWords.ts'
-import { leadingWhen } from '../../reader/phrases/when.ts'
+import { isDateCell, isOwner, namesWork } from '../../reader/entries.ts'
+import { leadingWhen } from '../../reader/values.ts'
 import type { GridCell } from './builder.ts'
 
 type Row = readonly GridCell[]

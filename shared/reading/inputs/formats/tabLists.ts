@@ -1,7 +1,7 @@
 /** Tells a list whose items have tabs in their text from the rows of a table. */
 import type { MarkedText } from '#shared/plan/marks.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
-import { markerLength } from '../../reader/items/proseTask.ts'
+import { markerLength } from '../../reader/entries.ts'
 import { filled, isHeader, MAX_CELL_LINES, rowAt, TAB, type TextRow } from './lineCells.ts'
 
 /** 三月：⇥举办棋赛. A figure after the colon may be a budget's column. */

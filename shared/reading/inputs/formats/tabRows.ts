@@ -1,14 +1,18 @@
 /** Collects the rows of one run of tab-separated lines. A cell of several lines may be quoted, or not. */
 import { cut, joinMarkedText, type MarkedText, trimMarkedText } from '#shared/plan/marks.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
-import { isIssuer } from '../../reader/front/signature.ts'
-import { isDateCell, isOwner } from '../../reader/tables/columnContent.ts'
-import { headerColumns, isColumnName, isMonthHeaderRow, isTotalRow } from '../../reader/phrases/columnNames.ts'
-import { namesWork } from '../../reader/items/workWords.ts'
-import { TABLE } from '../../reader/text/lines.ts'
-import { endsSchedule } from '../../reader/lines/scheduleEnds.ts'
-import { monthHeadingOf } from '../../reader/phrases/monthHeadings.ts'
-import { leadingWhen } from '../../reader/phrases/when.ts'
+import { isIssuer } from '../../reader/frontMatter.ts'
+import { isDateCell, isOwner, namesWork } from '../../reader/entries.ts'
+import {
+  headerColumns,
+  isColumnName,
+  isMonthHeaderRow,
+  isTotalRow,
+  leadingWhen,
+  monthHeadingOf,
+} from '../../reader/values.ts'
+import { TABLE } from '../../reader/text.ts'
+import { endsSchedule } from '../../reader/lines.ts'
 import { filled, isHeader, isListLine, MAX_CELL_LINES, rowAt, TAB, type TextRow } from './lineCells.ts'
 import { isLabelledItem, isListItem } from './tabLists.ts'
 import { isAfterTable } from './tableEnd.ts'

@@ -1,9 +1,9 @@
 /** Tells the last rows of a table from the notes and the signature below it. */
 import { typedNumber } from '#shared/plan/numbering.ts'
-import { isIssuer } from '../../reader/front/signature.ts'
-import { isDateCell, timeOfCell } from '../../reader/tables/columnContent.ts'
-import { columnOf } from '../../reader/phrases/columnNames.ts'
-import { endsSchedule } from '../../reader/lines/scheduleEnds.ts'
+import { isIssuer } from '../../reader/frontMatter.ts'
+import { isDateCell, timeOfCell } from '../../reader/entries.ts'
+import { columnOf } from '../../reader/values.ts'
+import { endsSchedule } from '../../reader/lines.ts'
 
 const ROW_NUMBER = /^(?:\d{1,3}[.、]?|[….]+)$/u
 const SAMPLE_ROWS = 40

@@ -2,7 +2,7 @@
 import { alignField } from '#shared/plan/align.ts'
 import { CELL_COLUMNS, CELL_ROWS } from '#shared/plan/block.ts'
 import { joinMarkedText, type MarkType, NO_MARK_TYPES } from '#shared/plan/marks.ts'
-import { TABLE } from '../../reader/text/lines.ts'
+import { TABLE } from '../../reader/text.ts'
 import { type Cell, withShares } from '../docx/cell.ts'
 import {
   childElements,

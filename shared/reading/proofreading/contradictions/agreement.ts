@@ -5,13 +5,18 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import { times } from '#shared/plan/numerals.ts'
 import type { Amount, Goal } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
-import { timesPaid } from '../../reader/sums/repeats.ts'
-import type { Reading } from '../../reader/fields/spans.ts'
-import { currencyKey, HAS_CURRENCY } from '../../reader/values/currencies.ts'
-import type { Quantity } from '../../reader/values/quantity.ts'
-import { parseTime, type Time, type TimeConventions } from '../../reader/values/time.ts'
-import { isYear } from '../../reader/values/time/dateList.ts'
-import { placeDates } from '../../reader/values/time/placeDates.ts'
+import { timesPaid } from '../../reader/sums.ts'
+import type { Reading } from '../../reader/entries.ts'
+import {
+  currencyKey,
+  HAS_CURRENCY,
+  isYear,
+  parseTime,
+  placeDates,
+  type Quantity,
+  type Time,
+  type TimeConventions,
+} from '../../reader/values.ts'
 import type { Statement } from './statements.ts'
 
 /** An entry, with the words of its values. */

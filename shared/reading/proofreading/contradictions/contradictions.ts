@@ -9,15 +9,20 @@ import type { Finding } from '#shared/plan/check.ts'
 import { type FieldName, fieldsIn, isBlank, tailsIn, withoutBracketedFields } from '#shared/plan/fields.ts'
 import { hashOf } from '#shared/plan/hash.ts'
 import { judgedBlocks, namesOf, verdictKey } from '#shared/plan/verdicts.ts'
-import { isGuessedFrequency, isTimeInName } from '../../reader/fields/guesses.ts'
-import { kindOf, overlap, type Reading } from '../../reader/fields/spans.ts'
-import { FIELDS_OF, hasValues, valuesIn } from '../../reader/fields/values.ts'
-import { doubtedField } from '../../reader/fields/doubts.ts'
-import { nameFinder } from '../../reader/phrases/knownNames.ts'
+import {
+  doubtedField,
+  FIELDS_OF,
+  hasValues,
+  isGuessedFrequency,
+  isTimeInName,
+  kindOf,
+  overlap,
+  type Reading,
+  valuesIn,
+} from '../../reader/entries.ts'
+import { ANY_YEAR, nameFinder, namesIn } from '../../reader/values.ts'
 import type { BlockSource, PlanReading } from '../../reader/read.ts'
-import type { Span } from '../../reader/text/clauses.ts'
-import { ANY_YEAR } from '../../reader/values/time/placeDates.ts'
-import { namesIn } from '../../reader/values/people.ts'
+import type { Span } from '../../reader/text.ts'
 import { cellsOf } from '../../table/cells.ts'
 import { agrees, type Setting } from './agreement.ts'
 import { mentionFinder } from './mentions.ts'

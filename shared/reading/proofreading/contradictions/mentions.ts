@@ -1,7 +1,7 @@
 /** The sentences that name a task of another block: 高温送清凉的3万元专款专用. */
-import { overlap, quoteSpan, type Reading } from '../../reader/fields/spans.ts'
+import { overlap, quoteSpan, type Reading } from '../../reader/entries.ts'
 import type { BlockSource } from '../../reader/read.ts'
-import { sentencesIn, type Span } from '../../reader/text/clauses.ts'
+import { sentencesIn, type Span } from '../../reader/text.ts'
 
 type Mention = { source: BlockSource; sentence: Span }
 

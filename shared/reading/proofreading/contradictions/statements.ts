@@ -1,24 +1,30 @@
 /** The values that a text states outside its bracketed fields, whether or not an entry took them. */
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { areGuessedOwners } from '../../reader/fields/guesses.ts'
-import { matchesOf, overlap } from '../../reader/fields/spans.ts'
-import { goalsIn } from '../../reader/goals/goals.ts'
-import { quantitiesIn } from '../../reader/goals/quantities.ts'
-import { agentsIn } from '../../reader/agents.ts'
-import { NOT_A_PERSON, peopleIn } from '../../reader/phrases/people.ts'
-import { frequencyPhrase } from '../../reader/phrases/recurrence.ts'
-import { SEASONS } from '../../reader/phrases/seasons.ts'
-import { timesIn } from '../../reader/phrases/times.ts'
-import { clausesOf, type Span } from '../../reader/text/clauses.ts'
-import { pattern, withFlags } from '../../reader/text/patterns.ts'
-import { BUDGET_WORD } from '../../reader/values/budgetWords.ts'
-import { ANY_PREFIX, ANY_SUFFIX } from '../../reader/values/currencies.ts'
-import { parseMoney } from '../../reader/values/money.ts'
-import { type Sum, sumsIn } from '../../reader/values/proseSums.ts'
-import { MAX_VALUE_LENGTH, NUMERAL, plainForm } from '../../reader/values/numbers.ts'
-import { costsNothing } from '../../reader/values/open.ts'
-import { parseQuantity, type Quantity } from '../../reader/values/quantity.ts'
-import { parseTime, type Time, type TimeConventions } from '../../reader/values/time.ts'
+import { areGuessedOwners, goalsIn, matchesOf, overlap, quantitiesIn } from '../../reader/entries.ts'
+import {
+  agentsIn,
+  ANY_PREFIX,
+  ANY_SUFFIX,
+  BUDGET_WORD,
+  costsNothing,
+  frequencyPhrase,
+  MAX_VALUE_LENGTH,
+  NOT_A_PERSON,
+  NUMERAL,
+  parseMoney,
+  parseQuantity,
+  parseTime,
+  peopleIn,
+  plainForm,
+  type Quantity,
+  SEASONS,
+  type Sum,
+  sumsIn,
+  type Time,
+  type TimeConventions,
+  timesIn,
+} from '../../reader/values.ts'
+import { clausesOf, pattern, type Span, withFlags } from '../../reader/text.ts'
 
 /** `quote` is its sentence, if that is not the entry's own. */
 export type Statement = Span & { words: string; quote?: string } & (

@@ -4,14 +4,18 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { enteredKey } from '#shared/plan/verdicts.ts'
-import type { Placed } from '../../reader/fields/placed.ts'
-import { kindOf, type Reading, sentenceAround, wordsAt } from '../../reader/fields/spans.ts'
-import type { EntryKind } from '../../reader/fields/values.ts'
+import {
+  type EntryKind,
+  kindOf,
+  type Placed,
+  readEntries,
+  type Reading,
+  sentenceAround,
+  wordsAt,
+} from '../../reader/entries.ts'
 import type { BlockSource } from '../../reader/read.ts'
-import { readEntries } from '../../reader/readBlock.ts'
-import type { Span } from '../../reader/text/clauses.ts'
-import { ANY_PREFIX, ANY_SUFFIX } from '../../reader/values/currencies.ts'
-import { whole } from '../../reader/values/numbers.ts'
+import type { Span } from '../../reader/text.ts'
+import { ANY_PREFIX, ANY_SUFFIX, whole } from '../../reader/values.ts'
 import { formatMonths } from '../../render/notes.ts'
 import { cellsOf } from '../../table/cells.ts'
 import type { Valued } from './agreement.ts'

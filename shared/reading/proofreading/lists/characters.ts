@@ -1,4 +1,4 @@
-import { words } from '../../reader/text/patterns.ts'
+import { words } from '../../reader/text.ts'
 
 /** The characters of the rules and lists that differ by script: Simplified, then Traditional as OpenCC has it. */
 export const CHARACTER_PAIRS = words`

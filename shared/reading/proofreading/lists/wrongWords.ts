@@ -2,7 +2,7 @@
  * Words and idioms that are often written wrongly, in Simplified characters. Each entry is`wrong>right`. The words
  * after`!` are innocent: they overlap the wrong one by chance, as 创建全国 overlaps 建全.
  */
-import { words } from '../../reader/text/patterns.ts'
+import { words } from '../../reader/text.ts'
 
 const IDIOMS = words`
   应地制宜>因地制宜 因地治宜>因地制宜 因地适宜>因地制宜 因才施教>因材施教 因势力导>因势利导 因事利导>因势利导

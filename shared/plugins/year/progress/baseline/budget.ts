@@ -1,7 +1,7 @@
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import type { BudgetTotal } from '#shared/reading/budget/schema.ts'
 import { countLeftOut } from '#shared/reading/budget/words.ts'
-import { statedTotal } from '#shared/reading/reader/sums/stated.ts'
+import { statedTotal } from '#shared/reading/reader/sums.ts'
 import { countUndecided } from '#shared/reading/table/table.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 import type { Line } from './lines.ts'

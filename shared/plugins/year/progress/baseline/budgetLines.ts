@@ -1,5 +1,5 @@
 import type { Plan, Sum } from '#shared/plan/plan.ts'
-import { topicOf } from '#shared/reading/reader/sums/lines.ts'
+import { topicOf } from '#shared/reading/reader/sums.ts'
 import { themeFinder } from '../themes.ts'
 import { blocksOf, type Line } from './lines.ts'
 

@@ -1,6 +1,5 @@
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { pattern, words } from '#shared/reading/reader/text/patterns.ts'
-import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
+import { pattern, toSimplified, words } from '#shared/reading/reader/text.ts'
 import type { TrackedGoal } from '#shared/record/progress/baseline.ts'
 import type { Line } from './lines.ts'
 

@@ -6,7 +6,7 @@
  * none.
  */
 import { isReleased } from '#shared/reading/budget/reread.ts'
-import { currencyKey } from '#shared/reading/reader/values/currencies.ts'
+import { currencyKey } from '#shared/reading/reader/values.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import type { Baseline, Reread } from '#shared/record/progress/baseline.ts'
 

@@ -1,6 +1,6 @@
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Section } from '#shared/plan/plan.ts'
-import { reviewRange } from '#shared/reading/reader/front/review.ts'
+import { reviewRange } from '#shared/reading/reader/lines.ts'
 import { asTyped } from '#shared/reading/render/annex.ts'
 import type { RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
 import { runsText, walk } from '#shared/reading/render/walk.ts'

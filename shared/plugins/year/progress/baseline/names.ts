@@ -4,8 +4,7 @@
  */
 import { fieldsIn, isOwnField, withoutLabelled } from '#shared/plan/fields.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { pattern, withFlags, words } from '#shared/reading/reader/text/patterns.ts'
-import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
+import { pattern, toSimplified, withFlags, words } from '#shared/reading/reader/text.ts'
 import type { Baseline, TrackedGoal, TrackedItem, TrackedMeasure } from '#shared/record/progress/baseline.ts'
 import { formatFigure } from '../format.ts'
 import { headingTitle, masked, strip, withoutNumber } from './titles.ts'

@@ -1,9 +1,8 @@
 /** How readings up to 7 searched a clause for money. Closed years depend on its mistakes too, so it must not change. */
 import { NUMBER, times, valueOf } from '#shared/plan/numerals.ts'
 import type { Amount, MonthlyItem } from '#shared/plan/plan.ts'
-import { pattern, withFlags, words } from '#shared/reading/reader/text/patterns.ts'
-import { englishValue, partialDoubt, SPELLED_NUMBER } from '#shared/reading/reader/values/englishNumbers.ts'
-import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
+import { pattern, toSimplified, withFlags, words } from '#shared/reading/reader/text.ts'
+import { englishValue, partialDoubt, SPELLED_NUMBER } from '#shared/reading/reader/values.ts'
 
 const CODES = words`RMB CNY USD HKD EUR GBP AUD CAD NZD SGD TWD JPY CHF INR`
 const SIGN = /[£$€¥￥₹]/u

@@ -1,5 +1,5 @@
 /** The vocabulary that titles are cut with. It is matched against Simplified text. */
-import { pattern, withFlags, words } from '#shared/reading/reader/text/patterns.ts'
+import { pattern, withFlags, words } from '#shared/reading/reader/text.ts'
 
 const VERBS = words`
   开展 组织 举办 举行 召开 开好 参加 评选 评出 表彰 慰问 走访 征集 建立 建成 健全 完善 制[定订] 签订 实施 落实 贯[彻徹] 学习 培训

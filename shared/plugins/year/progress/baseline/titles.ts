@@ -1,7 +1,6 @@
 /** Short titles, cut from the plan's words: the rows' names until reading 5. See names.ts. Keys never depend on them. */
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { pattern, withFlags } from '#shared/reading/reader/text/patterns.ts'
-import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
+import { pattern, toSimplified, withFlags } from '#shared/reading/reader/text.ts'
 import {
   DETAIL,
   EFFECT,
