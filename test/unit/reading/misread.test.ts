@@ -235,3 +235,8 @@ test.each([
   expect(budget?.leftOut.map(({ reason }) => reason)).toEqual(reasons)
   expect(costs).toBeUndefined()
 })
+
+test('a telephone number below a budget section is no cost', () => {
+  const { costs } = planOf(`${TITLE}\n一、经费预算\n装修：1200000\n奖品：300元\n联系方式：8123456`)
+  expect(costs?.map(({ amount }) => amount.value)).toEqual([1_200_000, 300])
+})

@@ -249,8 +249,9 @@ export const lineSums = memoizeWeak((block: LiveBlock): LineSum[] => {
   return values.length === 0 ? [] : sumsOf(block, values)
 })
 
-/** 春季健步走：3000, 器材1.5万. A year is no sum. */
-const BARE_FIGURE = /(?<=\p{L}[)）]?[:：…\s]*)(?!(?:19|20)\d\d\b)\d[\d,]*(?:\.\d+)?[万萬千]?(?=[\s。；;.]*$)/u
+/** 春季健步走：3000, 器材1.5万. A year is no sum, nor a telephone number. */
+const BARE_FIGURE =
+  /(?<=\p{L}[)）]?[:：…\s]*)(?!(?:19|20)\d\d\b|\d{7,}\b(?<!000))\d[\d,]*(?:\.\d+)?[万萬千]?(?=[\s。；;.]*$)/u
 
 /** The figure that ends a line of a budget section. `unit` is the one that the section states. */
 export function bareSum(block: LiveBlock, unit: string | undefined, currency: string): LineSum[] {
