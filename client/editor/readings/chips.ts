@@ -19,8 +19,8 @@ export type Chip = {
 }
 
 function doubtChips({ doubt }: Goal | MonthlyItem, field: FixField | null): Chip[] {
-  // A second date is seldom the entry's own, so only the notes of 检查 have it.
-  if (doubt === null || doubt.reason === 'two-dates') return []
+  // A second date is seldom the entry's own, so only the notes of 检查 have it. An undecided sum is amber itself.
+  if (doubt === null || doubt.reason === 'two-dates' || doubt.reason === 'unclear-sum') return []
   const why = messagesNow(readingWords).why(doubt.reason, doubt.readings)
   return [{ words: messagesNow(editorWords).doubt, why, field, isOpen: true }]
 }
