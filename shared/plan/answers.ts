@@ -22,7 +22,7 @@ export type PartAnswer = {
   answer: (typeof PART_ANSWERS)[number]
   title: string
   values: string
-  /** What the sum looked like, such as `income`. */
+  /** What a sum looked like, such as `income`, or the kind that a row was marked as. */
   shape: string
   /** For a total that she entered, the rate and the count that it comes from. Otherwise ''. */
   basis: string

@@ -7,6 +7,7 @@ export {
   follow,
   isAboutRow,
   isAnswer,
+  isMarkedSince,
   type Part,
   type RowPart,
   rowParts,

@@ -19,6 +19,7 @@ import {
   follow,
   hasSameWords,
   isAboutRow,
+  isMarkedSince,
   isOutdated,
   type RowPart,
   rowParts,
@@ -48,9 +49,9 @@ export const hasVerdict = (part: SumPart | RowPart, verdicts: Verdicts): boolean
     : [verdictKey(part.entry), droppedKey(part.entry)]
   ).some((key) => key in verdicts)
 
-/** A page of an earlier release stores only verdicts. So one about the very words that were answered is the later answer. */
+/** A page of an earlier release stores only verdicts and marks. So one about the very words that were answered is the later answer. */
 const isOverruled = (stored: PartAnswer, part: SumPart | RowPart, verdicts: Verdicts): boolean =>
-  hasSameWords(stored, part) && hasVerdict(part, verdicts)
+  isMarkedSince(stored, part) || (hasSameWords(stored, part) && hasVerdict(part, verdicts))
 
 function ofSums(stored: PartAnswer[], parts: SumPart[], isPlain: boolean, verdicts: Verdicts): Verdicts[] {
   const { answers, unsure } = follow(stored, parts)

@@ -3,6 +3,7 @@ import type { PartAnswer } from '#shared/plan/answers.ts'
 import { digestOf } from '#shared/plan/hash.ts'
 import { times } from '#shared/plan/numerals.ts'
 import { ceilingOf, type Sum } from '#shared/plan/plan.ts'
+import { isMarked } from '#shared/plan/readAs.ts'
 import { withoutYears } from '#shared/plan/verdicts.ts'
 import { kindOf, type Reading } from './fields/spans.ts'
 import { matchRowsWithEvidence } from './matchRows.ts'
@@ -46,7 +47,8 @@ export const rowParts = ({
   [...goals.filter((one) => !twins.some(({ goal }) => goal === one)), ...monthly].map((entry) => {
     const title = entry.title ?? entry.quote
     // A row without values must not be recognised by them.
-    return { ...hashed(title, `${kindOf(entry)} ${JSON.stringify(entry.words) ?? title}`), entry }
+    const values = `${kindOf(entry)} ${JSON.stringify(entry.words) ?? title}`
+    return { ...hashed(title, values, isMarked(entry) ? kindOf(entry) : ''), entry }
   })
 
 export const isAboutRow = ({ answer }: PartAnswer): boolean => answer === 'dropped' || answer === 'row'
@@ -57,6 +59,10 @@ export const isAnswer = ({ answer, basis }: PartAnswer): boolean =>
 const idOf = ({ title, values }: Pick<PartAnswer, 'title' | 'values'>): string => `${title} ${values}`
 
 export const hasSameWords = (stored: PartAnswer, part: Part): boolean => idOf(stored) === idOf(part)
+
+/** Whether a member has made a goal or a task of a row since it was answered. */
+export const isMarkedSince = (stored: PartAnswer, part: Part): boolean =>
+  'entry' in part && part.shape !== '' && part.shape !== stored.shape
 
 export type Followed<T> = {
   answers: Map<T, PartAnswer>

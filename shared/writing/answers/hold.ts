@@ -18,6 +18,7 @@ import {
   hasVerdict,
   isAboutRow,
   isAnswer,
+  isMarkedSince,
   isWholeLine,
   lapseOf,
   lineMarkOf,
@@ -61,7 +62,7 @@ function answerOf(
   { verdicts, answersLapse }: Holding,
 ): PartAnswer['answer'] {
   const none = 'sum' in part ? 'sum' : 'row'
-  if (!hasVerdict(part, verdicts)) return old?.answer ?? none
+  if (!hasVerdict(part, verdicts)) return old && !isMarkedSince(old, part) ? old.answer : none
   const given =
     'sum' in part
       ? decidedRole(part.sum, verdicts)
@@ -115,8 +116,11 @@ function lineAnswer(
     rows.map(({ entry }) => entry),
     verdicts,
   )
+  // A merge may put a colleague's row beside the dropped one.
   const isRevived = rows.some(
-    (row) => listed.includes(row.entry) && (isMarked(row.entry) || hasVerdict(row, verdicts)),
+    (row) =>
+      listed.includes(row.entry) &&
+      (listed.length < rows.length || isMarked(row.entry) || hasVerdict(row, verdicts)),
   )
   if ((plain?.has(block.id) || hasAnswer(stored, block.id, 'plain')) && !isRevived) return 'plain'
   if (entryMarksOf(block).length === 0) return old === 'plain' ? undefined : old

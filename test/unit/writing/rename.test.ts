@@ -25,10 +25,10 @@ const rowsOf = (text: ReadText): string[] =>
 const totalOf = ({ plan }: ReadText): number[] => totalBudget(plan).sums.map(({ total }) => total.value)
 
 test('a renamed item keeps its fields from a goal in an earlier clause, and its next budget counts once', () => {
-  const text = proseOf('端午節禮券每人500元，共計60萬元，福利組王美惠應於6月5日前發放完畢。')
+  const text = proseOf('端午節禮券發給1200人，共計60萬元，福利組王美惠應於6月5日前發放完畢。')
   const shared = set(text, '王美惠', { owners: '王美惠', budget: '60萬元' })
   const renamed = set(shared, '王美惠', { what: '發放禮券' })
-  expect(rowsOf(renamed)).toEqual(['端午節禮券每人500元|500元', '發放禮券|6月5日前|王美惠|60萬元'])
+  expect(rowsOf(renamed)).toEqual(['端午節禮券發給1200人|1200人', '發放禮券|6月5日前|王美惠|60萬元'])
   expect(totalOf(set(renamed, '發放禮券', { budget: '72萬元' }))).toEqual([720_000])
 })
 
