@@ -63,7 +63,7 @@ export default defineConfig({
     // A chunk's own stylesheet is not requested again after a failed load, so there is only one.
     cssCodeSplit: false,
     // The largest chunk is the reader, which loads after the editor.
-    chunkSizeWarningLimit: 950,
+    chunkSizeWarningLimit: 1000,
     rolldownOptions: {
       checks: { pluginTimings: false },
       output: { codeSplitting: { groups: chunkGroups() } },
