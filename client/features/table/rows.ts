@@ -31,7 +31,7 @@ export type ShownRow = PlainRow & { id: string }
 export type LowerGroupKind = 'costs' | 'deleted'
 type Group<Row> = (GroupSubject | { kind: LowerGroupKind }) &
   Pick<TaskGroup, 'key' | 'sums' | 'shared'> & { rows: readonly Row[] }
-export type PlainGroup = Group<PlainRow>
+type PlainGroup = Group<PlainRow>
 export type ShownGroup = Group<ShownRow>
 
 export const tableOf = memoizeWeak(({ plan, blocks }: Pick<TypedPlanState, 'plan' | 'blocks'>): TaskTable =>

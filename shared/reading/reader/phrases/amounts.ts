@@ -43,7 +43,7 @@ export const amountInCell = (cell: string, unit = '元'): Amount | null =>
 export const isSpreadsheetError = (cell: string): boolean =>
   /^(?:#[\p{L}_/\d]{2,16}[!?！？]|#[A-Z][A-Z_/]{2,16}|Err:\d{3}|#+)$/u.test(cell)
 
-export const ENDS_IN_BUDGET = withFlags('i', pattern`${NAMES_BUDGET}$`)
+const ENDS_IN_BUDGET = withFlags('i', pattern`${NAMES_BUDGET}$`)
 /** A doubt quotes at most this many sums. */
 const MAX_QUOTED = 4
 
