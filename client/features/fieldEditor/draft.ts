@@ -180,7 +180,8 @@ export function draftOf(opened: OpenedEntry, changes: Changes, keepsSentence = f
 
 /** Identifies an entry among the drafts. A new one has another block id each time that it is begun. */
 export const draftNameOf = ({ adding, block, kind, index }: OpenedEntry): string =>
-  JSON.stringify(adding ? [kind, adding.months, adding.after] : [kind, block, index])
+  // The names of stored drafts have a fourth part.
+  JSON.stringify(adding ? [kind, adding.months, adding.after] : [kind, block, index, null])
 
 /** What a save would change. */
 export const draftBasisOf = ({ entry, fields }: OpenedEntry): unknown => [
