@@ -85,8 +85,15 @@ export function follow<T extends Part>(stored: readonly PartAnswer[], parts: rea
   }))
   const isAlone = before.length === 1 && after.length === 1
   const answers = new Map<T, PartAnswer>()
-  for (const [{ same }, { old, by }] of matchRowsWithEvidence(before, after))
-    if (isAlone || by === 'title' || by === 'cells') for (const part of same) answers.set(part, old.one)
+  const known = new Set(stored.map(idOf))
+  const changed = parts.filter((part) => !known.has(idOf(part)))
+  for (const [{ same, cells }, { old, by }] of matchRowsWithEvidence(before, after)) {
+    // A title such as 本项经费 proves nothing, if its figure now has another title.
+    const { values } = old.one
+    const isContested = cells.budget !== values && changed.some((part) => part.values === values)
+    if (isAlone || by === 'cells' || (by === 'title' && !isContested))
+      for (const part of same) answers.set(part, old.one)
+  }
   const found = new Set(answers.values())
   const lost = before.map(({ one }) => one).filter((one) => isAnswer(one) && !found.has(one))
   const unsure = lost.length === 0 ? [] : parts.filter((part) => !answers.has(part))

@@ -4,10 +4,11 @@
  */
 import { answersByBlock, isHeldKey, isResolvedKey } from '#shared/plan/answers.ts'
 import { blockOfKey, isAskedKey, type Verdicts } from '#shared/plan/verdicts.ts'
-import type { Versions } from '#shared/text/merge/node.ts'
+import { idsOf, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { isVerdictKey, verdictsIn, withVerdicts } from '#shared/text/verdicts.ts'
 import { holdAnswers, pickVerdicts, wordVerdicts } from '../answers/hold.ts'
+import type { ReadText } from '../workingCopy.ts'
 import { locate } from './locate.ts'
 import { idsOfLine } from './rows.ts'
 import type { Versioner } from './version.ts'
@@ -49,14 +50,22 @@ export function openAnswers(trees: Versions<Tree>, versioner: Versioner): Opened
     // An undo is a merge in which our side lacks a verdict.
     (key) => isResolvedKey(key) && (key in ours || !(key in base)),
   )
+  /** A line that only they deleted may come back by a choice. It then has our answers, and none that they gave it first. */
+  const asOursHadThem = ({ blocks }: ReadText): Verdicts => {
+    const gone = new Set<string>(trees.ours.body.flatMap(idsOf))
+    for (const { id } of blocks) gone.delete(id)
+    const keys = Object.keys(held).filter((key) => gone.has(blockOfKey(key)))
+    return Object.fromEntries(keys.map((key) => [key, ours[key] ?? 'wrong']))
+  }
   const close: Opened['close'] = (merged, merge) => {
     const verdicts = pickVerdicts(verdictsOf(merged), (key) => !isAskedKey(key))
-    const stored = { ...verdicts, ...held }
+    const text = versioner.shown(merged)
+    const stored = { ...verdicts, ...held, ...asOursHadThem(text) }
     const blocks = new Set(answersByBlock(stored).keys())
     const answered = new Set([...blocks, ...[ours, theirs].flatMap((one) => [...answersByBlock(one).keys()])])
     for (const [wanted, row] of merge ? locate(merge.all, versioner.read(merged)) : [])
       if (idsOfRow(wanted).some((id) => answered.has(id))) for (const id of idsOfLine(row)) blocks.add(id)
-    const changes = holdAnswers({ text: versioner.shown(merged), stored, verdicts, blocks })
+    const changes = holdAnswers({ text, stored, verdicts, blocks })
     const isGiven = (key: string): boolean =>
       !(key in ours || key in theirs) &&
       blocks.has(blockOfKey(key)) &&
