@@ -138,11 +138,11 @@ function changeOf(
     stored,
     pickVerdicts(verdicts, (key) => isNew(key, verdicts)),
   )
-  const all = { ...followBalance(copy, written, stored, { ...verdicts, ...held }), ...verdicts, ...held }
+  const all = { ...followBalance(copy, written, stored, { ...verdicts, ...held }), ...verdicts }
   const { steps } = copy
   return {
     steps,
-    verdicts: pickVerdicts(all, (key) => isNew(key, all)),
+    verdicts: { ...pickVerdicts(all, (key) => isNew(key, all)), ...held },
     ...(firstDerived < steps.length && { firstDerived }),
   }
 }

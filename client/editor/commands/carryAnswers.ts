@@ -44,7 +44,12 @@ function answerCarrier(editor: Editor): Plugin {
     const isKept = ({ id, text }: Block): boolean => texts.get(id) === text
     if (removed.length === 0 && before.blocks.filter((block) => isAnswered(block, front)).every(isKept))
       return
-    const carried = carryAnswers(reader.read({ ...before, front }), reader.read({ ...after, front }), removed)
+    const carried = carryAnswers(
+      reader.read({ ...before, front }),
+      reader.read({ ...after, front }),
+      removed,
+      front.verdicts,
+    )
     // A long cut is kept whole.
     removed = carried.removed.filter(({ text }, at) => at < MAX_REMOVED || text === carried.removed[0]?.text)
     const { change } = carried

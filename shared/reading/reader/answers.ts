@@ -7,7 +7,6 @@ export {
   follow,
   isAboutRow,
   isAnswer,
-  isMarkedSince,
   type Part,
   type RowPart,
   rowParts,

@@ -19,7 +19,6 @@ import {
   follow,
   hasSameWords,
   isAboutRow,
-  isMarkedSince,
   isOutdated,
   type RowPart,
   rowParts,
@@ -50,8 +49,11 @@ export const hasVerdict = (part: SumPart | RowPart, verdicts: Verdicts): boolean
   ).some((key) => key in verdicts)
 
 /** A page of an earlier release stores only verdicts and marks. So one about the very words that were answered is the later answer. */
-const isOverruled = (stored: PartAnswer, part: SumPart | RowPart, verdicts: Verdicts): boolean =>
-  isMarkedSince(stored, part) || (hasSameWords(stored, part) && hasVerdict(part, verdicts))
+function isOverruled(stored: PartAnswer, part: SumPart | RowPart, verdicts: Verdicts): boolean {
+  if ('sum' in part) return hasSameWords(stored, part) && hasVerdict(part, verdicts)
+  const isMarkedSince = part.shape !== '' && part.shape !== stored.shape
+  return isMarkedSince || (hasSameWords(stored, part) && verdicts[droppedKey(part.entry)] === 'right')
+}
 
 function ofSums(stored: PartAnswer[], parts: SumPart[], isPlain: boolean, verdicts: Verdicts): Verdicts[] {
   const { answers, unsure } = follow(stored, parts)

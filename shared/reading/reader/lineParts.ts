@@ -60,10 +60,6 @@ const idOf = ({ title, values }: Pick<PartAnswer, 'title' | 'values'>): string =
 
 export const hasSameWords = (stored: PartAnswer, part: Part): boolean => idOf(stored) === idOf(part)
 
-/** Whether a member has made a goal or a task of a row since it was answered. */
-export const isMarkedSince = (stored: PartAnswer, part: Part): boolean =>
-  'entry' in part && part.shape !== '' && part.shape !== stored.shape
-
 export type Followed<T> = {
   answers: Map<T, PartAnswer>
   /** The answers that found no sum or row, while the line has one that is `unsure`. */

@@ -30,7 +30,7 @@ import { linesWithSums } from '#shared/reading/reader/sums.ts'
 import { applyStep, type Change, type Step } from '../change.ts'
 import { entryMark, lineMark } from '../fields/blockText.ts'
 import type { ReadText } from '../workingCopy.ts'
-import { holdAnswers } from './hold.ts'
+import { holdAnswers, wordVerdicts } from './hold.ts'
 
 /** A line with answers, as it was before an edit changed it. */
 export type Source = { text: ReadText; block: Block }
@@ -197,8 +197,8 @@ function carry(source: Source, edit: Edit, others: readonly Block[]): Carried | 
   return { source, steps: [...marks, ...steps], verdicts, blocks, moves }
 }
 
-function changeOf(after: ReadText, carried: readonly Carried[]): Change {
-  const { verdicts: old = {} } = after.front
+/** `old` are the verdicts as they are stored, without those that the answers give before they are carried. */
+function changeOf(after: ReadText, old: Verdicts, carried: readonly Carried[]): Change {
   const steps = carried.flatMap((one) => one.steps)
   const moves = carried.flatMap((one) => one.moves)
   const blocks = new Set(carried.flatMap((one) => one.blocks))
@@ -208,10 +208,11 @@ function changeOf(after: ReadText, carried: readonly Carried[]): Change {
   const words: Verdicts = Object.fromEntries(moves.flatMap(({ verdicts }) => Object.entries(verdicts)))
   const [stored, marked] = [{ ...old, ...lines }, steps.reduce(applyStep, after.blocks)]
   const answers = new Map(moves.map(({ now, stored: own }) => [placeOf(now), own]))
+  const text = { blocks: marked, ...after.reread({ ...after.front, verdicts: stored }, marked) }
   const held = holdAnswers({
-    text: { blocks: marked, ...after.reread({ ...after.front, verdicts: stored }, marked) },
+    text,
     stored,
-    verdicts: words,
+    verdicts: { ...wordVerdicts(text.front.verdicts), ...words },
     blocks,
     moved: (part) => answers.get(placeOf(part)),
   })
@@ -226,6 +227,7 @@ export function carryAnswers(
   before: ReadText,
   after: ReadText,
   removed: readonly Source[],
+  stored: Verdicts = {},
 ): { change: Change | null; removed: Source[] } {
   const [old, now] = [blocksById(before), blocksById(after)]
   const targets = after.blocks.flatMap((block): Target | [] => {
@@ -246,5 +248,8 @@ export function carryAnswers(
   const isWaiting = (source: Source): boolean =>
     !carried.some((one) => one.source === source) &&
     !wordsOf(now.get(source.block.id)).includes(wordsOf(source.block))
-  return { change: carried.length > 0 ? changeOf(after, carried) : null, removed: sources.filter(isWaiting) }
+  return {
+    change: carried.length > 0 ? changeOf(after, stored, carried) : null,
+    removed: sources.filter(isWaiting),
+  }
 }

@@ -10,7 +10,15 @@ import {
 } from '#shared/plan/answers.ts'
 import type { Block } from '#shared/plan/block.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
-import { asReadKey, decidedRole, type Verdicts, withoutRejected } from '#shared/plan/verdicts.ts'
+import {
+  askedKey,
+  asReadKey,
+  decidedRole,
+  droppedKey,
+  sumVerdicts,
+  type Verdicts,
+  withoutRejected,
+} from '#shared/plan/verdicts.ts'
 import {
   basisOf,
   entryMarksOf,
@@ -18,7 +26,6 @@ import {
   hasVerdict,
   isAboutRow,
   isAnswer,
-  isMarkedSince,
   isWholeLine,
   lapseOf,
   lineMarkOf,
@@ -42,7 +49,7 @@ export type Holding = {
   text: PlanReading & { blocks: readonly Block[] }
   /** Has the lines' answers before the change. */
   stored: Verdicts
-  /** The `wordVerdicts` after it. */
+  /** The `wordVerdicts` after it. They alone say what each sum and row is. */
   verdicts: Verdicts
   /** The lines whose answers may have changed. */
   blocks: ReadonlySet<string>
@@ -50,8 +57,10 @@ export type Holding = {
   isDecided?: (part: Part) => boolean
   /** The answer that a sum or a row had in the line from which the change has moved it. */
   moved?: (part: Part) => PartAnswer | undefined
-  /** The lines that it makes plain text. */
+  /** The lines that are plain text, whatever rows their words give. */
   plain?: ReadonlySet<string>
+  /** Whether a line had a mark before the change. If it has none now, its goal or task has gone elsewhere. */
+  hadMark?: (block: string) => boolean
   /** The change is a program's that did not ask for its answers to hold. It only ends those that it replaces. */
   answersLapse?: boolean
 }
@@ -62,7 +71,6 @@ function answerOf(
   { verdicts, answersLapse }: Holding,
 ): PartAnswer['answer'] {
   const none = 'sum' in part ? 'sum' : 'row'
-  if (!hasVerdict(part, verdicts)) return old && !isMarkedSince(old, part) ? old.answer : none
   const given =
     'sum' in part
       ? decidedRole(part.sum, verdicts)
@@ -73,24 +81,20 @@ function answerOf(
 /** What is to be stored for a line's sums, or for its rows. An answer that is in question stays as it was. */
 function partAnswers(stored: PartAnswer[], parts: Part[], isPlain: boolean, holding: Holding): PartAnswer[] {
   const { verdicts, isDecided, moved, answersLapse } = holding
-  const { answers, lost, unsure } = follow(stored, parts)
+  const { answers, lost } = follow(stored, parts)
   const isSettled = (part: Part): boolean =>
     hasVerdict(part, verdicts) ||
     moved?.(part) !== undefined ||
     ('entry' in part && asReadKey(part.entry) in verdicts)
-  // A merge may know by the rows where a lost answer has gone.
-  const isFound = lost.every(({ answer }) =>
-    unsure.some((part) => answerOf(part, undefined, holding) === answer),
-  )
-  const unanswered = isPlain ? parts.filter((part) => !answers.has(part)) : isFound ? [] : unsure
-  const open = unanswered.filter((part) => !isSettled(part))
+  const isAsked = (part: Part): boolean =>
+    isPlain ? !answers.has(part) : askedKey('sum' in part ? part.sum : part.entry, 'reworded') in verdicts
+  const open = parts.filter((part) => isAsked(part) && !isSettled(part))
   const now = parts
     .filter((part) => !open.includes(part))
     .map((part): PartAnswer => {
       const [old, isNew] = [moved?.(part) ?? answers.get(part), isDecided?.(part)]
       if (old && 'sum' in part && !isNew && lapseOf(old, part)) return old
-      // A total that she enters replaces the figure that she had left out, and needs no verdict to count.
-      const answer = answerOf(part, isNew && old?.answer === 'leftOut' ? undefined : old, holding)
+      const answer = answerOf(part, old, holding)
       const basis = isNew ? !answersLapse && 'sum' in part && basisOf(part) : old?.basis
       const { title, values, shape } = part
       return {
@@ -109,25 +113,28 @@ function partAnswers(stored: PartAnswer[], parts: Part[], isPlain: boolean, hold
 function lineAnswer(
   block: Block,
   rows: readonly RowPart[],
-  { stored, verdicts, plain, answersLapse }: Holding,
+  { stored, verdicts, plain, hadMark, answersLapse }: Holding,
 ): (typeof LINE_ANSWERS)[number] | undefined {
   const [old] = LINE_ANSWERS.filter((one) => hasAnswer(stored, block.id, one))
   const listed = withoutRejected(
     rows.map(({ entry }) => entry),
     verdicts,
   )
-  // A merge may put a colleague's row beside the dropped one.
-  const isRevived = rows.some(
-    (row) =>
-      listed.includes(row.entry) &&
-      (listed.length < rows.length || isMarked(row.entry) || hasVerdict(row, verdicts)),
-  )
-  if ((plain?.has(block.id) || hasAnswer(stored, block.id, 'plain')) && !isRevived) return 'plain'
-  if (entryMarksOf(block).length === 0) return old === 'plain' ? undefined : old
+  const isPlain = plain?.has(block.id)
+    ? !listed.some(isMarked)
+    : hasAnswer(stored, block.id, 'plain') && listed.length === 0
+  if (isPlain) return 'plain'
+  if (entryMarksOf(block).length === 0) return old === 'plain' || hadMark?.(block.id) ? undefined : old
   const mark = lineMarkOf(block)
   if (mark === undefined || mark.as === 'checked') return undefined
   const isNew = !answersLapse && isWholeLine(block.text, { start: mark.from, end: mark.to })
   return isNew || (old && old !== 'plain') ? mark.as : undefined
+}
+
+/** A sum's or a row's own verdicts. They are stored with its answer, because older ones on the same words would overrule it. */
+function verdictsOn(part: Part, verdicts: Verdicts): Verdicts {
+  const keys = 'sum' in part ? Object.keys(sumVerdicts(part.sum, null)) : [droppedKey(part.entry)]
+  return Object.fromEntries(keys.flatMap((key) => (verdicts[key] ? [[key, verdicts[key]]] : [])))
 }
 
 /** The verdicts to add, so that the answers to these lines hold as they are now. */
@@ -152,6 +159,11 @@ export function holdAnswers(holding: Holding): Verdicts {
     const after = [...(line ? [lineKey(id, line)] : []), ...parts.map((one) => partKey(id, one))]
     for (const key of before) if (stored[key] === 'right' && !after.includes(key)) changes[key] = 'wrong'
     for (const key of after) if (stored[key] !== 'right') changes[key] = 'right'
+    if (after.some((key) => key in changes))
+      Object.assign(
+        changes,
+        ...[...(sums.get(id) ?? []), ...rows].map((part) => verdictsOn(part, holding.verdicts)),
+      )
   }
   return changes
 }

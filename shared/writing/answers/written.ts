@@ -1,7 +1,7 @@
 /** Which lines a list of operations answers. */
 import { answersByBlock, lineKey } from '#shared/plan/answers.ts'
 import { blockOfKey, isRejection, isSumKey, type Verdicts } from '#shared/plan/verdicts.ts'
-import { isWholeLine, type Part } from '#shared/reading/reader/answers.ts'
+import { entryMarksOf, isWholeLine, type Part } from '#shared/reading/reader/answers.ts'
 import { budgetsIn, sumsAt, sumsOfPlan } from '../costs/sums.ts'
 import { fillsBlock } from '../deleteEntry.ts'
 import { entryIn } from '../fields/entry.ts'
@@ -68,12 +68,14 @@ export function heldByChange(
   const [text, decided] = [copy.read(), decidedSums(copy, operations)]
   for (const { sum } of sumsOfPlan(text)) if (decided.has(sum)) blocks.add(sum.block)
   const isDecided = (part: Part): boolean => 'sum' in part && decided.has(part.sum)
+  const hadMark = (id: string): boolean =>
+    copy.first.blocks.some((one) => one.id === id && entryMarksOf(one).length > 0)
   const verdicts = { ...front.verdicts, ...added }
   const sections = operations.flatMap((one) =>
     one.type === 'sectionSums' ? lineKey(one.heading, 'costs') : [],
   )
   return {
-    ...holdAnswers({ text, stored, verdicts, blocks, isDecided, plain, answersLapse }),
+    ...holdAnswers({ text, stored, verdicts, blocks, isDecided, plain, hadMark, answersLapse }),
     ...Object.fromEntries(sections.map((key) => [key, 'right'])),
   }
 }

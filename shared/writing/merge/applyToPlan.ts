@@ -196,7 +196,9 @@ export function applyToPlan(stored: readonly Change[], current: Tree, options: O
   const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
   const { theirs, close } = openAnswers({ base: current, ours: current, theirs: current }, versioner)
   const result = applyToWords(stored, theirs, versioner, options)
+  // Only a conflict's choice comes with verdicts, and with its author's marks.
+  const how = { keepsLines: options.verdicts === undefined }
   if ('tree' in result)
-    return { ...result, tree: result.outcome === 'unchanged' ? current : close(result.tree) }
-  return { ...result, forced: result.forced && close(result.forced) }
+    return { ...result, tree: result.outcome === 'unchanged' ? current : close(result.tree, how) }
+  return { ...result, forced: result.forced && close(result.forced, how) }
 }

@@ -41,5 +41,5 @@ export function mergePlans(base: Tree, own: Tree, others: Tree, known?: ReadText
   const versions = readVersions(versioner, trees, bodies)
   const merge = mergeOf(versioner, versions, [versions.theirs, versions.ours])
   const merged = mergeRows(merge, words)
-  return { ...merged, tree: close(merged.tree, merge) }
+  return { ...merged, tree: close(merged.tree, { merge }) }
 }

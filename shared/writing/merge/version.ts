@@ -7,7 +7,7 @@ import { blockOfKey, isRejection, isSumKey, judgedBlocks, type Verdicts } from '
 import { isSameValue } from '#shared/reading/reader/entries.ts'
 import { makeReader, type PlanReading } from '#shared/reading/reader/read.ts'
 import { frontOfValues } from '#shared/text/fromDoc.ts'
-import { deriveId, idsOf, type Node, sameList, sameNode, withoutSource } from '#shared/text/merge/node.ts'
+import { deriveId, idsOf, sameList, sameNode, withoutSource } from '#shared/text/merge/node.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { NODES } from '#shared/text/schema.ts'
@@ -114,13 +114,14 @@ export class Versioner {
     if (steps.length === 0 && Object.keys(verdicts).length === 0) return version
     return this.read({
       front: withVerdicts(front, verdicts),
-      body: steps.length === 0 ? body : this.edited(body, steps),
+      body: this.edited(body, steps),
     })
   }
 
   /** Applies the writer's steps, which need a Yjs document. Blocks that they leave alone stay the same objects. */
-  private edited(body: Tree['body'], steps: Change['steps']): Node[] {
+  edited(body: Tree['body'], steps: Change['steps']): Tree['body'] {
     const [step, other] = steps
+    if (step === undefined) return body
     // Rewriting one paragraph, such as a 合计, needs only that in the document.
     const at =
       step?.type === 'edit' && !other ? body.findIndex(({ attrs }) => attrs['id'] === step.block) : -1
