@@ -105,7 +105,9 @@ export function openAnswers(trees: Versions<Tree>, versioner: Versioner): Opened
   const close: Opened['close'] = (merged, { merge, keepsLines = false } = {}) => {
     const [verdicts, text] = [verdictsOf(merged), versioner.shown(merged)]
     const stored = { ...pickVerdicts(verdicts, (key) => !isAskedKey(key)), ...held, ...asOursHadThem(text) }
-    const blocks = new Set(answersByBlock(stored).keys())
+    // A restored line was in none of the texts, so its answers stay as they are stored.
+    const known = new Set<string>([trees.ours, trees.theirs].flatMap(({ body }) => body.flatMap(idsOf)))
+    const blocks = new Set([...answersByBlock(stored).keys()].filter((id) => known.has(id)))
     // A plain line without a row has no verdict that the merge could have followed.
     const isBare = (block: string): boolean =>
       SIDES.some((side) => hasAnswer({ ours, theirs }[side], block, 'plain') && !hasRows(texts[side], block))
