@@ -1,11 +1,12 @@
 /** The sums and rows of a line, and which stored answer is about which of them (RULES R19). */
 import type { PartAnswer } from '#shared/plan/answers.ts'
+import { tailsIn } from '#shared/plan/fields.ts'
 import { digestOf } from '#shared/plan/hash.ts'
 import { times } from '#shared/plan/numerals.ts'
 import { ceilingOf, type Sum } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
 import { withoutYears } from '#shared/plan/verdicts.ts'
-import { kindOf, type Reading } from './fields/spans.ts'
+import { kindOf, overlap, type Reading, sentenceAround } from './fields/spans.ts'
 import { matchRowsWithEvidence } from './matchRows.ts'
 import type { BlockReading } from './readBlock.ts'
 import type { Line } from './sums/lines.ts'
@@ -96,12 +97,26 @@ export function follow<T extends Part>(stored: readonly PartAnswer[], parts: rea
   return { answers, lost: unsure.length === 0 ? [] : lost, unsure }
 }
 
-/** The rates of a sum's line, and all its figures but the sum. */
-function figuresBeside({ sum, line }: SumPart): { rates: number[]; figures: number[] } {
-  const text = toSimplified(line.blocks.map((block) => block.text).join('\n'))
+/** A sum's table row, or its sentence up to any semicolon outside its own labels. */
+function wordsAround({ sum, line }: SumPart): string {
+  const text = line.blocks.map((block) => block.text).join('\n')
+  if (line.isRow) return text
+  const own = { start: sum.start, end: sum.start + sum.quote.length }
+  const tail = tailsIn(text).find((one) => overlap(one, own)) ?? own
+  const { start, end } = sentenceAround(text, { start: Math.max(0, tail.start - 1), end: tail.end })
+  const [before, after] = [
+    text.slice(start, tail.start).split(/[；;]/u),
+    text.slice(tail.end, end).split(/[；;]/u),
+  ]
+  return [before.at(-1), text.slice(tail.start, tail.end), after[0]].join('')
+}
+
+/** The rates beside a sum, and all the other figures there. */
+function figuresBeside(part: SumPart): { rates: number[]; figures: number[] } {
+  const text = toSimplified(wordsAround(part))
   const rates = sumsIn(text).flatMap(({ role, amount }) => (role === 'rate' ? amount.value : []))
   const figures = figuresIn(text).flatMap(({ value }) => value ?? [])
-  const own = figures.lastIndexOf(sum.amount.value)
+  const own = figures.lastIndexOf(part.sum.amount.value)
   return { rates, figures: figures.filter((_, at) => at !== own) }
 }
 

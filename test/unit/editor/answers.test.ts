@@ -186,6 +186,18 @@ describe('R19 a total that she entered', () => {
     expect(total(page)).toBe(value)
   })
 
+  test('does not depend on a rate in another sentence', () => {
+    const page = new HeadlessEditor('2027\n5月举办棋赛；6月组织体检，每人300元，共86人。')
+    const block = textOf(page).plan.monthly[0]?.block ?? testId()
+    operate(page, () => ({
+      type: 'set',
+      entry: { block, kind: 'monthlyItem', index: 0 },
+      changes: { budget: '800元' },
+    }))
+    retype(page, '86', '90')
+    expect(role(page, 800)).toBe('entry')
+  })
+
   test('for a cost holds once it is again the rate times the count', () => {
     const page = open('矿泉水每箱30元，发给10个班')
     operate(page, (text) => ({ type: 'sum', sum: sumWith(text, 30).sum, as: 'cost', total: '300元' }))
