@@ -52,10 +52,11 @@ function lineMarks({ blocks, text }: ReadText): Step[] {
   })
 }
 
+const wordsIn = ({ blocks }: ReadText, block: string): string =>
+  blocks.find(({ id }) => id === block)?.text ?? ''
+
 /** The answers that made a row of a line which the other side has reworded. That line was no row, so the merge could not follow it. */
 function newRows(texts: Versions<ReadText>): Verdicts {
-  const wordsIn = ({ blocks }: ReadText, block: string): string =>
-    blocks.find(({ id }) => id === block)?.text ?? ''
   const keys = SIDES.flatMap((side) => {
     const [{ verdicts = {} }, other] = [texts[side].front, texts[opposite(side)]]
     const answered = answersByBlock(other.front.verdicts)
