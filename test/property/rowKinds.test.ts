@@ -174,13 +174,15 @@ scenario({
     const { editor } = new HeadlessEditor(doc)
     const history: string[] = []
     for (let count = 0; count < sampled(5, 8); count++) {
-      const text = readText(blocksOfDoc(doc))
+      const before = blocksOfDoc(doc)
+      const text = readText(before)
       const move = random.oneOf(STEPS)(text, seenIn(text), random)
       if (move === null) continue
       const { operations, meant } = move
       const { change, refused } = write(text, operations, testId)
       applyToEditor(editor, change)
-      const after = readText(blocksOfDoc(doc))
+      const stored = blocksOfDoc(doc)
+      const after = readText(stored)
       history.push(JSON.stringify(operations))
       const story = [...linesIn(text), ...history, ...linesIn(after)].join('\n')
       expect([[...refused.values()], inOrder(seenIn(after))], story).toEqual([
@@ -193,9 +195,9 @@ scenario({
 
       if (change.steps.length === 0 && Object.keys(change.verdicts).length === 0) continue
       editor.commands.undo()
-      expect(blocksOfDoc(doc), story).toEqual({ front: text.front, blocks: text.blocks })
+      expect(blocksOfDoc(doc), story).toEqual(before)
       editor.commands.redo()
-      expect(blocksOfDoc(doc), story).toEqual({ front: after.front, blocks: after.blocks })
+      expect(blocksOfDoc(doc), story).toEqual(stored)
     }
   },
 })
