@@ -98,11 +98,16 @@ export type Front = Masthead & {
   fields?: FieldPlacement | undefined
   /** Set when the page creates a plan. Without it, the annex has every column and whole sentences, as in 0.7. */
   annexForm?: 'compact' | undefined
+  /** Set with `annexForm`. Without it, a compact annex has the titles of 0.8, and does not add up the text's costs. */
+  annexVersion?: 2 | undefined
   /** Absent in a plan. Set only when the document is created. */
   summary?: SummaryRef | undefined
   /** Absent when there are none. */
   verdicts?: Verdicts | undefined
 }
+
+/** The annex that the page gives a new plan. */
+export const NEW_ANNEX = { annexForm: 'compact', annexVersion: 2 } as const satisfies Partial<Front>
 
 /** The templates' kinds: what sort of committee plan this is. */
 export type PlanKind = 'school-semester' | 'company-year' | 'home-scheme' | 'other'

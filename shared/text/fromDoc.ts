@@ -67,6 +67,7 @@ export function frontOfValues(values: Readonly<Record<string, unknown>>): Front 
     ...mastheadOf({ letterhead: map.get('letterhead'), documentNumber: map.get('documentNumber') }),
     ...(fields && { fields }),
     ...(map.get('annexForm') === 'compact' && { annexForm: 'compact' }),
+    ...(map.get('annexVersion') === '2' && { annexVersion: 2 }),
     ...(summary && { summary }),
     ...(verdicts && { verdicts }),
   }

@@ -205,6 +205,7 @@ export function writeFront(doc: Y.Doc, front: Front): void {
   if (front.kind !== null) map.set('kind', front.kind)
   if (front.fields !== undefined) map.set('fields', front.fields)
   if (front.annexForm !== undefined) map.set('annexForm', front.annexForm)
+  if (front.annexVersion !== undefined) map.set('annexVersion', String(front.annexVersion))
   for (const [field, text] of Object.entries(mastheadOf(front))) map.set(field, text)
   map.set('numbering', JSON.stringify(front.numbering))
 }

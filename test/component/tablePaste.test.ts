@@ -1,7 +1,9 @@
 /** Rows that come back from a spreadsheet with their titles. */
 import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
-import { FRONT } from '#shared/text/roots.ts'
+import { NEW_ANNEX } from '#shared/plan/block.ts'
+import { frontOf } from '#shared/text/fromDoc.ts'
+import { writeFront } from '#shared/text/toDoc.ts'
 import { annexDoc } from '../fixtures/review/annexPlan.ts'
 import { cellsOfText, fromWorkbook } from '../fixtures/workbook.ts'
 import { violations } from '../harness/axe.ts'
@@ -224,7 +226,7 @@ test('the workbook of a compact annex is in its order, and its short titles stil
   const doc = annexDoc(
     '2027年工作计划\n一、月度安排\n九月份：\n1、跳绳比赛，周敏负责，1200元\n三月份：\n1、跳绳比赛，李明负责，800元',
   )
-  doc.getMap(FRONT).set('annexForm', 'compact')
+  writeFront(doc, { ...frontOf(doc), ...NEW_ANNEX })
   const plan = await mountTable(doc)
   const { table, editor, materials } = plan
   const before = await editor.lines()

@@ -1,6 +1,7 @@
 /** Takes a story's plan from its review to its reports, and stops at each screen that the docs show. */
 import type { Browser, Locator } from 'playwright-core'
 import { randomId } from '../../server/store/secrets.ts'
+import { NEW_ANNEX } from '#shared/plan/block.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { adopt, post, UNANIMOUS } from '../harness/adoption.ts'
@@ -32,7 +33,7 @@ class DatedServer extends Server {
 
 async function consult(chair: Person, story: Story): Promise<{ plan: PlanId; members: Person[] }> {
   const { front, blocks } = readSource(story.plan, testId)
-  const plan = await chair.createPlan({ front: { ...front, annexForm: 'compact' }, blocks })
+  const plan = await chair.createPlan({ front: { ...front, ...NEW_ANNEX }, blocks })
   const deadline = { date: DAYS.deadline, closesAt: Date.parse(`${DAYS.deadline}T24:00`) }
   await post(chair, plan, { kind: 'consultation-opened', deadline })
   const members: Person[] = []

@@ -3,7 +3,7 @@
  * idempotent by id, so retries are safe.
  */
 import * as Y from 'yjs'
-import type { Block, Front } from '#shared/plan/block.ts'
+import { type Block, type Front, NEW_ANNEX } from '#shared/plan/block.ts'
 import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { planName } from '#shared/plan/planName.ts'
@@ -45,7 +45,7 @@ export async function createPlan(
 ): Promise<Created> {
   const plan = PlanId.parse(newId())
   const doc = new Y.Doc()
-  writeBlocks(doc, front.summary ? front : { ...front, annexForm: 'compact' }, blocks, nodes)
+  writeBlocks(doc, front.summary ? front : { ...front, ...NEW_ANNEX }, blocks, nodes)
   writeNotes(doc, notes)
   if (draftedFrom) markDraftedFrom(doc, draftedFrom)
   const title = planName(front, blocks)

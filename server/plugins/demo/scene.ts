@@ -1,6 +1,7 @@
 /** The demo's committee, and what the server knows of its progress. */
 import { simpleDiffString } from 'lib0/diff'
 import * as Y from 'yjs'
+import { NEW_ANNEX } from '#shared/plan/block.ts'
 import { BlockId, type PlanId } from '#shared/plan/ids.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
@@ -57,7 +58,7 @@ const english = (year: number): Script => ({
 
 /** Gives the goals their budgets, as the table would, and prints the table after the text. */
 function withBudgets({ front, blocks }: PlanContent, budgets: readonly string[]): PlanContent {
-  const text = { front: { ...front, fields: 'annex' as const, annexForm: 'compact' as const }, blocks }
+  const text = { front: { ...front, fields: 'annex' as const, ...NEW_ANNEX }, blocks }
   const reading = makeReader()(text.front, blocks)
   const operations = reading.plan.goals.map(({ block }, index): Operation => ({
     type: 'set',

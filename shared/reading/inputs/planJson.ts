@@ -37,6 +37,7 @@ export const PlanFile = z.strictObject({
     documentNumber: MastheadLine,
     fields: z.enum(FIELD_PLACEMENTS).optional(),
     annexForm: z.literal('compact').optional(),
+    annexVersion: z.literal(2).optional(),
     summary: SummaryRef.optional(),
     verdicts: Verdicts.optional(),
   }),

@@ -1,3 +1,4 @@
+import type { Front } from '#shared/plan/block.ts'
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import { uncountedSums } from '../budget/total.ts'
 import { showSums } from '../budget/words.ts'
@@ -14,14 +15,10 @@ import { moneyWithUnit, showAmount } from '../render/notes.ts'
 import type { Table } from '../render/tree.ts'
 import { sumWords } from '../table/costRows.ts'
 import { boundNote, costNote, PRINTED_WORDS, printedRows } from '../table/printedRows.ts'
-import { capitalised, shortTitle } from '../table/shortTitle.ts'
+import { capitalised, compactTitle } from '../table/shortTitle.ts'
 import type { TaskTable } from '../table/table.ts'
 import { TABLE_WORDS } from '../table/words.ts'
-import { releasedTitle } from './releasedTitle.ts'
 import { taskGrid } from './taskGrid.ts'
-
-/** How each compact form shortens a title. */
-const TITLES = { compact: shortTitle, releasedCompact: releasedTitle }
 
 type SumRow = { name: string; amount: Amount; note: string }
 
@@ -70,20 +67,18 @@ function costsWorking({ costs, lang }: TaskTable, { budget }: Plan): string {
 
 /**
  * The annex's table: each entry once, in the text's order, and a total for each currency. A compact annex has short
- * titles, no empty column, and the working of its costs. That of 0.8 lacks the working.
+ * titles and no empty column, and from version 2 the working of its costs.
  */
-export function annexTable(
-  table: TaskTable,
-  plan: Plan,
-  form?: keyof typeof TITLES,
-): { table: Table; index: AnnexIndex } {
+export function annexTable(table: TaskTable, plan: Plan, front: Front): { table: Table; index: AnnexIndex } {
   const { rows, lang } = table
-  const isCompact = form !== undefined
+  const isCompact = front.annexForm === 'compact'
   const sums = sumRows(table, plan)
   const totals = sumsOf(sums.map(({ amount }) => amount))
   const words = PRINTED_WORDS[lang]
   const printed = printedRows(
-    isCompact ? rows.map((row) => ({ ...row, cells: { ...row.cells, title: TITLES[form](row) } })) : rows,
+    isCompact
+      ? rows.map((row) => ({ ...row, cells: { ...row.cells, title: compactTitle(row, front) } }))
+      : rows,
     lang,
   )
   const hasTargets = printed.some(({ title, target }) => !title.includes(target))
@@ -112,7 +107,7 @@ export function annexTable(
     rows: lines.map((line) => columns.map((column) => line[column] ?? '')),
     sums: { rows: sums.map((_, at) => rows.length + at), column: columns.indexOf('budget') },
     hasNotes: columns.includes('notes'),
-    footer: form === 'compact' ? costsWorking(table, plan) : '',
+    footer: isCompact && front.annexVersion ? costsWorking(table, plan) : '',
   })
   const named = grid.rows.map((cells, row) =>
     cells.map((cell) => ({ ...cell, id: annexCellId(row, columns[cell.column] ?? 'notes') })),

@@ -84,8 +84,8 @@ function renderBody(nodes: readonly NodeJson[], contexts: readonly BlockContext[
 export type RenderedPlan = PrintedText & { plan: Plan; annex?: AnnexIndex | undefined }
 
 /**
- * `placement` replaces the plan's own setting, and `read` today's reader. `asReleased` prints the signature and the
- * annex as 0.8 did. Does not change `doc`.
+ * `placement` replaces the plan's own setting, and `read` today's reader. `asReleased` prints the signature as 0.8
+ * did. Does not change `doc`.
  */
 export function renderPlan(
   doc: Y.Doc,
@@ -112,8 +112,7 @@ export function renderPlan(
       : { document: { ...head, blocks: [...top, ...renderBody(printed, contexts)] }, plan, typed }
   // The annex shows corrected owners and amounts, so the text needs no notes.
   const withoutNotes = contexts.map((context) => ({ ...context, note: '' }))
-  const form = front.annexForm && (asReleased ? 'releasedCompact' : front.annexForm)
-  const { table, index } = annexTable(taskTableOf(plan, withoutStruck(blocks)), plan, form)
+  const { table, index } = annexTable(taskTableOf(plan, withoutStruck(blocks)), plan, front)
   const body = withAnnex([...top, ...renderBody(printed, withoutNotes)], table, lang)
   return { document: { ...head, blocks: body }, plan, typed, annex: index }
 }

@@ -1,12 +1,12 @@
 /** A row's title without the words that its other columns repeat. */
+import type { Front } from '#shared/plan/block.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { givenName } from '#shared/plan/verdicts.ts'
 import { EVENT_VERBS, PHRASES } from '../reader/entries.ts'
 import { BUDGET_WORD, NAMES_BUDGET, ROLES, TOTAL } from '../reader/values.ts'
 import { pattern, toSimplified, withFlags } from '../reader/text.ts'
-import type { TaskRow } from './table.ts'
-
-type Row = Pick<TaskRow, 'entry' | 'cells' | 'cost' | 'leftOut'>
+import { releasedTitle } from './releasedTitle.ts'
+import type { TitledRow } from './table.ts'
 
 /** Noncharacters that stand for each character of a column's value, so that the same patterns serve every row. */
 const MASK = { name: '\ufdd0', onlySum: '\ufdd1', oneSum: '\ufdd2', deadline: '\ufdd3', time: '\ufdd4' }
@@ -64,7 +64,7 @@ function valuesOf({
   cells,
   cost,
   leftOut,
-}: Row): [value: string, mask: string][] {
+}: TitledRow): [value: string, mask: string][] {
   const { budget, due } = words
   const values: [string, string][] = []
   const sums = budget && !fixed.includes('amount') ? PHRASES.budget(cells.title).length : 0
@@ -95,7 +95,7 @@ function withoutValues(title: string, values: readonly [value: string, mask: str
  * "Open 2 lounges by June 30, led by Zhou" becomes "Open 2 lounges". Each clause that stays is unchanged, so an import
  * or a review still finds it in its sentence.
  */
-export function shortTitle(row: Row): string {
+export function shortTitle(row: TitledRow): string {
   const { title } = row.cells
   if (title.length > MAX_LENGTH) return title
   const values = valuesOf(row)
@@ -112,6 +112,10 @@ export function shortTitle(row: Row): string {
   const isClean = names.every(stays) || !(names.some(stays) || NEEDS_NAMES.test(toSimplified(rest)))
   return isClean ? rest : withoutValues(title, values)
 }
+
+/** A row's title in this plan's compact annex. */
+export const compactTitle = (row: TitledRow, { annexVersion }: Front): string =>
+  annexVersion ? shortTitle(row) : releasedTitle(row)
 
 /** A title may start in the middle of its sentence. A name such as iPad keeps its spelling. */
 export const capitalised = (title: string, lang: Plan['lang']): string =>

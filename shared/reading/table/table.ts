@@ -34,6 +34,9 @@ export type TaskRow = {
   section: Section | null
 }
 
+/** What decides a row's title in a compact annex. */
+export type TitledRow = Pick<TaskRow, 'entry' | 'cells' | 'cost' | 'leftOut'>
+
 export type TaskTable = {
   lang: Plan['lang']
   period: Plan['period']

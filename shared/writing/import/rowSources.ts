@@ -6,6 +6,7 @@ import { clausesOf, sentencesIn, withoutStruck } from '#shared/reading/reader/te
 import { uncapitalised } from '#shared/reading/render/annex.ts'
 import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import type { RowCells } from '#shared/reading/table/rowWords.ts'
+import { releasedTitle } from '#shared/reading/table/releasedTitle.ts'
 import { shortTitle } from '#shared/reading/table/shortTitle.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import type { Passage } from '../operations.ts'
@@ -29,7 +30,10 @@ function withEntries(rows: readonly RowCells[], entries: readonly TaskRow[]): Ro
   const listed = Map.groupBy(rows, titleOf)
   const printed = entries.map((entry) => {
     const { cells } = entry
-    return { entry, cells: listed.has(titleOf(cells)) ? cells : { ...cells, title: shortTitle(entry) } }
+    if (listed.has(titleOf(cells))) return { entry, cells }
+    // The file does not say which version of the compact annex it has.
+    const title = [releasedTitle(entry)].find((one) => listed.has(bareWords(one))) ?? shortTitle(entry)
+    return { entry, cells: { ...cells, title } }
   })
   const read = Map.groupBy(printed, ({ cells }) => titleOf(cells))
   // The text lacks the values that only the annex prints, so cells count only if a namesake is gone.

@@ -1,17 +1,14 @@
 import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { exportPlan } from '#shared/documents/export/exportPlan.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
+import { NEW_ANNEX } from '#shared/plan/block.ts'
 import { COSTS_INCLUDE_ENTRIES } from '#shared/plan/verdicts.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { textOf } from '#shared/reading/render/walk.ts'
-import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
-import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
-import { canonical } from '#shared/record/journal.ts'
-import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { FRONT } from '#shared/text/roots.ts'
-import { writeBlocks } from '#shared/text/toDoc.ts'
+import { writeBlocks, writeFront } from '#shared/text/toDoc.ts'
 import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { applyToText } from '#shared/writing/change.ts'
 import { readText } from '#shared/writing/write.ts'
@@ -33,7 +30,7 @@ const PLAN = `2027年工作计划
 3、组织春游`
 
 function compact(doc: Y.Doc): Y.Doc {
-  doc.getMap(FRONT).set('annexForm', 'compact')
+  writeFront(doc, { ...frontOf(doc), ...NEW_ANNEX })
   return doc
 }
 
@@ -173,15 +170,12 @@ test('[R14] the last row adds up the costs, unless the text states their sum', (
   expect(rowsOf(annexDoc(REPEATING)).join()).not.toContain('＝')
 })
 
-test('[V7] a plan that 0.8 adopted keeps its annex, its code and the titles of its task table', async () => {
+test('[V7] a compact plan of 0.8 keeps its annex, as a draft too, and the titles of its task table', async () => {
   const doc = withAddedCosts()
-  const frozen = frozenPlanOf(doc, undefined, true)
-  expect(textOf(frozen.document.blocks.slice(-1))).toMatch(/跳绳比赛，周敏负责，1200元.*合计\s*5,200\s*$/su)
-  const fingerprint = fingerprintOf(canonical(frozen))
-  expect(freeze(doc).fingerprint).not.toBe(fingerprint)
-  expect(freeze(doc, fingerprint).fingerprint).toBe(fingerprint)
-  const source = { id: 'plan', doc, frozen, now: new Date(0) }
-  const { bytes } = await exportPlan(source, 'xlsx', { report: 'tasks', annexTitles: true })
+  doc.getMap(FRONT).delete('annexVersion')
+  const rows = rowsOf(doc)
+  expect([rows[1], rows.at(-1)]).toEqual(['1|跳绳比赛，周敏负责，1200元|9月|周敏|1,200', '合计|5,200'])
+  const { bytes } = await exportDoc(doc, 'xlsx', { report: 'tasks', annexTitles: true })
   expect((await readExcelFile(Buffer.from(bytes)))[0]?.data.flat()).toContain('跳绳比赛，周敏负责，1200元')
 })
 
@@ -222,7 +216,7 @@ test('the adopted file verifies, and its last three entries share a page with th
   expect(verifyDocx(bytes, TextDecoder, code).answer).toBe('same')
   const rows = zipEntry(bytes, 'word/document.xml').split('<w:tr>').slice(1)
   expect(rows.map((row) => row.includes('<w:keepNext/>'))).toEqual([false, false, true, true, true, true])
-  expect((await importOf(bytes, '')).front.annexForm).toBe('compact')
+  expect((await importOf(bytes, '')).front).toMatchObject(NEW_ANNEX)
 })
 
 test.each([

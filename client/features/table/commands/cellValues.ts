@@ -3,7 +3,7 @@ import { isBlank } from '#shared/plan/fields.ts'
 import { narrow } from '#shared/plan/numerals.ts'
 import { currencyKey, isOpenAnswer, parseMoney, parseTime, spellTime } from '#shared/reading/reader/values.ts'
 import { onOneLine } from '#shared/reading/table/cells.ts'
-import { capitalised, shortTitle } from '#shared/reading/table/shortTitle.ts'
+import { capitalised, compactTitle } from '#shared/reading/table/shortTitle.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { conventionsOf } from '../../fieldEditor/openEntry.ts'
 import type { DataColumn } from '../cursor.ts'
@@ -54,7 +54,7 @@ export function typedForm(value: string, column: DataColumn, typed: TypedPlanSta
 /** A row's title in a compact annex, and so in a downloaded task table. */
 export function exportedTitle({ entry, cells, cost, leftOut }: ShownRow, typed: TypedPlanState): string {
   const title = entry
-    ? capitalised(shortTitle({ entry, cells, cost, leftOut }), typed.plan.lang)
+    ? capitalised(compactTitle({ entry, cells, cost, leftOut }, typed.front), typed.plan.lang)
     : cells.title
   return typedForm(title, 'title', typed)
 }

@@ -1,6 +1,6 @@
-/** The titles of a compact annex as 0.8 printed them. The codes of its plans depend on this result. */
+/** The titles of a compact annex without `annexVersion`. The codes of such plans depend on this result. */
 import { PHRASES } from '../reader/entries.ts'
-import type { TaskRow } from '../table/table.ts'
+import type { TitledRow } from './table.ts'
 
 /** A shorter rest says too little: 完成. */
 const MIN_LENGTH = 3
@@ -8,7 +8,7 @@ const MIN_LENGTH = 3
 const literal = (words: string): string => words.replace(/[$()*+.?[\\\]^{|}]/gu, '\\$&')
 
 /** The phrases that give a value and say nothing else, where they start or end a title. */
-function repeatsOf({ entry: { words = {}, fixed }, cells, cost }: TaskRow): string[] {
+function repeatsOf({ entry: { words = {}, fixed }, cells, cost }: TitledRow): string[] {
   // After a correction, the sentence and the column may differ.
   if (fixed.length > 0) return []
   const inTitle = (value = ''): string => (cells.title.includes(value) ? literal(value) : '')
@@ -26,7 +26,7 @@ function repeatsOf({ entry: { words = {}, fixed }, cells, cost }: TaskRow): stri
   ].filter(Boolean)
 }
 
-export function releasedTitle(row: TaskRow): string {
+export function releasedTitle(row: TitledRow): string {
   const repeats = repeatsOf(row).map((source) => new RegExp(source, 'u'))
   const shorten = (title: string): string => {
     const rest = repeats.reduce((left, repeat) => left.replace(repeat, ''), title)
