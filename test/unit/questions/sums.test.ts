@@ -66,6 +66,11 @@ test.each([
   ['我们计划花费不超过1500元。', 1500],
   ['各种花销不超过1500元。', 1500],
   ['今年一共要花900元。', 900],
+  ['Maximum: £1,500', 1500],
+  ['Maximum budget: £700', 700],
+  ['经费上限：1500元', 1500],
+  ['最高限額：1500元', 1500],
+  ['封顶：700元', 700],
 ])('[R14] a sum that may be about all the costs is asked about, and not counted: %s', (line, value) => {
   const costs = COSTS[isChinese(line) ? 'zh' : 'en']
   for (const body of [`${line}\n${costs}`, `${costs}\n${line}`]) {
@@ -85,13 +90,26 @@ test.each([
   }
 })
 
-test.each(['Repairs: up to £1,000', 'Annual dinner: £1,000', 'We will spend £1,000 on repairs.'])(
-  '[R14] a cost that names its purpose counts without a question: %s',
-  (line) => {
-    const text = inBudget(`${line}\n${COSTS.en}`)
-    expect([totalOf(text), openQuestions(text)]).toEqual([1900, []])
-  },
-)
+test.each([
+  'Repairs: up to £1,000',
+  'Annual dinner: £1,000',
+  'We will spend £1,000 on repairs.',
+  '慰问品上限：1000元',
+  '慰问品，上限：1000元',
+])('[R14] a cost that names its purpose counts without a question: %s', (line) => {
+  const text = inBudget(`${line}\n${COSTS[isChinese(line) ? 'zh' : 'en']}`)
+  expect([totalOf(text), openQuestions(text)]).toEqual([1900, []])
+})
+
+test('[R14] one answer takes a limit with an unknown name out of the costs', () => {
+  const text = inBudget(`Ceiling: no more than £1,500\n${COSTS.en}`)
+  const after = written(text, { type: 'sum', sum: costsIn(text)[0] ?? expect.unreachable(), as: 'stated' })
+  expect([after.plan.budget?.stated?.amount.value, totalOf(after), linesIn(after)]).toEqual([
+    1500,
+    900,
+    linesIn(text),
+  ])
+})
 
 test.each(['', '\n合计：900元', '\n小计：900元'])(
   '[R14] a cost that repeats a row stays in the text, and is counted once: %j',

@@ -2,6 +2,7 @@ import { createWriteStream, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
+import { loadFrozen } from '../../../server/features/adoption/frozenPlan.ts'
 import { readRecoveryFile } from '../../../server/features/recovery/readRecoveryFile.ts'
 import { recover } from '../../../server/cli/recover.ts'
 import { append } from '../../../server/features/recovery/mergeRecords.ts'
@@ -141,6 +142,19 @@ test('a closed year keeps its totals', async () => {
   const { app, losses } = await recovered(await holdings(old.store, { user, committee, role: 'chair' }, 1))
   expect(losses).toEqual([])
   expect(await loadProgress(app.store, plan)).toEqual(await loadProgress(old.store, plan))
+})
+
+test('[V7] a device’s frozen copy keeps the code of a text that is now read differently', async () => {
+  const { chair, plan } = await new TestApp().committee()
+  const { fingerprint } = await adopt(chair, plan)
+  const other = await chair.plan('一、工作目标\n1、全年新建兴趣小组9个。\n')
+  const held = await device(chair)
+  // Another text stands in for a corrected reader: neither gives the fingerprint again.
+  const text = held.plans.find(({ id }) => id === other)?.text
+  held.plans = held.plans.map((one) => ({ ...one, text }))
+  const { app, losses } = await recovered(held)
+  expect(losses).toEqual([])
+  expect((await loadFrozen(app.store, plan))?.seal?.fingerprint).toBe(fingerprint)
 })
 
 test('a vote on a text that no device has is left out and reported', async () => {

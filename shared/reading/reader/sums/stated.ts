@@ -9,6 +9,7 @@ import { figureDoubt } from '../phrases/amounts.ts'
 import { isQualified, isSpent } from '../phrases/spending.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { MONEY_WORD, SPENDING_WORD } from '../values/budgetWords.ts'
+import { UPPER_BOUND } from '../values/numbers.ts'
 import { moneyIn } from '../values/proseSums.ts'
 import { countLeading } from '../text/spanSearch.ts'
 
@@ -148,6 +149,14 @@ export const namesOnlyMoney = (title: string): boolean =>
   [YEARS, WHOLE_PERIOD, MONEY, TOTAL, TOTAL_FILLER, FILLER]
     .reduce((left, known) => left.replace(known, ' '), title)
     .trim() === ''
+
+const LIMIT = withFlags('gi', UPPER_BOUND)
+
+/** 经费上限, Maximum spending: the words name a limit, and no work. */
+export function namesOnlyLimit(title: string): boolean {
+  const rest = title.replace(LIMIT, ' ')
+  return rest !== title && (rest.trim() === '' || namesOnlyMoney(rest))
+}
 
 /** The auxiliary verb that ends an English subject. */
 const AUXILIARY = / (?:will|won['’]t|shall|must|should|may|can(?:not)?|is|are|not)\b/iu

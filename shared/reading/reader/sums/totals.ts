@@ -10,7 +10,7 @@ import { toSimplified } from '../text/toSimplified.ts'
 import { currencyKey } from '../values/currencies.ts'
 import type { Account } from './proposals.ts'
 import { add } from './add.ts'
-import { hasPeriod, isOtherTime, namesOverall, statedRanks } from './stated.ts'
+import { hasPeriod, isOtherTime, namesOnlyLimit, namesOverall, statedRanks } from './stated.ts'
 import { wholeTitle } from './wholeTitle.ts'
 
 const valueOf = ({ amount }: Account): number => ceilingOf(amount)
@@ -234,6 +234,10 @@ function namesNoPurpose({ found: { sum }, amount, line }: Account): boolean {
   return /\bspend$/iu.test(title) || (amount.comparator === '<=' && /^(?:We\b|我[们們]$)/u.test(title))
 }
 
+/** 上限：900元 as a line of its own. After another sum, it may be the limit of that one. */
+const isLimitLine = ({ found, line }: Account): boolean =>
+  line.sums.length === 1 && namesOnlyLimit(toSimplified(found.sum.title))
+
 /** 以上各项花销不超过2200元, 今年一共要花860元: a limit that covers the other costs, or a total that equals them. */
 function coversOthers(one: Account, others: readonly Account[]): boolean {
   const { found, amount, line } = one
@@ -250,8 +254,9 @@ export function doubtOverall(scope: readonly Account[]): void {
     namesNoPurpose(one) ||
     (one === costs[0] && coversOthers(one, costs.slice(1))) ||
     (one === costs.at(-1) && coversOthers(one, costs.slice(0, -1)))
-  for (const one of costs)
-    if (!one.isDecided && !one.found.isLabelled && !one.line.isRow && isOverall(one)) leaveOut(one, 'overall')
+  for (const one of costs.filter(({ isDecided }) => !isDecided))
+    if (isLimitLine(one) || (!one.found.isLabelled && !one.line.isRow && isOverall(one)))
+      leaveOut(one, 'overall')
 }
 
 /** The sentences around a table of costs mostly repeat or explain its figures. */

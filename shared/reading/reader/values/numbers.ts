@@ -134,6 +134,7 @@ const BOUNDS: readonly [Measure['comparator'], Part, Part][] = [
 ]
 export const BOUND_BEFORE = pattern`${BOUNDS.map(([, before]) => before)} ?`
 export const BOUND_AFTER = pattern` ?${BOUNDS.map(([, , after]) => after)}`
+export const UPPER_BOUND = pattern`${BOUNDS.flatMap(([comparator, ...sides]) => (comparator === '<=' ? sides : []))}`
 const BOUND_WORDS = BOUNDS.map(([comparator, ...sides]) => ({ comparator, rule: whole(sides) }))
 
 /** Null if the bounds disagree: 至少30人以内, 不超过2-3万. A range is rough already. */
