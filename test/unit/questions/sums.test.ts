@@ -92,6 +92,7 @@ test.each([
 
 test.each([
   'Repairs: up to £1,000',
+  'Repairs: capped at £1,000',
   'Annual dinner: £1,000',
   'We will spend £1,000 on repairs.',
   '慰问品上限：1000元',
@@ -100,6 +101,26 @@ test.each([
   const text = inBudget(`${line}\n${COSTS[isChinese(line) ? 'zh' : 'en']}`)
   expect([totalOf(text), openQuestions(text)]).toEqual([1900, []])
 })
+
+test.each([
+  ['Ceiling: no more than £1,100', 1000, 1],
+  ['Most for everything, max: £1,000', 1000, 1],
+  ['Overall ceiling: £1,200', 1000, 1],
+  ['最多可用：1200元', 1000, 1],
+  ['Repairs: up to £2,000', 3000, 0],
+  ['Repairs: up to £950', 1950, 0],
+  ['Repairs: £1,100', 2100, 0],
+  ['慰问品上限：3000元', 4000, 0],
+])(
+  '[R14] a named limit is asked about only if the other costs nearly use it up: %s',
+  (line, total, asked) => {
+    const costs = isChinese(line) ? `${COSTS.zh}\n茶点：100元` : `${COSTS.en}\nTea: £100`
+    for (const body of [`${line}\n${costs}`, `${costs}\n${line}`]) {
+      const text = inBudget(body)
+      expect([totalOf(text), openQuestions(text).length]).toEqual([total, asked])
+    }
+  },
+)
 
 test('[R14] one answer takes a limit with an unknown name out of the costs', () => {
   const text = inBudget(`Ceiling: no more than £1,500\n${COSTS.en}`)

@@ -152,6 +152,9 @@ export const namesOnlyMoney = (title: string): boolean =>
 
 const LIMIT = withFlags('gi', UPPER_BOUND)
 
+/** 最高可用额度, Overall ceiling. */
+export const hasLimitOrTotal = (title: string): boolean => has(LIMIT, title) || has(TOTAL, title)
+
 /** 经费上限, Maximum spending: the words name a limit, and no work. */
 export function namesOnlyLimit(title: string): boolean {
   const rest = title.replace(LIMIT, ' ')

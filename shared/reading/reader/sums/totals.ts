@@ -10,7 +10,14 @@ import { toSimplified } from '../text/toSimplified.ts'
 import { currencyKey } from '../values/currencies.ts'
 import type { Account } from './proposals.ts'
 import { add } from './add.ts'
-import { hasPeriod, isOtherTime, namesOnlyLimit, namesOverall, statedRanks } from './stated.ts'
+import {
+  hasLimitOrTotal,
+  hasPeriod,
+  isOtherTime,
+  namesOnlyLimit,
+  namesOverall,
+  statedRanks,
+} from './stated.ts'
 import { wholeTitle } from './wholeTitle.ts'
 
 const valueOf = ({ amount }: Account): number => ceilingOf(amount)
@@ -238,13 +245,23 @@ function namesNoPurpose({ found: { sum }, amount, line }: Account): boolean {
 const isLimitLine = ({ found, line }: Account): boolean =>
   line.sums.length === 1 && namesOnlyLimit(toSimplified(found.sum.title))
 
+/** A committee plans to spend most of its limit, and three costs rarely come that close to another one by chance. */
+const LIMIT_USED = { share: 0.8, costs: 3 }
+
+/** "Ceiling: no more than £900" has the form of "Repairs: up to £900", so only the other costs can tell them apart. */
+function isNearlyUsedBy(one: Account, others: readonly Account[]): boolean {
+  const share = totalOf(others) / valueOf(one)
+  const isLimit = one.amount.comparator === '<=' || hasLimitOrTotal(toSimplified(one.found.sum.title))
+  return isLimit && others.length >= LIMIT_USED.costs && share >= LIMIT_USED.share && share <= 1
+}
+
 /** 以上各项花销不超过2200元, 今年一共要花860元: a limit that covers the other costs, or a total that equals them. */
 function coversOthers(one: Account, others: readonly Account[]): boolean {
   const { found, amount, line } = one
   const isNamedPrice = /[:：]/u.test(line.blocks[0]?.text.slice(0, found.sum.start) ?? '')
   const isWhole =
     amount.comparator === '<=' || found.isCalledTotal || hasPeriod(toSimplified(found.sum.title))
-  return !isNamedPrice && isWhole && others.length > 1 && agrees(one, others)
+  return isNearlyUsedBy(one, others) || (!isNamedPrice && isWhole && others.length > 1 && agrees(one, others))
 }
 
 /** A sentence among the costs may be about all of them. It is left for the author, because adding it would double the total. */

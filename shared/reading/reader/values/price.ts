@@ -99,7 +99,8 @@ function priceOf(text: string, unit: string): Amount | null {
 }
 
 export const TIMES = / ?(?:[×✕*@]|乘以?|(?<![a-z])x(?![a-z])) ?/u
-const FACTORS = withFlags('i', TIMES, / at (?=\p{Sc})/u)
+/** 20 tickets at £5. The "at" of a bound multiplies nothing. */
+const FACTORS = withFlags('i', TIMES, /(?<!capped) at (?=\p{Sc})/u)
 /** 40人, 12个月, 3 coaches. */
 const COUNT = /^([\d.,]+|[一二两三四五六七八九十百千]+|[a-z-]+) ?(?:个?([一-鿿]{1,4})|([a-z]+))?$/iu
 
