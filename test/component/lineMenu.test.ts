@@ -113,8 +113,11 @@ test('the keyboard reaches the menu and returns to the text', async () => {
   await answers.close()
   await expect.poll(() => editor.lineWithCursor()).toBe('带好|雨具')
   await plan.press('Alt+Shift+Enter')
-  await expect.poll(() => plan.focusedText()).toContain('目标')
-  await plan.press('End', 'Enter')
+  // The menu takes the focus a frame later, and the text has its words too.
+  await expect.poll(() => plan.focusedText()).toMatch(/^这一段是目标/u)
+  await plan.press('End')
+  await expect.poll(() => plan.focusedText()).toBe('普通文字')
+  await plan.press('Enter')
   await rowsOf(plan).toEqual(READ.slice(0, 2))
   await expect.poll(() => editor.lineWithCursor()).toBe('带好|雨具')
 })
