@@ -35,6 +35,7 @@ const PLUGINS: Record<string, string[]> = {
   federation: ['year'],
   robots: ['year'],
   office: [],
+  hosting: [],
   cluster: [],
   mcp: [],
   demo: ['year'],

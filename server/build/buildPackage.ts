@@ -20,7 +20,7 @@ for (const file of globSync('lib/{server,shared}/**/*.js')) {
   writeFileSync(file, code)
 }
 writeFileSync('lib/package.json', JSON.stringify({ type: 'module', imports: { '#shared/*': './shared/*' } }))
-for (const file of globSync('server/**/*.sql')) cpSync(file, join('lib', file))
+for (const file of globSync('server/**/{*.sql,Caddyfile}')) cpSync(file, join('lib', file))
 
 // Only the declarations that the library's entry reaches are shipped, so that other files stay private.
 run('tsc -p server/build/tsconfig.types.json')

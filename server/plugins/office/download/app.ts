@@ -11,8 +11,8 @@ export const ROOT = join(import.meta.dirname, '../../../..')
 const fromRoot = (path: string): string => normalizePath(relative(ROOT, path))
 
 /**
- * Bundles the server into `app/lib`: Windows takes minutes to unpack and scan a node_modules folder. The client and the
- * SQL files keep their places in the checkout. Returns the server's licence notices.
+ * Bundles the server into `app/lib`: Windows takes minutes to unpack and scan a node_modules folder. The client, the
+ * SQL files and the Caddyfile keep their places in the checkout. Returns the server's licence notices.
  */
 export async function buildApp(app: string, client: string | undefined): Promise<string> {
   const notices = new Notices()
@@ -46,7 +46,7 @@ export async function buildApp(app: string, client: string | undefined): Promise
     },
   })
   notices.add(join(ROOT, 'node_modules/piscina'))
-  const copied = ['server/**/*.sql', 'node_modules/piscina/{package.json,dist/**/*.{js,mjs}}']
+  const copied = ['server/**/{*.sql,Caddyfile}', 'node_modules/piscina/{package.json,dist/**/*.{js,mjs}}']
   for (const file of globSync(copied, { cwd: ROOT })) cpSync(join(ROOT, file), join(app, file))
 
   const dist = join(app, 'dist')
