@@ -5,6 +5,7 @@ import { commonWords } from '../i18n/common.ts'
 import { useMessages } from '../i18n/messages.ts'
 import { Button } from './Button.tsx'
 import { ErrorNote } from './ErrorNote.tsx'
+import { FromHomeLink } from './FromHomeLink.tsx'
 import { useMe } from './useMe.ts'
 import { useTask } from './useTask.ts'
 
@@ -22,7 +23,8 @@ export function LocalOnlyNote({ children }: { children: string }): ReactNode {
           <Button variant="link" onClick={() => task.run(() => call(serverApi.openSettings))}>
             {common.openSettings}
           </Button>
-        )}
+        )}{' '}
+        <FromHomeLink />
       </p>
       <ErrorNote error={task.error} />
     </>

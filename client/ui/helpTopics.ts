@@ -42,3 +42,7 @@ export type HelpTopic = keyof typeof HELP_TOPICS
 export const helpAddress = (language: Language, topic?: HelpTopic): string =>
   (language === 'en' ? '/guide/en/' : '/guide/') +
   (topic ? `#${language === 'en' ? topic : HELP_TOPICS[topic]}` : '')
+
+/** The page "Reach it from home", which the build makes in each language (server/build/guidePages.ts). */
+export const fromHomeAddress = (language: Language): string =>
+  language === 'zh-Hans' ? '/guide/home/' : `/guide/${language}/home/`

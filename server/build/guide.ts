@@ -1,76 +1,130 @@
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, posix } from 'node:path'
 import MarkdownIt from 'markdown-it'
 import type { Plugin } from 'vite'
-import { CHINESE_ANCHORS, ENGLISH_ANCHORS } from './guideAnchors.ts'
+import { type GuidePage, guidePages, MANUALS, ROOT } from './guidePages.ts'
+import { toTraditional } from './traditional.ts'
 
-const ROOT = join(import.meta.dirname, '../..')
-const read = (path: string): Buffer => readFileSync(join(ROOT, path))
+const markdown = new MarkdownIt()
+type Token = ReturnType<typeof markdown.parse>[number]
 
-const GUIDES = {
-  'zh-Hans': { file: 'guide.zh-CN.md', title: '共拟使用指南', contents: '目录', anchors: CHINESE_ANCHORS },
-  en: { file: 'guide.en.md', title: 'Gongni user guide', contents: 'Contents', anchors: ENGLISH_ANCHORS },
+/** What a page can refer to. */
+type Site = {
+  pages: readonly GuidePage[]
+  /** Says where the page finds a PNG image. */
+  addImage: (name: string, png: Buffer) => string
 }
-type Language = keyof typeof GUIDES
+
+const WORDS = {
+  'zh-Hans': { contents: '目录', home: '回首页' },
+  'zh-Hant': { contents: '目錄', home: '回首頁' },
+  en: { contents: 'Contents', home: 'Home' },
+}
+
+const read = (path: string): Buffer => readFileSync(join(ROOT, path))
+const textOf = ({ children }: Token): string => (children ?? []).map(({ content }) => content).join('')
 
 /** A heading's id, as GitHub makes it. */
-const anchorOf = (title: string): string => title.toLowerCase().replaceAll(/[，’]/gu, '').replaceAll(' ', '-')
+const anchorOf = (title: string): string =>
+  title
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-')
 
-function page(lang: string, title: string, main: string): string {
+function placeImage(image: Token, folder: string, site: Site): void {
+  const name = String(image.attrGet('src'))
+  const png = read(posix.join(folder, name))
+  image.attrSet('src', site.addImage(name, png))
+  // The size from the PNG header keeps the text still while images load.
+  image.attrSet('width', String(png.readUInt32BE(16)))
+  image.attrSet('height', String(png.readUInt32BE(20)))
+}
+
+/** Points a link to a file at that file's page. If the site has none, it becomes text that names the file. */
+function placeLink(open: Token, close: Token, folder: string, site: Site): void {
+  const [, path, hash] = /^([^#:]+)(#.*)?$/u.exec(String(open.attrGet('href'))) ?? []
+  if (path === undefined) return
+  const file = posix.join(folder, decodeURI(path))
+  const target = site.pages.find((page) => page.file === file)
+  if (target !== undefined) return open.attrSet('href', target.address + (hash ?? ''))
+  open.hidden = true
+  close.type = 'text'
+  close.content = ` (${file})`
+}
+
+function parse({ file, language }: GuidePage, site: Site): { tokens: Token[]; headings: Map<Token, string> } {
+  const tokens = markdown.parse(read(file).toString(), {})
+  // Ids come from the file's own words, which links use in either script.
+  const headings = new Map(
+    tokens
+      .filter((_, index) => tokens[index - 1]?.type === 'heading_open')
+      .map((heading) => [heading, anchorOf(textOf(heading))]),
+  )
+  const inline = tokens.flatMap(({ children }) => children ?? [])
+  const folder = posix.dirname(file)
+  let link: Token | undefined
+  for (const token of inline) {
+    // Code is left as it is, because it names files and commands.
+    if (token.type === 'text' && language === 'zh-Hant') token.content = toTraditional(token.content)
+    if (token.type === 'image') placeImage(token, folder, site)
+    if (token.type === 'link_open') link = token
+    if (token.type === 'link_close' && link !== undefined) placeLink(link, token, folder, site)
+  }
+  return { tokens, headings }
+}
+
+/** One Markdown file as a page, with a table of contents. */
+export function renderPage(page: GuidePage, site: Site): string {
+  const { contents, home } = WORDS[page.language]
+  const { tokens, headings } = parse(page, site)
+  const [title = ''] = [...headings.keys()].map(textOf)
+  const ids = [...headings.values()]
+
+  let links = ''
+  const body = markdown.renderer
+    .render(tokens, markdown.options, {})
+    .replaceAll(/<(h\d)>(.+)<\/\1>/gu, (whole, tag: string, heading: string) => {
+      const id = ids.shift()
+      if (tag === 'h1') return whole
+      if (tag === 'h2') links += `<a href="#${id}">${heading}</a>`
+      const more = (page.anchors?.[heading] ?? []).map((other) => `<span id="${other}"></span>`).join('')
+      return `<${tag} id="${id}">${more}${heading}</${tag}>`
+    })
+    // What scrolls sideways must be reachable by keyboard.
+    .replaceAll('<pre>', '<pre tabindex="0">')
+
+  const top = anchorOf(contents)
+  const toHome = site.pages.length > 0 ? `<a href="/">${home}</a>` : ''
+  const toContents = links === '' ? '' : `<a class="guide-contents" href="#${top}">${contents}</a>`
+  const nav = `<nav id="${top}" aria-label="${contents}">${links}</nav>`
   const css = ['tokens', 'guide'].map((name) => read(`client/ui/styles/${name}.css`).toString()).join('')
   return `<!doctype html>
-<html lang="${lang}">
+<html lang="${page.language}">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${title}</title>
+<title>${markdown.utils.escapeHtml(title)}</title>
 <style>${css}</style>
-<main>${main}</main>
+<main>${toHome}${body.replace('<h2', (heading) => nav + heading)}${toContents}</main>
 </html>`
 }
 
-/** The user guide as one page. `addressOf` says where the page finds each PNG image. */
-function guidePage(language: Language, addressOf: (name: string, png: Buffer) => string, lead = ''): string {
-  const { file, title, contents, anchors } = GUIDES[language]
-  const markdown = new MarkdownIt()
-  const tokens = markdown.parse(read(`docs/use/${file}`).toString(), {})
+/** The user guide with its images inside, to be read without a server. */
+export const standaloneGuide = (language: keyof typeof MANUALS = 'zh-Hans'): string =>
+  renderPage(MANUALS[language], {
+    pages: [],
+    addImage: (_, png) => `data:image/png;base64,${png.toString('base64')}`,
+  })
 
-  for (const token of tokens.flatMap(({ children }) => children ?? [])) {
-    if (token.type !== 'image') continue
-    const name = String(token.attrGet('src'))
-    const png = read(`docs/use/${name}`)
-    token.attrSet('src', addressOf(name, png))
-    // The size from the PNG header keeps the text still while images load.
-    token.attrSet('width', String(png.readUInt32BE(16)))
-    token.attrSet('height', String(png.readUInt32BE(20)))
-  }
-
-  let links = ''
-  const top = anchorOf(contents)
-  const body = markdown.renderer
-    .render(tokens, markdown.options, {})
-    .replaceAll(/<(h[23])>(.+)<\/\1>/gu, (_, tag: string, heading: string) => {
-      if (tag === 'h2') links += `<a href="#${anchorOf(heading)}">${heading}</a>`
-      const more = (anchors[heading] ?? []).map((id) => `<span id="${id}"></span>`).join('')
-      return `<${tag} id="${anchorOf(heading)}">${more}${heading}</${tag}>`
-    })
-    .replace('<h2', (heading) => `<nav id="${top}" aria-label="${contents}">${links}</nav>${heading}`)
-  return page(language, title, `${lead}${body}<a class="guide-contents" href="#${top}">${contents}</a>`)
-}
-
-/** The guide with its images inside, to be read without a server. */
-export const standaloneGuide = (language: Language = 'zh-Hans'): string =>
-  guidePage(language, (_, png) => `data:image/png;base64,${png.toString('base64')}`)
-
-/** Builds the user guide to /guide/, and in English to /guide/en/. */
+/** Builds the user guide and the pages on hosting under /guide/. */
 export const guide = (): Plugin => ({
   name: 'gongni-guide',
   apply: 'build',
   generateBundle() {
-    const emit = (name: string, source: string | Buffer): string => {
-      this.emitFile({ type: 'asset', fileName: `guide/${name}`, source })
-      return `/guide/${name}`
+    const emit = (address: string, source: string | Buffer): string => {
+      this.emitFile({ type: 'asset', fileName: address.slice(1), source })
+      return address
     }
-    emit('index.html', guidePage('zh-Hans', emit, '<a href="/">回首页</a>'))
-    emit('en/index.html', guidePage('en', emit, '<a href="/">Home</a>'))
+    const site: Site = { pages: guidePages(), addImage: (name, png) => emit(`/guide/${name}`, png) }
+    for (const page of site.pages) emit(`${page.address}index.html`, renderPage(page, site))
   },
 })

@@ -1,6 +1,11 @@
 import type { Plugin } from 'vite'
 import { type Release, RELEASE_META, RELEASE_PATH } from '#shared/wire/release.ts'
 
+const MANUALS = ['guide/index.html', 'guide/en/index.html']
+
+/** The manuals' images and the pages on hosting come from the server. */
+const isKeptOffline = (file: string): boolean => !file.startsWith('guide/') || MANUALS.includes(file)
+
 /** A short name for what a release consists of (FNV-1a, 32 bits); hashed file names make it tell releases apart. */
 function nameOf(parts: readonly string[]): string {
   let hash = 0x811c9dc5
@@ -26,9 +31,9 @@ export const precache = (): Plugin => ({
       if (worker?.type !== 'chunk') throw new Error('the service worker was not built')
       if (worker.imports.length > 0) throw new Error('the service worker shares a chunk with the app')
       const files = Object.keys(bundle)
-        .filter((file) => file !== 'sw.js' && !file.endsWith('.map') && !/^guide\/.*\.png$/.test(file))
+        .filter((file) => file !== 'sw.js' && !file.endsWith('.map') && isKeptOffline(file))
         .toSorted()
-      const pages = ['index.html', 'guide/index.html', 'guide/en/index.html']
+      const pages = ['index.html', ...MANUALS]
         .map((name) => bundle[name])
         .map((page) => (page?.type === 'asset' ? String(page.source) : ''))
       const release = nameOf([...files, ...pages, worker.code])

@@ -17,8 +17,8 @@ const TERMS = new RegExp(
 )
 const toTaiwan = Converter({ from: 'cn', to: 'tw' })
 
-/** Code is ASCII, so only literals and comments change. */
-const convert = (source: string): string =>
+/** Code is ASCII, so in source only literals and comments change. */
+export const toTraditional = (source: string): string =>
   source.replaceAll(HAN_OR_QUOTE, (words) =>
     toTaiwan(words).replaceAll(TERMS, (term) => GLOSSARY[term] ?? term),
   )
@@ -37,7 +37,7 @@ function find(code: string, node: ESTree.Expression, key: string | null): ESTree
 /** The source of `simplified` in Traditional Chinese, with each entry of `override` in place of its own. */
 function translate(code: string, simplified: ESTree.Expression, override?: ESTree.Expression): string {
   if (simplified.type !== 'ObjectExpression' || (override && override.type !== 'ObjectExpression'))
-    return override ? sourceOf(code, override) : convert(sourceOf(code, simplified))
+    return override ? sourceOf(code, override) : toTraditional(sourceOf(code, simplified))
   const entries = simplified.properties.map((property) => {
     if (property.type !== 'Property') throw new Error('A spread in messages cannot be translated.')
     const own = override && find(code, override, keyOf(code, property))

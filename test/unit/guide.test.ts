@@ -1,8 +1,9 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { HELP_TOPICS } from '../../client/ui/helpTopics.ts'
-import { standaloneGuide } from '../../server/build/guide.ts'
+import { fromHomeAddress, HELP_TOPICS } from '../../client/ui/helpTopics.ts'
+import { renderPage, standaloneGuide } from '../../server/build/guide.ts'
+import { guidePages } from '../../server/build/guidePages.ts'
 
 const all = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map(([, one = '']) => one)
@@ -63,4 +64,38 @@ test('both manuals have the same outline, and each help topic opens the same sec
 
 test('the English manual has no Chinese in it', () => {
   expect(english.page.slice(english.page.indexOf('<main>')).match(/\p{sc=Han}+/gu)).toBeNull()
+})
+
+describe('the pages that the app serves', () => {
+  const pages = guidePages()
+  const site = new Map(pages.map((page) => [page.address, renderPage(page, { pages, addImage: String })]))
+
+  test.each([
+    ['zh-Hans', '在家也能用', '电脑'],
+    ['zh-Hant', '在家也能用', '電腦'],
+    ['en', 'Reach it from home', 'computer'],
+  ] as const)('include "Reach it from home" in %s, where the client links to it', (language, title, word) => {
+    const page = site.get(fromHomeAddress(language))
+    expect(page).toContain(`<html lang="${language}">`)
+    expect(page).toContain(`<title>${title}</title>`)
+    expect(page).toContain(word)
+  })
+
+  test('link only to each other’s headings, to the app or to the web', () => {
+    const links = [...site].flatMap(([address, page]) =>
+      all(page, / href="(.*?)"/gu).map((link) => decodeURI(link.startsWith('#') ? address + link : link)),
+    )
+    const broken = links.filter((link) => {
+      const [address = '', id] = link.split('#')
+      const page = site.get(address)
+      if (page === undefined) return !/^(\/$|https?:)/u.test(link)
+      return id !== undefined && !page.includes(` id="${id}"`)
+    })
+    expect(links).toContainEqual(expect.stringMatching(/^\/guide\/operate\/backup\//u))
+    expect(broken).toEqual([])
+  })
+
+  test('name the file in place of a link to a page that is not served', () => {
+    expect(site.get('/guide/operate/hosting/')).toMatch(/\w \(docs\/develop\/\w+\.md\)/u)
+  })
 })

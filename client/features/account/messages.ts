@@ -16,7 +16,7 @@ export const personWords = messages({
     deviceIntro: '用另一台设备扫这个码，就能以您的身份进入。',
     deviceNote: '10 分钟内有效，只能用一次。请不要发给别人：拿到它的人能以您的名义写。',
     deviceBlocked:
-      '现在的网址只有这台电脑能打开，您的另一台设备打不开这个链接。请管这台电脑的人按安装说明，让别的电脑和手机也能打开共拟。',
+      '现在的网址只有这台电脑能打开，您的另一台设备打不开这个链接。请管这台电脑的人让别的电脑和手机也能打开共拟。',
     deviceLink: '登录链接',
     deviceQr: '登录二维码',
   },
@@ -28,7 +28,7 @@ export const personWords = messages({
     deviceIntro: '用另一台裝置掃描，就能以您的身分進入。',
     deviceNote: '10 分鐘內有效，只能用一次。請勿傳給別人：拿到的人能以您的名義寫。',
     deviceBlocked:
-      '目前的網址只有這台電腦能開啟，您的另一台裝置打不開這個連結。請管理這台電腦的人依安裝說明，讓別的電腦和手機也能開啟共擬。',
+      '目前的網址只有這台電腦能開啟，您的另一台裝置打不開這個連結。請管理這台電腦的人讓別的電腦和手機也能開啟共擬。',
     deviceQr: '登入 QR Code',
   },
   en: {
@@ -50,7 +50,7 @@ export const personWords = messages({
     deviceIntro: 'Scan this with your other device to come in as yourself.',
     deviceNote: 'It works once, within 10 minutes. Do not pass it on: whoever has it can write in your name.',
     deviceBlocked:
-      'This address opens on this computer only, so your other device cannot open this link. Ask whoever looks after it to make Gongni reachable from other computers and phones, as the installation guide describes.',
+      'This address opens on this computer only, so your other device cannot open this link. Ask whoever looks after it to make Gongni reachable from other computers and phones.',
     deviceLink: 'Sign-in link',
     deviceQr: 'Sign-in QR code',
   },

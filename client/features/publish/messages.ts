@@ -17,7 +17,7 @@ export const publicityWords = messages({
     qr: '公示链接的二维码',
     view: '打开公示页',
     localOnly:
-      '现在的网址只有这台电脑能打开，别的设备打不开这个链接。请管这台电脑的人按安装说明，让别的电脑和手机也能打开共拟。',
+      '现在的网址只有这台电脑能打开，别的设备打不开这个链接。请管这台电脑的人让别的电脑和手机也能打开共拟。',
     unpublish: '撤下公示',
     unpublishBody: '链接立即失效，也不再接受异议；已有的异议保留。再次发布会生成新链接，公示期重新计算。',
     objections: '异议',
@@ -36,7 +36,7 @@ export const publicityWords = messages({
     audience: '知道連結的人不必登入即可查看內文和票數，看不到意見、異議和投票人。',
     qr: '公示連結的 QR 碼',
     localOnly:
-      '目前的網址只有這台電腦能開啟，別的裝置打不開這個連結。請管理這台電腦的人依安裝說明，讓別的電腦和手機也能開啟共擬。',
+      '目前的網址只有這台電腦能開啟，別的裝置打不開這個連結。請管理這台電腦的人讓別的電腦和手機也能開啟共擬。',
     none: '尚無異議',
     objection: '我的異議（具名，能開啟本文件的人都能看到）',
     withdrawBody: '異議內容將被刪除，無法復原。',
@@ -58,7 +58,7 @@ export const publicityWords = messages({
     qr: 'QR code of the public link',
     view: 'Open the public page',
     localOnly:
-      'This address opens on this computer only, so other devices cannot open this link. Ask whoever looks after it to make Gongni reachable from other computers and phones, as the installation guide describes.',
+      'This address opens on this computer only, so other devices cannot open this link. Ask whoever looks after it to make Gongni reachable from other computers and phones.',
     unpublish: 'Stop publishing',
     unpublishBody:
       'The link stops working and objections close. Existing objections are kept. Publishing again gives a new link and a new period.',

@@ -20,7 +20,7 @@ export const peopleWords = messages({
     madeFor: (role: string, may: string) => `这个链接让人以“${role}”的身份加入（${may}）`,
     onlyOnce: '链接只显示这一次，请复制或让对方扫码。',
     notShareable:
-      '现在的网址只有这台电脑能打开，别人打不开您发的链接。请管这台电脑的人按安装说明，让别的电脑和手机也能打开共拟。',
+      '现在的网址只有这台电脑能打开，别人打不开您发的链接。请管这台电脑的人让别的电脑和手机也能打开共拟。',
     inviteLink: '邀请链接',
     qr: '邀请二维码',
     links: '已发出的链接',
@@ -67,7 +67,7 @@ export const peopleWords = messages({
     make: '產生連結與 QR Code',
     onlyOnce: '連結只顯示這一次，請複製或讓對方掃描。',
     notShareable:
-      '目前的網址只有這台電腦能開啟，別人打不開您傳的連結。請管理這台電腦的人依安裝說明，讓別的電腦和手機也能開啟共擬。',
+      '目前的網址只有這台電腦能開啟，別人打不開您傳的連結。請管理這台電腦的人讓別的電腦和手機也能開啟共擬。',
     qr: '邀請 QR Code',
     rosterIntro: '尚未加入的人也依身分列入簽到表與表決名單。用邀請連結認領姓名後，身分以連結為準。',
     unclaimed: '尚未有人認領',
@@ -97,7 +97,7 @@ export const peopleWords = messages({
     madeFor: (role: string, may: string) => `This link lets people join as ${role.toLowerCase()}s (${may})`,
     onlyOnce: 'The link is shown only now: copy it, or let them scan the code.',
     notShareable:
-      'This address opens on this computer only, so others cannot open your links. Ask whoever looks after it to make Gongni reachable from other computers and phones, as the installation guide describes.',
+      'This address opens on this computer only, so others cannot open your links. Ask whoever looks after it to make Gongni reachable from other computers and phones.',
     inviteLink: 'Invitation link',
     qr: 'Invitation QR code',
     links: 'Links given out',
