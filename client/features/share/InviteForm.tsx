@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { isOfficeLink } from '#shared/documents/papers/officeLink.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'
 import type { InviteMade } from '#shared/wire/api.ts'
@@ -9,6 +10,7 @@ import { commonWords } from '../../i18n/common.ts'
 import { dayOf } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from './messages/people.ts'
+import { FromHomeLink } from '../../ui/FromHomeLink.tsx'
 import { LinkCard } from '../../ui/LinkCard.tsx'
 import type { Change } from '../../ui/change.ts'
 import { useMe } from '../../ui/useMe.ts'
@@ -49,6 +51,11 @@ export function InviteForm({ plan, title, change, onError }: InviteFormProps) {
   const action = { member: access.toEdit, delegate: access.toComment, reader: access.toRead }[choice.role]
   const invitation =
     title === null ? access.inviteToJoin(me.user.name) : access.inviteTo(me.user.name, action, title)
+  const isOffice = isOfficeLink(me.url)
+  const terms = access.terms(common.role[choice.role], words.people(choice.maxUses), words.days(choice.days))
+  const messageOf = ({ invite, link }: InviteMade): string =>
+    access.message(me.committee.name, invitation, dayOf(invite.expires), link) +
+    (me.shareable && !isOfficeLink(link) ? `\n${access.keepPrivate}` : '')
   const numbers = (
     key: 'days' | 'maxUses',
     label: string,
@@ -80,6 +87,11 @@ export function InviteForm({ plan, title, change, onError }: InviteFormProps) {
             {numbers('maxUses', words.sharePeople, PEOPLE, words.people)}
           </div>
         </details>
+        <p className="note tone-info" aria-live="polite">
+          {isOffice && access.officeReach}
+          {me.shareable && !isOffice && access.publicReach}
+          {terms} {isOffice && <FromHomeLink />}
+        </p>
         <Button variant={made === null ? 'primary' : 'secondary'} onClick={make}>
           {words.make}
         </Button>
@@ -89,7 +101,7 @@ export function InviteForm({ plan, title, change, onError }: InviteFormProps) {
           key={made.link}
           link={made.link}
           title={words.madeFor(common.role[made.invite.role], words.may[made.invite.role])}
-          message={access.message(me.committee.name, invitation, dayOf(made.invite.expires), made.link)}
+          message={messageOf(made)}
           note={words.onlyOnce}
           label={words.inviteLink}
           qr={words.qr}

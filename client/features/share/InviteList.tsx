@@ -1,8 +1,8 @@
-import { useRef, useState } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'
 import type { InviteRow } from '#shared/wire/api.ts'
-import { inviteApi } from '#shared/wire/routes/invites.ts'
+import { inviteApi, type ListedInvite } from '#shared/wire/routes/invites.ts'
 import { call } from '../../api/call.ts'
 import { accessWords } from './messages/access.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -14,14 +14,36 @@ import { Button } from '../../ui/Button.tsx'
 
 export const opensAllPlans = ({ role, allPlans }: InviteRow): boolean => allPlans || seesAllPlans(role)
 
+/** A link to a whole staff can admit thousands. */
+const MAX_NAMES_SHOWN = 12
+
+/** Who joined by an invitation, and why its uses can be more. */
+function Joined({ invite: { joined = [], uses } }: { invite: ListedInvite }): ReactNode {
+  const access = useMessages(accessWords)
+  const names = access.joined(joined.map(({ name }) => name))
+  return (
+    <>
+      {joined.length > MAX_NAMES_SHOWN ? (
+        <details>
+          <summary>{access.showJoined(joined.length)}</summary>
+          {names}
+        </details>
+      ) : (
+        joined.length > 0 && <span>{names}</span>
+      )}
+      {uses > joined.length && <span className="soft">{access.otherUses(uses - joined.length)}</span>}
+    </>
+  )
+}
+
 type InviteListProps = {
-  invites: readonly InviteRow[]
+  invites: readonly ListedInvite[]
   titleOf: (plan: PlanId | null) => string | null
   change: Change
   onError: (error: unknown) => void
 }
 
-/** The links given out and not revoked: for which role, by whom, how often used, until when. */
+/** The links given out and not revoked: for which role, by whom, until when, and who joined. */
 export function InviteList({ invites, titleOf, change, onError }: InviteListProps) {
   const words = useMessages(peopleWords)
   const access = useMessages(accessWords)
@@ -49,7 +71,7 @@ export function InviteList({ invites, titleOf, change, onError }: InviteListProp
           const made = dayOf(invite.createdAt)
           return (
             <li key={invite.id}>
-              <span className="stack gap-1 grow">
+              <div className="stack gap-1 grow share-invite">
                 <span>
                   {role} · {invite.consultation ? words.consultationLink : words.may[invite.role]}
                 </span>
@@ -60,7 +82,8 @@ export function InviteList({ invites, titleOf, change, onError }: InviteListProp
                 <span className="soft">
                   {access.opens(opensAllPlans(invite) ? access.allPlans : limitedScope)}
                 </span>
-              </span>
+                <Joined invite={invite} />
+              </div>
               <Button
                 className="push"
                 aria-label={words.revokeLink(role, made)}

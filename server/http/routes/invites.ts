@@ -3,6 +3,7 @@ import { inviteApi } from '#shared/wire/routes/invites.ts'
 import type { Deps } from '../../features/deps.ts'
 import { consultationToken, consultationUrl } from '../../features/people/consultationLink.ts'
 import { createInvite, revokeInvite } from '../../features/people/invitations.ts'
+import { listInvites } from '../../features/people/listInvites.ts'
 import { validate } from './body.ts'
 import { apiRouter } from './router.ts'
 
@@ -10,7 +11,7 @@ import { apiRouter } from './router.ts'
 export function inviteRoutes(deps: Deps): Hono {
   const { routes, handle } = apiRouter(deps)
 
-  handle(inviteApi.list, ({ by }) => deps.store.invites.list(by.committee))
+  handle(inviteApi.list, ({ by }) => listInvites(deps.store, by.committee))
 
   handle(inviteApi.create, async ({ by, body }) => {
     const { invite, token } = await createInvite(deps, by, await body())

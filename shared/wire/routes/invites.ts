@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { InviteId, PlanId } from '#shared/plan/ids.ts'
+import { InviteId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { MAX_INVITE_USES } from '#shared/plan/limits.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { Role } from '#shared/record/roles.ts'
@@ -24,6 +24,14 @@ export const InviteBody = z.object({
 })
 export type InviteBody = z.infer<typeof InviteBody>
 
+export const ListedInvite = InviteRow.extend({
+  joined: z
+    .array(z.object({ id: UserId, name: z.string() }))
+    .optional()
+    .describe('The current members and guests who joined by it, first to last. Absent when there are none.'),
+})
+export type ListedInvite = z.infer<typeof ListedInvite>
+
 export const inviteApi = {
   list: {
     method: 'GET',
@@ -31,7 +39,7 @@ export const inviteApi = {
     summary: 'List invitations, except revoked ones',
     auth: 'session',
     role: mayInvite,
-    response: z.array(InviteRow),
+    response: z.array(ListedInvite),
   },
   create: {
     method: 'POST',

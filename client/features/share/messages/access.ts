@@ -19,6 +19,14 @@ export const accessWords = messages({
     toRead: '查看',
     message: (committee: string, invitation: string, day: string, link: string) =>
       `【${committee}】${invitation}\n点开链接，填上姓名即可，不用注册（${day}到期）：\n${link}`,
+    officeReach: '只有连着单位网络的人能用这个链接，而且运行共拟的电脑要开着。',
+    publicReach: '拿到这个链接的任何人，在任何地方都能用它加入。',
+    terms: (role: string, people: string, days: string) =>
+      `对方填上姓名就成为${role}，不需要您批准。最多 ${people}，${days}内有效。`,
+    keepPrivate: '拿到链接的人都能加入，请勿转发给无关的人。',
+    joined: (names: readonly string[]) => `由此加入：${names.join('、')}`,
+    showJoined: (count: number) => `查看这 ${count} 人`,
+    otherUses: (count: number) => `有 ${count} 人已被移除，或原本就是成员。`,
     audience: '谁能看这份计划',
     writers: '主席和委员：',
     adopted: '计划已通过，委员会里所有人都能看。',
@@ -61,6 +69,15 @@ export const accessWords = messages({
     toRead: 'read',
     message: (committee: string, invitation: string, day: string, link: string) =>
       `${committee}: ${invitation}\nOpen the link and give your name; no sign-up needed (expires ${day}):\n${link}`,
+    officeReach:
+      'Only people on the office network can use this link, and only while Gongni’s computer is on. ',
+    publicReach: 'Anybody who gets this link can use it, from anywhere. ',
+    terms: (role: string, people: string, days: string) =>
+      `They give a name and join as a ${role.toLowerCase()}, without your approval. It admits at most ${people}, for ${days}.`,
+    keepPrivate: 'Anybody who has this link can join, so do not pass it on to outsiders.',
+    joined: (names: readonly string[]) => `Joined by it: ${names.join(', ')}`,
+    showJoined: (count: number) => `Show the ${count} people`,
+    otherUses: (count: number) => `Removed since, or in the committee already: ${count}`,
     audience: 'Who can see this plan',
     writers: 'Chair and members: ',
     adopted: 'The plan is adopted, so everyone in the committee can see it.',
