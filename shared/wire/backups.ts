@@ -18,6 +18,8 @@ export const BackupStatus = z.object({
   isOverdue: z.boolean(),
   /** While the data is damaged: when it was last saved all the same, as an unverified copy. */
   unverifiedAt: z.number().optional(),
+  /** Daily backups are on, and no folder on another file system than the data's has got one. */
+  isOnDataDisk: z.literal(true).optional(),
   /** The second copy alone, if a folder has been chosen for one. */
   copy: z
     .object({ lastGoodAt: z.number().nullable(), failure: CopyFailure.nullable(), isOverdue: z.boolean() })

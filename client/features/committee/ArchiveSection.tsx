@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { archiveApi } from '#shared/wire/routes/archive.ts'
 import { call } from '../../api/call.ts'
 import { archiveWords } from './messages/archive.ts'
@@ -7,25 +8,53 @@ import { Button } from '../../ui/Button.tsx'
 import { useTask } from '../../ui/useTask.ts'
 import { openDownload } from '../../lib/saveAsFile.ts'
 
-/** A plain download, so that the browser streams it to disk. */
-async function download(): Promise<true> {
-  openDownload((await call(archiveApi.createLink)).path)
-  return true
+/** What the archive holds, and how it is put back. */
+export function AboutArchive(): ReactNode {
+  const words = useMessages(archiveWords)
+  return (
+    <>
+      <p className="soft">{words.lead}</p>
+      <p className="soft">{words.putBack}</p>
+    </>
+  )
 }
 
-export function ArchiveSection() {
+type ArchiveButtonProps = {
+  small?: boolean
+  onStarted?: () => void
+  /** Shown beside the button. */
+  children?: ReactNode
+}
+
+export function ArchiveButton({ small = false, onStarted, children }: ArchiveButtonProps): ReactNode {
   const words = useMessages(archiveWords)
   const task = useTask<true>()
-
+  /** A plain download, so that the browser streams it to disk. */
+  const download = async (): Promise<true> => {
+    openDownload((await call(archiveApi.createLink)).path)
+    onStarted?.()
+    return true
+  }
   return (
-    <section>
-      <h2>{words.title}</h2>
-      <p className="soft">{words.lead}</p>
-      <Button disabled={task.isRunning} onClick={() => task.run(download)}>
-        {words.action}
-      </Button>
+    <>
+      <div className="row">
+        <Button small={small} disabled={task.isRunning} onClick={() => task.run(download)}>
+          {words.action}
+        </Button>
+        {children}
+      </div>
       {task.result && <p role="status">{words.started}</p>}
       <ErrorNote error={task.error} />
+    </>
+  )
+}
+
+export function ArchiveSection(): ReactNode {
+  return (
+    <section>
+      <h2>{useMessages(archiveWords).title}</h2>
+      <ArchiveButton />
+      <AboutArchive />
     </section>
   )
 }

@@ -1,6 +1,6 @@
 import { Trash2 } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { mayCreatePlan } from '#shared/record/permissions.ts'
+import { mayCreatePlan, mayInvite } from '#shared/record/permissions.ts'
 import { trashApi } from '#shared/wire/routes/trash.ts'
 import { call } from '../../api/call.ts'
 import { JoinRequests } from '../../features/committee/JoinRequests.tsx'
@@ -23,6 +23,7 @@ import { PlanList } from '../../features/plans/PlanList.tsx'
 import { savedQuery, SearchBox } from '../../features/search/SearchBox.tsx'
 import { SearchResults } from '../../features/search/SearchResults.tsx'
 import { AccountDraftsNote } from '../../features/status/AccountDraftsNote.tsx'
+import { OneDiskReminder } from '../../features/committee/OneDiskReminder.tsx'
 import { useHomePlans } from '../../features/plans/useHomePlans.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { useMe } from '../../ui/useMe.ts'
@@ -61,6 +62,7 @@ export default function HomePage() {
   const [cards, setCards] = useState<HTMLElement | null>(null)
   const isWriter = mayCreatePlan(me.role)
   const isUnused = useIsUnused(isWriter && fresh ? plans : null)
+  const hasOwnPlan = plans?.every(isSample) === false
   const current = currentPlan(plans?.filter(({ refused }) => refused === null) ?? [])
 
   return (
@@ -97,6 +99,7 @@ export default function HomePage() {
           <Inbox isOnline={fresh} cards={cards} current={current?.id}>
             <JoinRequests />
             {isWriter && fresh && <Slot name="inboxTop" />}
+            {mayInvite(me.role) && fresh && hasOwnPlan && <OneDiskReminder key={me.user.id} />}
           </Inbox>
           {plans !== null && !isUnused && (
             <div className="stack gap-2 home-list">

@@ -13,7 +13,12 @@ import type { DailyJob, DailyResult } from './writeDaily.ts'
 
 // What this computer remembers of the second copy while its drive is unplugged.
 
-const CopyRecord = z.object({ installation: z.string(), folder: z.string(), at: z.number().nullable() })
+const CopyRecord = z.object({
+  installation: z.string(),
+  folder: z.string(),
+  at: z.number().nullable(),
+  isOnDataDisk: z.boolean().optional(),
+})
 type CopyRecord = z.infer<typeof CopyRecord>
 
 const recordFile = (data: string): string => join(data, 'second-copy.json')
@@ -82,6 +87,8 @@ export class DailyBackups {
   private newestAt: number | null = null
   /** The last unverified copy, until the data verifies again. */
   private unverifiedAt: number | undefined
+  /** False if the local folder turns out to be another disk's mount point, or a link to one. */
+  private isLocalOnDataDisk = true
 
   constructor(options: Options) {
     this.options = options
@@ -112,7 +119,9 @@ export class DailyBackups {
   async status(): Promise<BackupStatus> {
     const { store, keep } = this.options
     const own = this.age([this.newestAt, await store.meta.lastBackup()], this.failure)
-    const status = { isDaily: keep > 0, ...own, unverifiedAt: this.unverifiedAt }
+    // Without daily backups, the server does not know where the operator keeps hers.
+    const isOnDataDisk = (keep > 0 && this.isLocalOnDataDisk && !this.hasCopyElsewhere()) || undefined
+    const status = { isDaily: keep > 0, ...own, unverifiedAt: this.unverifiedAt, isOnDataDisk }
     if (keep === 0 || this.folder === this.local) return { ...status, failure: general(own.failure) }
     const copy = this.age([this.copiedAt(this.folder)], this.copyFailure)
     const failure = general(worse(own.failure, copy.failure))
@@ -184,8 +193,10 @@ export class DailyBackups {
     const { store, data, keep, now, onBackup, onFault } = this.options
     const { write = (job) => inWorker('writeDaily', job) } = this.options
     try {
-      const { at, isWritten, isShared, damage } = await write({ data, directory, keep, at: now(), ...how })
-      if (directory !== this.local) await this.noteCopy(directory, damage === undefined ? at : null)
+      const job = { data, directory, keep, at: now(), ...how }
+      const { at, isWritten, isShared, isOnDataDisk, damage } = await write(job)
+      if (directory === this.local) this.isLocalOnDataDisk = isOnDataDisk
+      else await this.noteCopy(directory, damage === undefined ? at : null, isOnDataDisk)
       if (damage !== undefined) {
         this.unverifiedAt = at
         onFault(new Error(`${damage}; it was saved as ${unverifiedAt(at).name} in ${directory}`))
@@ -204,11 +215,16 @@ export class DailyBackups {
   }
 
   /** Without `verifiedAt`, the folder keeps the time of its last verified backup. */
-  private async noteCopy(folder: string, verifiedAt: number | null): Promise<void> {
+  private async noteCopy(folder: string, verifiedAt: number | null, isOnDataDisk: boolean): Promise<void> {
     const { store, data, onFault } = this.options
     const at = verifiedAt ?? this.copiedAt(folder)
-    this.record = { installation: await store.meta.installation(), folder, at }
+    this.record = { installation: await store.meta.installation(), folder, at, isOnDataDisk }
     await saveCopyRecord(data, this.record).catch(onFault)
+  }
+
+  /** An unplugged drive counts, because it still holds its backups. */
+  private hasCopyElsewhere(): boolean {
+    return this.copiedAt(this.folder) !== null && this.record?.isOnDataDisk !== true
   }
 
   private copiedAt(folder: string): number | null {

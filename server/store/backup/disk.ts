@@ -74,12 +74,15 @@ export function withinFileLimit(directory: string, bytes: number, write: () => v
   }
 }
 
+/** Whether two paths are on one file system. Two partitions of one disk count as two. */
+export const isSameDisk = (one: string, other: string): boolean => statSync(one).dev === statSync(other).dev
+
 /** Throws unless `bytes` fit into `directory`, with a reserve if it shares a disk with the folder `data`. */
 export function requireRoom(directory: string, bytes: number, data?: string): void {
   const disk = ifSupported(() => statfsSync(directory))
   // Some shares report no size at all.
   if (disk === undefined || disk.blocks === 0) return
-  const sharesDisk = data !== undefined && statSync(data).dev === statSync(directory).dev
+  const sharesDisk = data !== undefined && isSameDisk(data, directory)
   const [free, needed] = [disk.bavail * disk.bsize, bytes + (sharesDisk ? RESERVE_BYTES : 0)]
   if (free >= needed) return
   const [has, needs] = [Math.floor(free / MIB), Math.ceil(needed / MIB)]

@@ -6,7 +6,7 @@ import { errorMessage } from '../../lib/errors.ts'
 import { databaseFile } from '../sqlite/connection.ts'
 import { copyAndCheck, DamagedData } from './backup.ts'
 import { dailyAt, listDailies, saveDailies, unverifiedAt } from './dailyList.ts'
-import { renameWithRetry, withPart } from './disk.ts'
+import { isSameDisk, renameWithRetry, withPart } from './disk.ts'
 import { homeIn, markFolder, type Origin, originOf, readOrigin } from './ownership.ts'
 import { rotate } from './rotation.ts'
 import { clearAbandoned } from './staging.ts'
@@ -31,6 +31,7 @@ export type DailyResult = {
   isWritten: boolean
   /** The folder also holds backups that may be another installation's. */
   isShared: boolean
+  isOnDataDisk: boolean
   /** What the check found, if the backup was written as unverified. */
   damage?: string | undefined
 }
@@ -81,9 +82,10 @@ export async function writeDaily(job: DailyJob): Promise<DailyResult> {
   if (!existsSync(directory)) mkdirSync(directory, { recursive: true, mode: 0o700 })
   await markFolder(directory, own)
   const isShared = directory !== job.directory
+  const isOnDataDisk = isSameDisk(job.data, directory)
   const newest = (await listDailies(directory)).at(-1)
   if (job.ifDue === true && newest?.name === dailyAt(job.at).name && newest.at <= job.at)
-    return { at: newest.at, isWritten: false, isShared }
+    return { at: newest.at, isWritten: false, isShared, isOnDataDisk }
   const damage = await writeAndRotate({ ...job, directory }, own)
-  return { at: job.at, isWritten: true, isShared, damage: damage ?? undefined }
+  return { at: job.at, isWritten: true, isShared, isOnDataDisk, damage: damage ?? undefined }
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { restore } from '../../../server/cli/restore.ts'
+import { DailyBackups } from '../../../server/store/backup/dailyBackups.ts'
 import { findBackups } from '../../../server/store/backup/findBackups.ts'
 import { writeDaily } from '../../../server/store/backup/writeDaily.ts'
 import { openStore } from '../../../server/store/open.ts'
@@ -64,13 +65,20 @@ test('a full disk is reported, and after three days the backup is overdue', asyn
   const statfs = vi.spyOn(fs, 'statfsSync').mockReturnValue(nearlyFull)
   expect(await run(17)).toEqual([day(15)])
   expect(onFault.mock.lastCall).toMatchObject([{ code: 'ENOSPC' }])
-  expect(await backups.status()).toEqual({ isDaily: true, lastGoodAt, failure: 'no-room', isOverdue: false })
+  expect(await backups.status()).toEqual({
+    isDaily: true,
+    isOnDataDisk: true,
+    lastGoodAt,
+    failure: 'no-room',
+    isOverdue: false,
+  })
   await run(19)
   expect(await backups.status()).toMatchObject({ lastGoodAt, isOverdue: true })
   statfs.mockRestore()
   expect(await backups.runNow()).toBeNull()
   expect(await backups.status()).toEqual({
     isDaily: true,
+    isOnDataDisk: true,
     lastGoodAt: now(),
     failure: null,
     isOverdue: false,
@@ -223,4 +231,32 @@ test('[O8] a backup from before the signing key is known by its committees', asy
     sqlite.exec("DELETE FROM meta WHERE key = 'signing-key'")
   }
   expect(await run()).toEqual([day(15)])
+})
+
+test('backups are on the data’s disk until a folder on another has one, which counts while unplugged too', async () => {
+  const { backups, run, directory, ...options } = await setUp({ isElsewhere: true })
+  await run()
+  expect(await backups.status()).toMatchObject({ isOnDataDisk: true, copy: { failure: null } })
+
+  const drive = tempFolder()
+  const { statSync } = fs
+  const onDrive = (path: fs.PathLike) => Object.assign(statSync(path), path === drive && { dev: -1 })
+  vi.spyOn(fs, 'statSync').mockImplementation(onDrive)
+  await backups.changeDirectory(drive)
+  expect((await backups.status()).isOnDataDisk).toBeUndefined()
+
+  fs.rmSync(drive, { recursive: true })
+  const restarted = new DailyBackups({ ...options, chosen: drive, write: writeDaily })
+  expect(await restarted.runNow()).toBe('missing')
+  expect((await restarted.status()).isOnDataDisk).toBeUndefined()
+  await restarted.changeDirectory(directory)
+  expect((await restarted.status()).isOnDataDisk).toBe(true)
+})
+
+test('a second folder that never got a backup does not count, and without daily backups nothing is claimed', async () => {
+  const never = await setUp({ chosen: join(tempFolder(), 'unplugged') })
+  await never.run()
+  expect(await never.backups.status()).toMatchObject({ isOnDataDisk: true, copy: { failure: 'missing' } })
+  const off = await setUp({ keep: 0 })
+  expect(await off.backups.status()).toMatchObject({ isDaily: false, isOnDataDisk: undefined })
 })

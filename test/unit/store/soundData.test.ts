@@ -57,7 +57,7 @@ test('[O3][O4] an installation that 0.7.0 called damaged backs up again as soon 
   backups.start()
   await backups.close()
   const good = { lastGoodAt: at, failure: null, isOverdue: false }
-  expect(await backups.status()).toEqual({ isDaily: true, ...good, copy: good })
+  expect(await backups.status()).toEqual({ isDaily: true, isOnDataDisk: true, ...good, copy: good })
   for (const folder of [join(data, 'backups'), stick]) {
     const names = globSync('*.sqlite', { cwd: folder }).toSorted()
     expect(names).toEqual(['daily-2026-12-20.sqlite', 'daily-2026-12-30.sqlite'])

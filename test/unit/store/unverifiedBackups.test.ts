@@ -42,7 +42,13 @@ test('[O3] damaged data is saved each day in both folders as unverified, and the
   await chair.comment(plan, LATER.toString())
   await run(16)
   const damaged = { lastGoodAt, failure: 'damaged', isOverdue: false }
-  expect(await backups.status()).toEqual({ isDaily: true, ...damaged, unverifiedAt: now(), copy: damaged })
+  expect(await backups.status()).toEqual({
+    isDaily: true,
+    isOnDataDisk: true,
+    ...damaged,
+    unverifiedAt: now(),
+    copy: damaged,
+  })
   for (const date of [17, 18, 19]) await run(date)
   for (const folder of [join(data, 'backups'), directory]) {
     expect(listed(folder)).toEqual([day(14), day(15), unverified(18), unverified(19)])

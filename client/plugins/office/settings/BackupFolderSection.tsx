@@ -19,8 +19,7 @@ export function BackupFolderSection({ status, reload }: SectionProps): ReactNode
     setFolder(status.backup.copy === undefined ? '' : status.backupFolder)
     setWasOpen(true)
   }
-  const { backup, backupFolder, dataFolder, hasCommittee, now } = status
-  const isInData = ['/', '\\'].some((separator) => backupFolder.startsWith(dataFolder + separator))
+  const { backup, backupFolder, hasCommittee, now } = status
   if (!hasCommittee) return <Section title={words.title} about={words.nothingYet} />
   return (
     <Section
@@ -67,7 +66,7 @@ export function BackupFolderSection({ status, reload }: SectionProps): ReactNode
         </form>
       )}
       {change.result?.isShared === true && <p className="note tone-info">{words.shared}</p>}
-      {isInData && <p className="hint">{words.sameDisk}</p>}
+      {backup.isOnDataDisk && <p className="hint">{words.sameDisk}</p>}
       <p className="settings-progress" role="status">
         {change.isRunning ? words.running : change.isDone && words.done}
       </p>
