@@ -134,6 +134,7 @@ export async function startServer(
     https,
     restorer: config.databaseUrl === null ? restorer : undefined,
     trustedProxies: config.trustedProxies,
+    icp: config.icp ?? undefined,
     robotOrigins: config.robotOrigins,
     proxy: config.proxy,
     ...overrides,

@@ -14,6 +14,7 @@ import { commonWords } from '../i18n/common.ts'
 import { messagesNow, useMessages } from '../i18n/messages.ts'
 import { EntryLayout } from '../ui/EntryLayout.tsx'
 import type { EntryProps } from '../features/entry/entryForm.tsx'
+import { FilingNumber } from '../features/entry/FilingNumber.tsx'
 import { JoinPage } from '../features/entry/JoinPage.tsx'
 import { AskToJoin } from '../features/entry/lazyAskToJoin.tsx'
 import { LoginPage } from '../features/entry/LoginPage.tsx'
@@ -194,6 +195,7 @@ function MemberRoutes({ session, onEntered }: { session: Session; onEntered: (me
       <>
         <NoteArea me={null} />
         <AskToJoin plan={accountHint().plan} onEntered={onEntered} />
+        <FilingNumber />
       </>
     )
   }
@@ -263,6 +265,7 @@ export function App() {
   return (
     <ErrorBoundary>
       <Routes />
+      <Route path={/^\/(start|join|login)\/?$/i} component={FilingNumber} />
     </ErrorBoundary>
   )
 }

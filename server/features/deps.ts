@@ -44,6 +44,8 @@ export type Deps<Plugin extends EventPlugin = EventPlugin> = {
   trustedProxies?: readonly string[]
   /** Opens the settings page in this computer's browser. Only the launcher's server has one. */
   openSettings?: () => Promise<unknown>
+  /** The ICP filing number, for the foot of the pages that anybody can open. */
+  icp?: string | undefined
   /** Where a group robot may be, besides the three services. */
   robotOrigins?: readonly string[]
   proxy?: Proxy | undefined

@@ -50,6 +50,8 @@ export const Config = z.object({
   httpsPort: z.coerce.number().int().min(0).max(65_535).nullable().default(null),
   tlsCert: z.string().nullable().default(null),
   tlsKey: z.string().nullable().default(null),
+  /** The ICP filing number, which a site on the mainland must show. */
+  icp: z.string().trim().min(1).max(100).nullable().default(null),
   logLevel: LogLevel.default('info'),
   /** Who may read /metrics. */
   metrics: z.enum(['loopback', 'everyone']).default('loopback'),
@@ -85,6 +87,7 @@ const NAMES: Record<keyof Settings, string> = {
   httpsPort: 'GONGNI_HTTPS_PORT',
   tlsCert: 'GONGNI_TLS_CERT',
   tlsKey: 'GONGNI_TLS_KEY',
+  icp: 'GONGNI_ICP',
   logLevel: 'GONGNI_LOG_LEVEL',
   metrics: 'GONGNI_METRICS',
   trustedProxies: 'GONGNI_TRUSTED_PROXIES',

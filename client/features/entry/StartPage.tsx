@@ -4,6 +4,7 @@ import { call } from '../../api/call.ts'
 import { ApiError } from '../../api/errors.ts'
 import { Slot } from '../../plugins/Slot.tsx'
 import { entryWords } from './messages.ts'
+import { startWords } from './startWords.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { HomeButton } from '../../ui/HomeButton.tsx'
@@ -21,7 +22,8 @@ const RecoverForm = lazyComponent<RecoverProps>(
 
 /** The chair's one-time link: two names, and the committee exists. Or an earlier one comes back. */
 export default function StartPage({ token, onEntered }: EntryProps) {
-  const words = useMessages(entryWords)
+  const words = useMessages(startWords)
+  const entry = useMessages(entryWords)
   const [peek, setPeek] = useState<{ isDataMissing?: true | undefined } | null>(null)
   const [choice, setChoice] = useState<'recover' | 'start' | null>(null)
   const [failed, setFailed] = useState<unknown>(null)
@@ -67,12 +69,12 @@ export default function StartPage({ token, onEntered }: EntryProps) {
       <p>{words.startIntro}</p>
       <form onSubmit={submit}>
         <NameField
-          label={words.committee}
-          hint={words.committeeHint}
+          label={entry.committee}
+          hint={entry.committeeHint}
           value={committee}
           onChange={setCommittee}
         />
-        <NameField label={words.yourName} value={chair} onChange={setChair} />
+        <NameField label={entry.yourName} value={chair} onChange={setChair} />
         <ErrorNote error={error} />
         <Button type="submit" variant="primary" disabled={busy}>
           {words.begin}

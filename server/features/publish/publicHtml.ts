@@ -8,6 +8,7 @@ import { CORRECTION_WORDS } from '#shared/record/adoption/explainCorrections.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
 import type { Meeting } from '#shared/record/meeting.ts'
 import type { Publication } from '#shared/record/publicity.ts'
+import { ICP_REGISTER } from '#shared/wire/routes/server.ts'
 
 const WORDS = inLanguages({
   'zh-Hans': {
@@ -48,6 +49,12 @@ const NOTICE_CSS = `
 @media print { .notice { margin: 24px 0; border: 0.5pt solid; } .notice a { display: none; } }
 `
 
+const FILING_CSS = `
+body > footer { padding: 8px 16px; font: 14px/1.8 system-ui, sans-serif; text-align: center; overflow-wrap: anywhere; }
+body > footer a { display: inline-block; padding: 8px 0; color: #555; }
+@media print { body > footer { display: none; } }
+`
+
 type PageFacts = {
   plan: PlanId
   page: Publication
@@ -55,6 +62,7 @@ type PageFacts = {
   isOpen: boolean
   isSuperseded: boolean
   locale: string | undefined
+  icp: string | undefined
 }
 
 const line = (text: string | false | undefined): string => (text ? `<p>${escapeHtml(text)}</p>` : '')
@@ -66,7 +74,7 @@ export function publicHtml(
   round: Round,
   pageFacts: PageFacts,
 ): string {
-  const { plan, page, committee, isOpen, isSuperseded, locale } = pageFacts
+  const { plan, page, committee, isOpen, isSuperseded, locale, icp } = pageFacts
   const { lang, title } = document
   const [own, notice] = [WORDS[lang], PUBLIC_NOTICE_WORDS[lang]]
   const facts = factsOf({
@@ -98,7 +106,9 @@ export function publicHtml(
     line(facts.ownRule) +
     line(facts.codeLine)
   const body = `<main><div class="notice">${opening.join('')}</div><article>${documentHtml(document)}</article><div class="notice">${closing}</div></main>`
-  return htmlPage(document, body, { css: NOTICE_CSS })
+  if (icp === undefined) return htmlPage(document, body, { css: NOTICE_CSS })
+  const filing = `<footer><a href="${ICP_REGISTER}" lang="zh-Hans">${escapeHtml(icp)}</a></footer>`
+  return htmlPage(document, body + filing, { css: NOTICE_CSS + FILING_CSS })
 }
 
 export const NOT_FOUND_HTML = htmlPage(

@@ -25,11 +25,13 @@ type Page = { html: Bytes; images: readonly FileHash[] }
 /** Finds and renders public pages. Rendering is cached, because anyone may ask; the record is read every time. */
 export class PublicPages {
   private readonly store: Store
+  private readonly icp: string | undefined
   private readonly cache = new Map<string, Page>()
   private readonly images = new Map<FileHash, FileContent>()
 
-  constructor(store: Store) {
+  constructor(store: Store, icp?: string) {
     this.store = store
+    this.icp = icp
   }
 
   /** Null unless the plan is published. */
@@ -49,6 +51,7 @@ export class PublicPages {
     const { meeting: typed, rounds } = await readRecordState(store, id)
     const facts = {
       plan: id,
+      icp: this.icp,
       page: { ...page, contact: page.contact || typed.contact },
       committee: await committeeNameDuring(store, plan.committee, rounds.at(-1) ?? null),
       isOpen: acceptsObjections(page, at),

@@ -25,7 +25,7 @@ const PAGE_HEADERS = {
 /** Bundles and public pages, mounted at the root. Publishing and objecting are events of the record. */
 export function publishingRoutes(deps: Deps): Hono {
   const { routes, handle } = apiRouter(deps)
-  const pages = new PublicPages(deps.store)
+  const pages = new PublicPages(deps.store, deps.icp)
 
   handle(publishingApi.bundle, async ({ c, by, plan }) => {
     if (by.guest) throw new ApiError('not-allowed')

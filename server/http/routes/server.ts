@@ -28,6 +28,7 @@ export function serverRoutes(deps: Deps): Hono {
       now: deps.now(),
       clockFault: await clock.fault(),
       backup,
+      icp: deps.icp,
     }
   })
 

@@ -21,8 +21,12 @@ export const ServerStatus = z.object({
   isEmpty: z.literal(true).optional().describe('No committee has been founded yet.'),
   /** For a chair only. */
   backup: BackupStatus.optional(),
+  icp: z.string().optional().describe('The site’s ICP filing number, if GONGNI_ICP is set.'),
 })
 export type ServerStatus = z.infer<typeof ServerStatus>
+
+/** The ministry's register, to which an ICP filing number must link. */
+export const ICP_REGISTER = 'https://beian.miit.gov.cn/'
 
 /** The page for old browsers, which takes the secret as `?key=`. */
 export const PLAIN_SETTINGS = '/settings/plain'

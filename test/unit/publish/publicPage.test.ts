@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import { routeOf } from '../../../client/sw/rules.ts'
+import { makeApp } from '../../../server/http/app.ts'
+import { readConfig } from '../../../server/lib/config.ts'
 import { readRecordState } from '../../../server/store/record/recordState.ts'
 import { codeOf } from '#shared/record/adoption/code.ts'
 import { PlanCreated } from '#shared/wire/api.ts'
@@ -112,4 +114,17 @@ test('an English page has the dates of its reader’s region', async () => {
   expect(await html('en-US,en;q=0.9')).toContain('January 8, 2026 to January 23, 2026')
   expect(await html('en-GB,en-US;q=0.9')).toContain('8 January 2026 to 23 January 2026')
   expect(await html('*')).toContain('8 January 2026 to 23 January 2026')
+})
+
+test('the ICP number is at the foot of the page as text, and only if it is set', async () => {
+  const { app, url, html } = await published()
+  expect(await html()).not.toMatch(/<footer|beian/u)
+  const filed = makeApp(
+    { ...app.deps, icp: readConfig({ GONGNI_ICP: ' 京ICP备1号<b>$& ' }, []).icp ?? '' },
+    null,
+  )
+  expect(await (await filed.request(url)).text()).toContain(
+    '</main><footer><a href="https://beian.miit.gov.cn/" lang="zh-Hans">京ICP备1号&lt;b&gt;$&amp;</a></footer>',
+  )
+  expect(() => readConfig({ GONGNI_ICP: '号'.repeat(101) }, [])).toThrow('GONGNI_ICP')
 })
