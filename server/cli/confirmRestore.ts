@@ -1,10 +1,8 @@
-import { createInterface } from 'node:readline'
 import type { MissingFile, Undone } from '#shared/wire/restore.ts'
 import { localDate } from '../lib/localDate.ts'
 import { tr } from '../lib/locale.ts'
 import { CliError } from './command.ts'
-
-type Terminal = { input: NodeJS.ReadableStream & { isTTY?: boolean }; output: NodeJS.WritableStream }
+import { confirms, type Terminal } from './confirms.ts'
 
 function describe({ kind, committee, subject, at, isVoid }: Undone): string {
   const date = at === null ? '?' : localDate(new Date(at))
@@ -40,15 +38,6 @@ export const describeMissing = (missing: readonly MissingFile[]): string =>
     ),
   ].join('\n')
 
-/** Resolves with '' on Ctrl-C or at the end of input. */
-function ask(terminal: Terminal, question: string): Promise<string> {
-  const lines = createInterface(terminal)
-  return new Promise<string>((resolve) => {
-    lines.once('close', () => resolve(''))
-    lines.question(question, resolve)
-  }).finally(() => lines.close())
-}
-
 /** Lists what a restore would undo and lack. If there is any, it asks on a terminal, and throws CliError unless told yes. */
 export async function confirmRestore(
   undone: readonly Undone[] | null,
@@ -67,7 +56,6 @@ export async function confirmRestore(
   else if (undone.length > 0)
     console.log([tr('恢复这份备份后：', 'After restoring this backup:'), ...undone.map(describe)].join('\n'))
   if (terminal.input.isTTY !== true) return
-  const answer = await ask(terminal, tr('仍要恢复吗？输入 y 继续：', 'Restore anyway? [y/N] '))
-  if (!/^(y|yes|是)$/i.test(answer.normalize('NFKC').trim()))
+  if (!(await confirms(tr('仍要恢复吗？输入 y 继续：', 'Restore anyway? [y/N] '), terminal)))
     throw new CliError(tr('已取消，原来的数据没有变。', 'Cancelled. The data is unchanged.'))
 }

@@ -1,0 +1,160 @@
+/** What installing and undoing change, in an order that lets a run that was cut off be repeated. */
+import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { tr } from '../../lib/locale.ts'
+import { loadCaddyfile, readCaddyfile, validateCaddyfile } from './caddy.ts'
+import { addSite } from './caddyConfig.ts'
+import { withoutLines } from './caddyfile.ts'
+import { hasUser } from './checks.ts'
+import {
+  CADDY,
+  CADDYFILE,
+  COMMAND,
+  DATA,
+  PROGRAMS,
+  SERVICE,
+  SETTINGS,
+  type Site,
+  UNIT,
+  USER,
+} from './places.ts'
+import { copyProgram, type Program, removeUnusedCopies, switchToCopy } from './program.ts'
+import { commandText, SETTINGS_TEXT, unitText } from './serviceFiles.ts'
+import { attempt, quoted, readIfAny, replaceFile, run, type Step, unitProperty } from './system.ts'
+
+/** The data of a committee that moves here. */
+export type Arrival = { summary: string; take: () => Promise<void> }
+
+const writes = (file: string, text: string): string =>
+  `${tr(`写入 ${file}：`, `Write ${file}:`)}\n${quoted(text)}`
+
+const userStep = (): Step => ({
+  says: tr(`新建系统用户 ${USER}。`, `Create the system user ${USER}.`),
+  run() {
+    run('groupadd', '--system', '--force', USER)
+    run('useradd', '--system', '--gid', USER, '--home-dir', DATA, '--shell', '/usr/sbin/nologin', USER)
+  },
+})
+
+/** Only root and the service read it, because it may come to hold a password. */
+const settingsStep = (): Step => ({
+  says: writes(SETTINGS, SETTINGS_TEXT),
+  run: () => replaceFile(SETTINGS, SETTINGS_TEXT, { mode: 0o640, gid: Number(run('id', '-g', USER)) }),
+})
+
+function ownData(): void {
+  mkdirSync(DATA, { recursive: true, mode: 0o700 })
+  // The folder may be a link to another disk.
+  run('chown', '-R', `${USER}:`, `${DATA}/`)
+}
+
+const arrivalStep = ({ summary, take }: Arrival): Step => ({
+  says: summary,
+  async run() {
+    const wasRunning = unitProperty(SERVICE, 'MainPID') !== '0'
+    if (existsSync(UNIT)) run('systemctl', 'stop', SERVICE)
+    try {
+      await take()
+    } catch (cause) {
+      ownData()
+      if (wasRunning) run('systemctl', 'start', SERVICE)
+      throw cause
+    }
+  },
+})
+
+export function installSteps(site: Site, program: Program, arrival: Arrival | null): Step[] {
+  const caddyfile = addSite(CADDYFILE, readCaddyfile(), site)
+  const [unit, command] = [unitText(site, program.entry), commandText(site, program.entry)]
+  let copy = ''
+  return [
+    {
+      says: tr('用 caddy validate 检查新的配置。', 'Check the new configuration with caddy validate.'),
+      run: () => validateCaddyfile(caddyfile.text),
+    },
+    ...(hasUser() ? [] : [userStep()]),
+    {
+      says: tr(
+        `把共拟 ${program.version} 和它的 Node 复制到 ${PROGRAMS}。`,
+        `Copy Gongni ${program.version} and its Node to ${PROGRAMS}.`,
+      ),
+      run: () => (copy = copyProgram(program)),
+    },
+    ...(existsSync(SETTINGS) ? [] : [settingsStep()]),
+    {
+      says: writes(UNIT, unit),
+      run() {
+        replaceFile(UNIT, unit, { mode: 0o644 })
+        run('systemctl', 'daemon-reload')
+      },
+    },
+    ...(arrival === null ? [] : [arrivalStep(arrival)]),
+    {
+      says: tr(
+        `启动或重启服务，并设为开机启动。数据在 ${DATA}。`,
+        `Start or restart the service, now and at every boot. Its data is in ${DATA}.`,
+      ),
+      run() {
+        run('systemctl', 'stop', SERVICE)
+        ownData()
+        switchToCopy(copy)
+        run('systemctl', 'enable', '--now', SERVICE)
+        removeUnusedCopies()
+      },
+    },
+    { says: writes(COMMAND, command), run: () => replaceFile(COMMAND, command, { mode: 0o755 }) },
+    {
+      says: `${tr(
+        `在 ${CADDYFILE} 里加上这些行，并让 Caddy 载入。其他网站保持不变，只是 Caddy 的默认日志不再记录路径和请求头：`,
+        `Add these lines to ${CADDYFILE}, and have Caddy load them. Other sites stay, but Caddy’s default log omits their paths and headers too:`,
+      )}\n${quoted(caddyfile.added)}`,
+      run() {
+        // Somebody may have edited the file while the preview waited.
+        const { text } = addSite(CADDYFILE, readCaddyfile(), site)
+        if (text !== caddyfile.text) validateCaddyfile(text)
+        run('systemctl', 'enable', CADDY)
+        loadCaddyfile(text, 'reload-or-restart')
+      },
+    },
+  ]
+}
+
+const removal = (path: string, remove = (): void => rmSync(path, { recursive: true })): Step[] =>
+  existsSync(path) ? [{ says: tr(`删除 ${path}。`, `Delete ${path}.`), run: remove }] : []
+
+function removeSettings(): void {
+  rmSync(SETTINGS)
+  if (readdirSync(dirname(SETTINGS)).length === 0) rmdirSync(dirname(SETTINGS))
+}
+
+/** The user stays, because the next one to get its number would own the data and the backups. */
+export function undoSteps(): Step[] {
+  const site: Step = {
+    says: tr(
+      `从 ${CADDYFILE} 里删去共拟的行，并让 Caddy 载入。`,
+      `Take Gongni’s lines out of ${CADDYFILE}, and have Caddy load it.`,
+    ),
+    run() {
+      const text = withoutLines(readCaddyfile())
+      // Caddy loads no empty file.
+      if (!/^\s*[^\s#]/m.test(text)) attempt('systemctl', 'disable', '--now', CADDY)
+      loadCaddyfile(text, 'try-reload-or-restart')
+    },
+  }
+  const service: Step = {
+    says: tr(`停止服务，删除 ${UNIT}。`, `Stop the service, and delete ${UNIT}.`),
+    run() {
+      run('systemctl', 'disable', '--now', SERVICE)
+      rmSync(UNIT)
+      run('systemctl', 'daemon-reload')
+    },
+  }
+  const caddyfile = readCaddyfile()
+  return [
+    ...(withoutLines(caddyfile) === caddyfile ? [] : [site]),
+    ...(existsSync(UNIT) ? [service] : []),
+    ...(readIfAny(SETTINGS) === SETTINGS_TEXT ? removal(SETTINGS, removeSettings) : []),
+    ...removal(COMMAND),
+    ...removal(PROGRAMS),
+  ]
+}
