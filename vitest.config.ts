@@ -134,6 +134,7 @@ export default defineConfig({
           ...timeouts(400),
         },
       },
+      { test: { ...PAGES, ...timeouts(600), name: 'installed', include: [SOAK_PROJECTS.installed] } },
       { test: { name: 'wine', include: [SOAK_PROJECTS.wine], ...timeouts(900) } },
       {
         test: {

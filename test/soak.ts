@@ -10,6 +10,7 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { z } from 'zod'
 import { bundleServer } from './bundleServer.ts'
+import { isolated } from './harness/hosting/namespaces.ts'
 import { source } from './harness/programs.ts'
 import { buildClient } from './runner/prepare.ts'
 import { type Item, ITEMS, soakPath } from './runner/soakItems.ts'
@@ -46,7 +47,7 @@ const { values } = parseArgs({
   },
 })
 
-const needsBrowser = (file: string): boolean => /(^|\/)(browser|component)\//u.test(file)
+const needsBrowser = (file: string): boolean => /(^|\/)(browser|component|installed)\//u.test(file)
 const minutes = Number(values.minutes)
 const chosen = ITEMS.filter(({ item }) => values.item?.includes(String(item)) ?? true)
 if (!(minutes > 0) || chosen.length === 0) {
@@ -65,7 +66,10 @@ console.log(`seed ${values.seed}, ${minutes} minutes`)
 const canRun = (file: string): boolean => !needsBrowser(file) || !missing.includes('chromium')
 
 /** Runs an item's files, giving its scenarios `ms` in total. */
-function runItem({ files, scenarios, isParallel = false, isRestOfCi = false }: Item, ms: number): Outcome {
+function runItem(
+  { files, scenarios, isParallel = false, isRestOfCi = false, isIsolated = false }: Item,
+  ms: number,
+): Outcome {
   const folder = mkdtempSync(join(tmpdir(), 'gongni-soak-'))
   const [tallyFile, resultFile] = [join(folder, 'tallies'), join(folder, 'results.json')]
   const args = [...(isParallel ? [] : ['--no-file-parallelism']), '--reporter=default', '--reporter=json']
@@ -75,21 +79,19 @@ function runItem({ files, scenarios, isParallel = false, isRestOfCi = false }: I
     GONGNI_SEED: values.seed,
     GONGNI_SOAK_MS: String(Math.round(ms / Math.max(1, scenarios))),
   }
-  const { error } = spawnSync(
-    process.execPath,
-    [vitest, 'run', ...args, `--outputFile.json=${resultFile}`, ...paths],
-    {
-      stdio: 'inherit',
-      env: {
-        ...process.env,
-        ...(isRestOfCi ? { GONGNI_TEST_SHARE: 'soak' } : randomCases),
-        GONGNI_PLANS: values.plans,
-        GONGNI_SOAK_WINE: values.wine,
-        GONGNI_SOAK_REPORT: tallyFile,
-        ...(values.cases === undefined ? {} : { GONGNI_CASES: values.cases }),
-      },
+  const command = [process.execPath, vitest, 'run', ...args, `--outputFile.json=${resultFile}`, ...paths]
+  const [program = '', ...words] = isIsolated ? isolated(command) : command
+  const { error } = spawnSync(program, words, {
+    stdio: 'inherit',
+    env: {
+      ...process.env,
+      ...(isRestOfCi ? { GONGNI_TEST_SHARE: 'soak' } : randomCases),
+      GONGNI_PLANS: values.plans,
+      GONGNI_SOAK_WINE: values.wine,
+      GONGNI_SOAK_REPORT: tallyFile,
+      ...(values.cases === undefined ? {} : { GONGNI_CASES: values.cases }),
     },
-  )
+  })
   if (error !== undefined) console.error(`Could not start vitest: ${error.message}`)
   const lines = existsSync(tallyFile) ? readFileSync(tallyFile, 'utf8').trim().split('\n') : []
   const tallies = lines.map((line) => Tally.parse(JSON.parse(line)))

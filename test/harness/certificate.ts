@@ -12,6 +12,8 @@ export function certificateIn(folder: string): { GONGNI_TLS_CERT: string; GONGNI
     'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=127.0.0.1'
   const { status, stderr } = spawnSync(findProgram('openssl'), [
     ...options.split(' '),
+    '-addext',
+    'subjectAltName=IP:127.0.0.1',
     '-keyout',
     key,
     '-out',

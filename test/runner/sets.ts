@@ -59,6 +59,8 @@ const isMain = (file: string): boolean =>
 /** These need Wine, Firefox or fcitx5, or repeat a story in WebKit. Only `npm run soak` runs them. */
 export const SOAK_PROJECTS = {
   wine: 'test/install/windows.test.ts',
+  // It changes the system, so it needs namespaces of its own.
+  installed: 'test/plugins/hosting/installed/*.test.ts',
   webkit: 'test/webkit/*.test.ts',
   firefox: 'test/firefox/*.test.ts',
 }

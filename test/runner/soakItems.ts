@@ -12,6 +12,8 @@ export type Item = {
   isParallel?: boolean
   /** Whether it runs only the tests that CI leaves out, with CI's seed and counts. */
   isRestOfCi?: boolean
+  /** Whether it runs in namespaces of its own, where it may change the system (harness/hosting). */
+  isIsolated?: boolean
   /** The item's relative share of the time. */
   weight: number
 }
@@ -86,6 +88,14 @@ export const ITEMS: readonly Item[] = [
     what: 'a folder of plans, each through a closed year, its binder and next year’s draft',
     files: ['plugins/demo/unit/ownPlans'],
     scenarios: 0,
+    weight: 1,
+  },
+  {
+    item: 33,
+    what: 'gongni install on a Debian server with Caddy and Pebble, and an office’s move there',
+    files: ['plugins/hosting/installed/install'],
+    scenarios: 0,
+    isIsolated: true,
     weight: 1,
   },
   { item: 14, what: 'the Windows download under Wine', files: ['install/windows'], scenarios: 0, weight: 1 },

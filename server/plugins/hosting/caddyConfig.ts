@@ -35,6 +35,8 @@ const Config = z.object({
 })
 type Config = z.infer<typeof Config>
 
+const configOf = ({ out }: Outcome): Config => Config.parse(JSON.parse(out))
+
 const SECRET_FIELDS = ['request>uri', 'request>headers', 'resp_headers']
 
 /**
@@ -104,7 +106,6 @@ export function addSite(file: string, before: string, site: Site): NewCaddyfile 
   const { domain } = site
   const theirs = withoutLines(before)
   const adapt = (text: string): Outcome => tryCaddyfile(file, text, 'caddy', 'adapt')
-  const configOf = ({ out }: Outcome): Config => Config.parse(JSON.parse(out))
 
   // A file that Caddy rejects is reported below. An empty one is fine once it has our site.
   const old = adapt(theirs)

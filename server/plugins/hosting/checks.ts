@@ -2,14 +2,14 @@
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { createServer } from 'node:net'
-import { DatabaseSync } from 'node:sqlite'
 import { CliError } from '../../cli/command.ts'
 import { type Config, readConfig } from '../../lib/config.ts'
 import { loadEnvFile } from '../../lib/envFile.ts'
 import { errorMessage } from '../../lib/errors.ts'
 import { tr } from '../../lib/locale.ts'
+import { schemaOf } from '../../store/backup/prepareFolder.ts'
 import { databaseFile } from '../../store/sqlite/connection.ts'
-import { SCHEMA, schemaVersion } from '../../store/sqlite/migrate.ts'
+import { SCHEMA } from '../../store/sqlite/migrate.ts'
 import { CADDY, COMMAND, DATA, SERVICE, SETTINGS, type Site, UNIT, USER } from './places.ts'
 import { MARK } from './serviceFiles.ts'
 import { attempt, readIfAny, run, unitProperty } from './system.ts'
@@ -134,8 +134,7 @@ export function refuseNewerData(): void {
   if (!existsSync(databaseFile(DATA))) return
   let schema: number
   try {
-    using sqlite = new DatabaseSync(databaseFile(DATA), { timeout: 5_000 })
-    schema = schemaVersion(sqlite)
+    schema = schemaOf(databaseFile(DATA))
   } catch {
     // Damaged data needs the installed `gongni restore`. The service reports the damage.
     return

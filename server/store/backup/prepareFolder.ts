@@ -44,7 +44,7 @@ async function backUpBeforeUpgrade(data: string, schema: number, at: Date): Prom
   await writeNamedBackup(data, `${stem}${isFree ? '' : `-${hash('sha256', epoch).slice(0, 6)}`}.sqlite`)
 }
 
-function schemaOf(file: string): number {
+export function schemaOf(file: string): number {
   using sqlite = new DatabaseSync(file, { timeout: 5_000 })
   return schemaVersion(sqlite)
 }
