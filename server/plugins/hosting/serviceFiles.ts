@@ -77,7 +77,8 @@ fi
 ${environmentOf(site)
   .map((pair) => `export ${pair}`)
   .join('\n')}
-if [ "$1" = restore ] && systemctl --quiet is-active ${SERVICE}; then
+# A service that keeps failing on damaged data is not active, but must be stopped too.
+if [ "$1" = restore ] && [ "$(systemctl is-active ${SERVICE})" != inactive ]; then
   trap 'systemctl start ${SERVICE}' EXIT
   trap 'exit 130' HUP INT TERM
   systemctl stop ${SERVICE}

@@ -14,7 +14,7 @@ const CADDYFILE = '/etc/caddy/Caddyfile'
 const flag = { type: 'boolean' } as const
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { now: flag, quiet: flag, value: flag, property: { type: 'string' } },
+  options: { now: flag, value: flag, property: { type: 'string' } },
 })
 const [verb = '', given = ''] = positionals
 const unit = given.endsWith('.service') ? given : `${given}.service`
@@ -112,7 +112,7 @@ const VERBS: Record<string, () => unknown> = {
   stop,
   restart: () => stop().then(start),
   'daemon-reload': () => undefined,
-  'is-active': () => (process.exitCode = mainPid() === 0 ? 3 : 0),
+  'is-active': () => console.log(mainPid() === 0 ? 'inactive' : 'active'),
   'is-enabled': () => (process.exitCode = existsSync(stateFile('enabled')) ? 0 : 1),
   'reload-or-restart': () => (mainPid() === 0 ? start() : reload()),
   'try-reload-or-restart': () => mainPid() === 0 || reload(),
