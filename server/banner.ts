@@ -61,6 +61,12 @@ export function missingDataBanner(newest: string | undefined): string {
   )
 }
 
+export const movingBanner = (to: string): string =>
+  tr(
+    `委员会正在搬到 ${to}，这里不再接受它的修改。请让这里继续运行，直到大家都领了新网址的登录链接。`,
+    `A committee is moving to ${to}, so this server takes no edits for it. Keep it running until everybody has fetched a login link for the new address.`,
+  )
+
 /** Sign-ins and unsynced work belong to an address. Nobody else can have used a loopback one. */
 function addressChange(lastUrl: string | null, url: string): string[] {
   const [before, now] = [lastUrl ?? url, url].map((one) => URL.parse(one)?.hostname ?? '')

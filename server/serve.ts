@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
 import { createSecureContext } from 'node:tls'
 import type { ServerType } from '@hono/node-server'
-import { banner, httpsBanner, missingDataBanner } from './banner.ts'
+import { banner, httpsBanner, missingDataBanner, movingBanner } from './banner.ts'
 import type { Tls } from './http/listener.ts'
 import { isAttended, openBrowser } from './lib/openBrowser.ts'
 import { type Interfaces, lanAddresses } from './lib/addresses.ts'
@@ -79,14 +79,18 @@ export async function serve(
       ?.start(config.host, httpsPort)
       .catch((cause: unknown) => exitWith(cannotListen(cause, httpsPort, 'GONGNI_HTTPS_PORT')))
   }
-  const lastUrl = await server.deps.store.meta.address()
+  const { store, url } = server.deps
+  const destinations = new Set((await store.moves.list('departure')).map(({ to }) => to))
+  // After a planned move, the change of address is no accident.
+  const lastUrl = destinations.delete(new URL(url()).origin) ? null : await store.meta.address()
   const https = httpsPort === null ? '' : `${httpsBanner(server.deps.https?.offer() ?? null)}\n`
   const startToken = await server.begin()
   const { restorer } = server.deps
   if (startToken !== null && restorer?.hasEarlierData() === true)
     print(missingDataBanner((await restorer.list(undefined, false)).backups[0]?.file))
+  for (const to of destinations) print(movingBanner(to))
   print(https + banner(config, network.port, network.lan, startToken, lastUrl))
   if (startToken !== null && process.env['npm_lifecycle_event'] === 'start' && isAttended(process.env))
-    await openBrowser(`${server.deps.url()}/start#${startToken}`, process.env)
+    await openBrowser(`${url()}/start#${startToken}`, process.env)
   return listener.server
 }

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Deps } from './features/deps.ts'
 import { UnusedFiles } from './features/erasure/unusedFiles.ts'
+import { receiveMoves } from './features/move/arrival.ts'
 import { Restorer } from './features/recovery/restorer.ts'
 import { makeApp } from './http/app.ts'
 import { Listener, type Tls } from './http/listener.ts'
@@ -167,6 +168,7 @@ export async function startServer(
       ? null
       : await store.startLinks.create(now(), connectPeers ? SHARED_START_LINK_MS : 0)
     try {
+      await receiveMoves(store, deps.url())
       await store.meta.setAddress(deps.url())
       // An upgraded or imported installation may have none yet.
       await store.meta.ensureSigningKey()

@@ -30,6 +30,7 @@ const RETRYABLE: ReadonlySet<RefusalCode> = new Set([
   'old-schema',
   'foreign-origin',
   'server-fault',
+  'moving',
 ])
 
 /** Whether the same request may succeed later, so that queued work must be kept. */

@@ -4,6 +4,7 @@ import { Refusal } from '#shared/plan/refusals.ts'
 import { FROM_HEADER } from '#shared/wire/api.ts'
 import { isFromOurServer } from '../lib/ourServer.ts'
 import { ApiError, NetworkError } from './errors.ts'
+import { heardOfMove } from './heardOfMove.ts'
 import { noteAnswer } from './silence.ts'
 
 /** Restarts with each chunk received. Browsers report no upload progress, so uploads get extra time by size. */
@@ -84,6 +85,7 @@ export async function request<T>(
     clearTimeout(timer)
   }
   refusedOn = refusal.data?.serverDate ?? refusedOn
+  if (refusal.data?.refusal === 'moving') heardOfMove.set({ to: refusal.data.movingTo })
   if (refusal.success) throw new ApiError(refusal.data.refusal, refusal.data.reason, refusal.data.limit)
   throw new NetworkError(`status ${status}`)
 }

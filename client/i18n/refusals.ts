@@ -52,6 +52,7 @@ export const refusals: Messages<Sentences> = messages({
     'record-again': '未通过的表决不能更正为通过。请核对正文后，重新“提交表决”。',
     'key-lost': '这份计划是从设备恢复的，原来的签名密钥已丢失，不能再生成存档凭证。通过稿（Word）仍可核对。',
     'clock-wrong': '服务器的日期看来不对，这一步没有记录。请把运行共拟的那台电脑的时间调准，再试一次。',
+    moving: '委员会搬到了新网址，这里不再接受修改。请回首页查看新网址。',
   },
   'zh-Hant': {
     'signed-out': '您的登入已失效。請向主席索取新的連結；本機上的文字還在。',
@@ -138,6 +139,7 @@ export const refusals: Messages<Sentences> = messages({
       'This plan was recovered from devices without its signing key, so it has no bundle. Its adopted Word file can still be checked.',
     'clock-wrong':
       'The server’s date seems wrong, so this was not recorded. Set the clock of the computer that runs Gongni, then try again.',
+    moving: 'The committee has a new address, and this one takes no more edits. Home shows the way there.',
   },
 })
 

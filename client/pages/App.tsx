@@ -4,11 +4,9 @@ import { PlanId } from '#shared/plan/ids.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { PLUGINS } from '../plugins/index.ts'
 import type { PageProps } from '../plugins/types.ts'
-import { accountHint, pinAccount } from '../sync/account/accounts.ts'
-import { sessionApi } from '#shared/wire/routes/session.ts'
-import { call } from '../api/call.ts'
+import { accountHint } from '../sync/account/accounts.ts'
 import { NetworkError } from '../api/errors.ts'
-import { type AuthState, loadMe } from '../sync/account/me.ts'
+import { heardOfMove } from '../api/heardOfMove.ts'
 import type { DevicePageProps } from './device/DevicePage.tsx'
 import { commonWords } from '../i18n/common.ts'
 import { messagesNow, useMessages } from '../i18n/messages.ts'
@@ -18,7 +16,7 @@ import { FilingNumber } from '../features/entry/FilingNumber.tsx'
 import { JoinPage } from '../features/entry/JoinPage.tsx'
 import { AskToJoin } from '../features/entry/lazyAskToJoin.tsx'
 import { LoginPage } from '../features/entry/LoginPage.tsx'
-import { saveMe } from '../sync/storage/deviceIndex.ts'
+import type { MovePageProps } from '../features/move/MovePage.tsx'
 import { MeContext } from '../ui/useMe.ts'
 import { LoadFailedNote } from '../ui/LoadFailedNote.tsx'
 import { Loading } from '../ui/Loading.tsx'
@@ -31,6 +29,7 @@ import { lazyComponent } from '../ui/lazyComponent.tsx'
 import { Button } from '../ui/Button.tsx'
 import { PlanPage } from './plan/PlanPage.tsx'
 import { tabAt } from './plan/views.ts'
+import { type Session, useSession } from './useSession.ts'
 
 const PageLoading = (): ReactNode => <Loading className="card-page" />
 
@@ -41,6 +40,11 @@ const HomePage = lazyComponent(
 const StartPage = lazyComponent<EntryProps>(() => import('../features/entry/StartPage.tsx'), PageLoading)
 const VerifyPage = lazyComponent(() => import('../features/publish/verify/VerifyPage.tsx'), PageLoading)
 const DevicePage = lazyComponent<DevicePageProps>(() => import('./device/DevicePage.tsx'), PageLoading)
+const MovePage = lazyComponent<MovePageProps>(() => import('../features/move/MovePage.tsx'), PageLoading)
+const ArrivalPage = lazyComponent<Pick<EntryProps, 'onEntered'>>(
+  () => import('../features/move/ArrivalPage.tsx'),
+  PageLoading,
+)
 const CommitteePage = lazyComponent(
   prefetch(() => import('./committee/CommitteePage.tsx')),
   PageLoading,
@@ -59,7 +63,7 @@ const PAGES = PLUGINS.flatMap(({ pages = [] }) => pages)
 const ENTRY_PAGES = PAGES.filter(({ isEntry }) => isEntry)
 const MEMBER_PAGES = PAGES.filter(({ isEntry }) => !isEntry)
 const ENTRY_PATH = new RegExp(
-  `^(/start|/join|/login|/verify${ENTRY_PAGES.map(({ path }) => `|${path}`).join('')})/?$`,
+  `^(/start|/join|/login|/arrive|/verify${ENTRY_PAGES.map(({ path }) => `|${path}`).join('')})/?$`,
   'i',
 )
 
@@ -92,8 +96,6 @@ function NoteArea({ me }: { me: Me | null }) {
   )
 }
 
-type Session = { kind: 'loading' } | AuthState | { kind: 'failed'; error: unknown }
-
 /** Catches render errors and offers a reload. */
 class ErrorBoundary extends Component<{ children: ReactNode }, { failed: boolean }> {
   override state = { failed: false }
@@ -114,50 +116,10 @@ class ErrorBoundary extends Component<{ children: ReactNode }, { failed: boolean
   }
 }
 
-function useSession(): {
-  session: Session
-  enter: (me: Me) => Promise<void>
-  onSignedOut: () => void
-} {
-  const [session, setSession] = useState<Session>({ kind: 'loading' })
-  const [entering] = useRoute(ENTRY_PATH)
-  useEffect(() => {
-    if (entering) return undefined
-    let shown = true
-    const show = (who: Session): void => {
-      if (!shown) return
-      if (who.kind === 'signed-in') pinAccount(who.me)
-      setSession(who)
-    }
-    loadMe(show, accountHint()).then(show, (error: unknown) => show({ kind: 'failed', error }))
-    return () => {
-      shown = false
-    }
-  }, [entering])
-  // The settings page, in another tab, changes the address in links.
-  const hasSettings = session.kind === 'signed-in' && session.me.hasSettings
-  useEffect(() => {
-    if (!hasSettings) return undefined
-    const update = ({ url, shareable }: Me): void =>
-      setSession((now) =>
-        now.kind === 'signed-in' && now.me.url !== url ? { ...now, me: { ...now.me, url, shareable } } : now,
-      )
-    const refresh = (): void => void call(sessionApi.me, { query: {} }).then(update, () => undefined)
-    addEventListener('focus', refresh)
-    return () => removeEventListener('focus', refresh)
-  }, [hasSettings])
-  return {
-    session,
-    enter: (me) => {
-      pinAccount(me)
-      setSession({ kind: 'signed-in', me, fresh: true })
-      return saveMe(me)
-    },
-    onSignedOut: () => {
-      setSession({ kind: 'signed-out' })
-      navigate('/', { replace: true })
-    },
-  }
+/** A visitor is shown the new address instead, once the server has named one. */
+function UnlessMoving({ children }: { children: ReactNode }): ReactNode {
+  const to = useSyncExternalStore(heardOfMove.subscribe, heardOfMove.get)?.to
+  return to === undefined ? children : <MovePage to={to} me={null} />
 }
 
 function NotFound() {
@@ -180,6 +142,11 @@ function MemberRoutes({ session, onEntered }: { session: Session; onEntered: (me
   useEffect(() => {
     if (isReady) isPageReady.set(true)
   }, [isReady])
+  // Home shows the move. Afterwards she may go back to a plan, to copy from it.
+  const isMoving = session.kind === 'signed-in' && session.me.movingTo !== undefined
+  useEffect(() => {
+    if (isMoving && !['/', '/device'].includes(location.pathname)) navigate('/')
+  }, [isMoving])
   if (session.kind === 'loading') return <PageLoading />
   if (session.kind === 'failed' || session.kind === 'unreachable') {
     return (
@@ -194,7 +161,9 @@ function MemberRoutes({ session, onEntered }: { session: Session; onEntered: (me
     return (
       <>
         <NoteArea me={null} />
-        <AskToJoin plan={accountHint().plan} onEntered={onEntered} />
+        <UnlessMoving>
+          <AskToJoin plan={accountHint().plan} onEntered={onEntered} />
+        </UnlessMoving>
         <FilingNumber />
       </>
     )
@@ -205,7 +174,7 @@ function MemberRoutes({ session, onEntered }: { session: Session; onEntered: (me
       <NoteArea me={me} />
       <Switch key={me.user.id}>
         <Route path="/">
-          <HomePage />
+          {me.movingTo === undefined ? <HomePage /> : <MovePage to={me.movingTo} me={me} />}
         </Route>
         <Route path="/committee">
           <CommitteePage />
@@ -231,7 +200,8 @@ function MemberRoutes({ session, onEntered }: { session: Session; onEntered: (me
 }
 
 function Routes() {
-  const { session, enter, onSignedOut } = useSession()
+  const [isEntering] = useRoute(ENTRY_PATH)
+  const { session, enter, onSignedOut } = useSession(isEntering)
   const token = useLinkSecret()
   return (
     <Switch>
@@ -245,8 +215,13 @@ function Routes() {
           <LoginPage key={token} token={token} onEntered={enter} />
         )}
       </Route>
+      <Route path="/arrive">
+        <ArrivalPage onEntered={enter} />
+      </Route>
       <Route path="/join">
-        <JoinPage key={token} token={token} onEntered={enter} />
+        <UnlessMoving>
+          <JoinPage key={token} token={token} onEntered={enter} />
+        </UnlessMoving>
       </Route>
       {pluginRoutes(ENTRY_PAGES, { token, onEntered: enter })}
       <Route path="/verify">
@@ -265,7 +240,7 @@ export function App() {
   return (
     <ErrorBoundary>
       <Routes />
-      <Route path={/^\/(start|join|login)\/?$/i} component={FilingNumber} />
+      <Route path={/^\/(start|join|login|arrive)\/?$/i} component={FilingNumber} />
     </ErrorBoundary>
   )
 }

@@ -29,6 +29,14 @@ export const importCommand = command(
       const committee = await selectCommittee(store, values.committee)
       const now = Date.now()
       const insertAll = async (): Promise<void> => {
+        const move = await store.moves.find('departure', committee)
+        if (move !== null)
+          throw new CliError(
+            tr(
+              `委员会正在搬到 ${move.to}，请到那里导入。`,
+              `The committee is moving to ${move.to}. Import the file there.`,
+            ),
+          )
         const { user } = await store.invites.createAuthor('Gongni', now)
         const operator = { committee, user, session: 'operator', role: 'chair' } as const
         // The home page lists the newest first, so earlier times keep the file's order.

@@ -25,6 +25,7 @@ import { joinRequestRoutes } from './routes/joinRequests.ts'
 import { loginRoutes } from './routes/logins.ts'
 import { lostRoutes } from './routes/lost.ts'
 import { memberRoutes } from './routes/members.ts'
+import { moveRoutes } from './routes/move.ts'
 import { openApiRoutes } from './routes/openApi.ts'
 import { operationRoutes } from './routes/operations.ts'
 import { logged, operatorRoutes } from './routes/operators.ts'
@@ -51,6 +52,7 @@ const API: readonly Routes[] = [
   sessionRoutes,
   serverRoutes,
   memberRoutes,
+  moveRoutes,
   erasureRoutes,
   inviteRoutes,
   tokenRoutes,

@@ -1,5 +1,5 @@
 import type { TextStore } from '../store/text/textStore.ts'
-import { closeRevoked } from './connection/connection.ts'
+import { closeRevoked, MOVING_CLOSE } from './connection/connection.ts'
 import type { Room } from './room.ts'
 
 export type WatchDeps = {
@@ -76,7 +76,8 @@ export class AccessWatcher {
     const all = await store.accessOfAll?.(open, now())
     for (const [index, { room, connection, plan, user, session }] of open.entries()) {
       const access = all === undefined ? await store.access(plan, user, session, now()) : all[index]
-      if (access) room.setAccess(connection, access, epoch)
+      if (access?.isMoving) connection.close(...MOVING_CLOSE)
+      else if (access) room.setAccess(connection, access, epoch)
       else closeRevoked(connection, 'not-allowed')
     }
   }

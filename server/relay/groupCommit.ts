@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import type { Append, PlanOutcome, TextStore } from '../store/text/textStore.ts'
+import { MOVING_CLOSE } from './connection/connection.ts'
 import type { Room } from './room.ts'
 
 export type CommitDeps = {
@@ -74,7 +75,11 @@ export class GroupCommit {
 
   private fail(room: Room, cause: unknown): void {
     this.deps.onFault(cause)
-    room.close(1011, 'the relay could not store this')
+    this.close(room, 1011, 'the relay could not store this')
+  }
+
+  private close(room: Room, code: number, reason: string): void {
+    room.close(code, reason)
     this.deps.onBatch(room)
   }
 
@@ -133,6 +138,7 @@ export class GroupCommit {
   private finish(room: Room, outcome?: PlanOutcome): void {
     try {
       if (outcome?.kind === 'failed') return this.fail(room, outcome.cause)
+      if (outcome?.kind === 'departing') return this.close(room, ...MOVING_CLOSE)
       if (outcome?.kind === 'refused' || outcome?.kind === 'moved')
         return this.suspend(room, this.retry(room, outcome))
       const responding = room.publish(outcome?.seq ?? room.text.seq, outcome?.missed)

@@ -11,7 +11,7 @@ import type { TextStore } from '../store/text/textStore.ts'
 import { AccessWatcher } from './accessWatcher.ts'
 import { Awareness } from './awareness/awareness.ts'
 import type { RecordPush } from './broadcastBatcher.ts'
-import { closeRevoked, type Connection, type Person } from './connection/connection.ts'
+import { closeRevoked, type Connection, MOVING_CLOSE, type Person } from './connection/connection.ts'
 import type { Quotas } from './connection/connectionState.ts'
 import { GroupCommit } from './groupCommit.ts'
 import type { ConnectPeers, Peers } from './peers.ts'
@@ -106,14 +106,15 @@ export class Relay {
         const access = await store.access(plan, user.id, session, now())
         // The room may have emptied and closed during the await.
         if (room.closed) continue
-        if (access !== null) {
+        if (access !== null && !access.isMoving) {
           room.join(connection, access, this.quotasFor(connection.person), epoch)
           this.peers?.joined(room, connection)
           this.deps.onSeen?.(plan, user.id)
           return room
         }
         this.dropIdle(room)
-        closeRevoked(connection, 'not-allowed')
+        if (access === null) closeRevoked(connection, 'not-allowed')
+        else connection.close(...MOVING_CLOSE)
         return null
       }
     } catch (cause) {

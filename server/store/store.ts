@@ -18,6 +18,7 @@ import { Invites } from './people/invites.ts'
 import { JoinRequests } from './people/joinRequests.ts'
 import { LoginLinks } from './people/loginLinks.ts'
 import { Members } from './people/members.ts'
+import { Moves } from './people/moves.ts'
 import { Permissions } from './people/permissions.ts'
 import { Sessions } from './people/sessions.ts'
 import { Shares } from './people/shares.ts'
@@ -44,6 +45,7 @@ export class Store {
   readonly federations: Federations
   readonly submissions: Submissions
   readonly members: Members
+  readonly moves: Moves
   readonly sessions: Sessions
   readonly devices: Devices
   readonly shares: Shares
@@ -83,6 +85,7 @@ export class Store {
     this.federations = new Federations(db)
     this.submissions = new Submissions(db)
     this.members = new Members(db)
+    this.moves = new Moves(db)
     this.sessions = new Sessions(db)
     this.devices = new Devices(db)
     this.shares = new Shares(db)

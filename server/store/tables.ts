@@ -9,7 +9,15 @@ import type { Role, Stage } from '#shared/record/roles.ts'
 /** The schema after the last file in migrations/, which documents the columns. Times are Unix milliseconds. */
 export type Tables = {
   meta: {
-    key: 'epoch' | 'restored' | 'address' | 'standings' | 'signing-key' | 'last-backup' | 'misdated'
+    key:
+      | 'epoch'
+      | 'restored'
+      | 'address'
+      | 'standings'
+      | 'signing-key'
+      | 'last-backup'
+      | 'misdated'
+      | `${'departure' | 'arrival'}:${string}`
     value: string
   }
   committees: { id: CommitteeId; name: string; created_at: number }

@@ -43,6 +43,7 @@ export const RefusalCode = z.enum([
   'record-again', // a correction cannot turn a failed round into an adoption
   'key-lost', // the plan was recovered from devices, without the key that sealed it
   'clock-wrong', // the server's clock disagrees with the record or the devices
+  'moving', // the committee is moving to another server; keep what was sent, and take it there
 ])
 export type RefusalCode = z.infer<typeof RefusalCode>
 
@@ -85,6 +86,7 @@ export const Refusal = z.object({
     .catch(undefined)
     .describe('With `link-invalid`, if the link is real but no longer works.'),
   serverDate: z.string().optional().describe('With `clock-wrong`: the date by the server’s clock.'),
+  movingTo: z.string().optional().describe('With `moving`: the new address.'),
   limit: ExceededLimit.optional()
     .catch(undefined)
     .describe('With `malformed`, if a field is over its limit, and with some `too-large`.'),

@@ -16,6 +16,7 @@ export const Account = z.object({
   role: Role,
   /** Came in by a consultation's link. */
   guest: z.literal(true).optional(),
+  movingTo: z.string().optional().describe('The committee’s new address, while it is moving.'),
 })
 export type Account = z.infer<typeof Account>
 

@@ -13,6 +13,8 @@ export type Route = {
   auth: 'public' | 'session' | 'session-or-token'
   /** The roles that may call it; all by default. */
   role?: (role: Role) => boolean
+  /** It still works while the committee is moving. Otherwise only GET routes do. */
+  whileMoving?: true
   params?: z.ZodObject
   query?: z.ZodObject
   body?: z.ZodType | RawBody

@@ -16,6 +16,7 @@ import { joinRequestApi } from './routes/joinRequests.ts'
 import { loginApi } from './routes/logins.ts'
 import { lostApi } from './routes/lost.ts'
 import { memberApi } from './routes/members.ts'
+import { moveApi } from './routes/move.ts'
 import { openApi } from './routes/openApi.ts'
 import { operationsApi, QuotedComment } from './routes/operations.ts'
 import { planApi } from './routes/plans.ts'
@@ -52,6 +53,7 @@ export const ROUTE_TABLE: Record<string, RouteGroup> = {
   logins: loginApi,
   lost: lostApi,
   members: memberApi,
+  move: moveApi,
   openApi,
   operations: operationsApi,
   plans: planApi,

@@ -10,6 +10,7 @@ import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { leadingId, navigate } from '../../lib/router.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
+import { accountsOf, homeOf } from '../../sync/account/accounts.ts'
 import { loadMe } from '../../sync/account/me.ts'
 import { savedMe } from '../../sync/storage/deviceIndex.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -72,6 +73,15 @@ async function canGoIn(): Promise<boolean> {
   return state.kind !== 'signed-out' || state.stranded !== undefined
 }
 
+/** A member goes to her own way to the new address, because the invitation would make her a second person there. */
+async function leaveForMove(refusal: ApiError): Promise<null> {
+  const state = await loadMe(() => undefined)
+  const own = state.kind === 'signed-in' && accountsOf(state.me).find(({ movingTo }) => movingTo)
+  if (!own) throw refusal
+  navigate(homeOf(own.committee.id), { replace: true })
+  return null
+}
+
 /** Null if the page has moved on to the plan. */
 async function openInvitation(token: string): Promise<InvitePeek | null> {
   const plan = planInAddress()
@@ -86,6 +96,7 @@ async function openInvitation(token: string): Promise<InvitePeek | null> {
     await call(joinApi.accept, { body: { token } })
     enterBy(token, peek.plan?.id)
   } catch (cause) {
+    if (cause instanceof ApiError && cause.code === 'moving') return leaveForMove(cause)
     if (plan !== undefined && cause instanceof ApiError && cause.code !== 'server-fault')
       navigate(`/plan/${plan}`, { replace: true, state: 'link-ended' })
     else if (cause instanceof NetworkError ? isSignedIn : used !== null && (await canGoIn()))

@@ -11,8 +11,13 @@ import { type EntryProps, LinkPending, useSending } from './entryForm.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
 import { Button } from '../../ui/Button.tsx'
 
+const goHome = (): void => navigate('/', { replace: true })
+
+/** `badLink` says what to do about a link that does not work. */
+type LoginPageProps = EntryProps & { onDone?: () => void; badLink?: string }
+
 /** A personal one-time link: the same person on another device. Whoever else is signed in there is asked first (RULES L2). */
-export function LoginPage({ token, onEntered }: EntryProps) {
+export function LoginPage({ token, onEntered, onDone = goHome, badLink }: LoginPageProps) {
   const words = useMessages(entryWords)
   const [peek, setPeek] = useState<LoginPeek | null>(null)
   const [failed, setFailed] = useState<unknown>(null)
@@ -22,9 +27,9 @@ export function LoginPage({ token, onEntered }: EntryProps) {
   }, [token])
   const { submit, busy, error } = useSending(async () => {
     await onEntered(await call(loginApi.redeem, { body: { token } }))
-    navigate('/', { replace: true })
+    onDone()
   })
-  if (peek === null) return <LinkPending error={failed} sentence={words.badLogin} />
+  if (peek === null) return <LinkPending error={failed} sentence={badLink ?? words.badLogin} />
   const { user, here } = peek
   if (here !== null && here.id !== user.id) {
     return (
@@ -33,7 +38,7 @@ export function LoginPage({ token, onEntered }: EntryProps) {
         <Button variant="primary" onClick={() => setLeaving(true)}>
           {words.otherLeaves(here.name)}
         </Button>
-        <Button onClick={() => navigate('/', { replace: true })}>{words.goInAs(here.name)}</Button>
+        <Button onClick={goHome}>{words.goInAs(here.name)}</Button>
         {leaving && (
           <SignOut
             who={here}

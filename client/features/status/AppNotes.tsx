@@ -18,6 +18,7 @@ import { PageLink } from '../../ui/PageLink.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { personWords } from '../account/messages.ts'
+import { MoveNote } from '../move/MoveNote.tsx'
 import { AddressNote } from './AddressNote.tsx'
 import { deviceWords } from './messages/device.ts'
 import { storageWords } from './messages/storage.ts'
@@ -168,7 +169,7 @@ export default function AppNotes({ me }: { me: Me | null }) {
       <AtRiskNotes />
       {me !== null && <OfflineStartNote />}
       {me !== null && <StrandedNote />}
-      {me !== null && <AddressNote me={me} />}
+      {me !== null && (me.movingTo === undefined ? <AddressNote me={me} /> : <MoveNote />)}
       {others.map((work) => (
         <p key={`${work.user} ${work.plan}`} className="note tone-info row app-note">
           {describe(work)}

@@ -3,6 +3,7 @@ import { mayInvite } from '#shared/record/permissions.ts'
 import { CommitteeHeader } from '../../features/account/CommitteeHeader.tsx'
 import { personWords } from '../../features/account/messages.ts'
 import { ArchiveSection } from '../../features/committee/ArchiveSection.tsx'
+import { MoveSection } from '../../features/move/MoveSection.tsx'
 import { BackupSection } from '../../features/status/BackupSection.tsx'
 import { useMessages } from '../../i18n/messages.ts'
 import { Slot } from '../../plugins/Slot.tsx'
@@ -24,6 +25,7 @@ export default function CommitteeSettingsPage() {
         <Slot name="committeeSettings" />
         <BackupSection />
         <ArchiveSection />
+        <MoveSection />
       </main>
     </>
   )

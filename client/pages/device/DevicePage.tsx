@@ -96,15 +96,19 @@ export default function DevicePage({ me, onAsk }: DevicePageProps): ReactNode {
   const [imports, setImports] = useState(0)
   const { data: stranded = [] } = useServerData('stranded', strandedAccounts)
   useTabTitle(words.title)
+  // She comes from the committee's old address with a recovery file.
+  const hasArrived = new URLSearchParams(location.search).has('import')
+  const importing = !onAsk && <ImportSection me={me} onImported={() => setImports((count) => count + 1)} />
   return (
     <main className="page device-page">
       <h1>{words.title}</h1>
       {onAsk && <p className="warning-note">{words.stranded}</p>}
+      {hasArrived && importing}
       <p className="soft">{words.intro}</p>
       {[...stranded, ...accountsOf(me)].map((account) => (
         <AccountCopy key={account.user.id} account={account} imports={imports} />
       ))}
-      {!onAsk && <ImportSection me={me} onImported={() => setImports((count) => count + 1)} />}
+      {!hasArrived && importing}
       <p className="row">
         {onAsk ? <Button onClick={onAsk}>{words.ask}</Button> : <HomeButton />}
         {onAsk && (

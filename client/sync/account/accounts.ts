@@ -9,8 +9,8 @@ const KEY = 'gongni.1.committee'
 /** The plan's committee wins over `committee`. */
 export type AccountHint = { plan?: PlanId | undefined; committee?: CommitteeId | undefined }
 
-export const accountsOf = ({ user, committee, role, others = [] }: Me): Account[] => [
-  { user, committee, role },
+export const accountsOf = ({ user, committee, role, movingTo, others = [] }: Me): Account[] => [
+  { user, committee, role, movingTo },
   ...others,
 ]
 
@@ -56,5 +56,5 @@ export async function selectAccount(me: Me, { plan, committee }: AccountHint): P
     accounts.find((account) => account.committee.id === committee)
   return chosen === undefined
     ? me
-    : { ...me, ...chosen, others: accounts.filter((other) => other !== chosen) }
+    : { ...me, ...chosen, movingTo: chosen.movingTo, others: accounts.filter((other) => other !== chosen) }
 }

@@ -25,6 +25,7 @@ import {
   SUBPROTOCOL,
   SYNC,
 } from '#shared/wire/messages.ts'
+import { heardOfMove } from '../../api/heardOfMove.ts'
 import { backoff } from '../../lib/backoff.ts'
 import { answersOffline, isOnline } from '../../lib/online.ts'
 import { gatedSocket, type SocketGate } from './gatedSocket.ts'
@@ -191,7 +192,10 @@ export function connectSocket(options: TransportOptions & { events: SocketEvents
     silence = null
     events.changed()
   })
-  provider.on('closed', ({ code }) => lost(code))
+  provider.on('closed', ({ code, reason }) => {
+    if (reason === 'moving') heardOfMove.set({})
+    lost(code)
+  })
 
   const reconnect = (): void => {
     attempts = 0

@@ -3,9 +3,10 @@ import type { UserId } from '#shared/plan/ids.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import type { LoginBody } from '#shared/wire/routes/logins.ts'
 import { ApiError } from '../../lib/apiError.ts'
-import type { LoginTarget } from '../../store/people/loginLinks.ts'
+import type { LoginTarget, UsableLink } from '../../store/people/loginLinks.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import type { Store } from '../../store/store.ts'
+import { findArrivalLink } from '../move/arrivalLinks.ts'
 import { actAs, anyRole, requireLink, type Services } from './authorize.ts'
 
 /** Lifetime of a link for one's own second device. */
@@ -55,20 +56,28 @@ export function createRecoveryLink(
   })
 }
 
+/** A stored link, or one that the committee's old server made. Throws 'link-invalid'. */
+export async function requireLoginLink({ store, now }: Services, token: string): Promise<UsableLink> {
+  const stored = await store.loginLinks.find(token, now())
+  if (stored === null) return requireLink(await findArrivalLink(store, token, now()))
+  return { ...requireLink(stored), use: () => store.loginLinks.remove(token) }
+}
+
 /**
  * Uses up a login link and replaces the browser's `current` session. Returns the new session's secret, or
  * null if the link's member is already signed in there.
  */
 export async function redeemLoginLink(
-  { store, now }: Services,
+  services: Services,
   token: string,
   current: Session | null,
 ): Promise<string | null> {
-  const { committee } = requireLink(await store.loginLinks.find(token, now()))
+  const { store, now } = services
+  const { committee } = await requireLoginLink(services, token)
   return store.transaction(
     async () => {
-      const { user } = requireLink(await store.loginLinks.find(token, now()))
-      await store.loginLinks.remove(token)
+      const { user, use } = await requireLoginLink(services, token)
+      await use()
       if (current?.user === user) return null
       if (current !== null) await store.sessions.end(current.session)
       return store.sessions.create(user, committee, now())

@@ -46,6 +46,8 @@ const STATUS: Record<RefusalCode, ContentfulStatusCode> = {
   'thread-opened': 409,
   'key-lost': 409,
   'clock-wrong': 409,
+  // Not 4xx, after which a program would drop what it sent.
+  moving: 503,
 }
 
 /** Most rate limits count per minute. */

@@ -1,6 +1,7 @@
 import type { Context, Hono } from 'hono'
 import { joinApi } from '#shared/wire/routes/join.ts'
 import type { Deps } from '../../features/deps.ts'
+import { requireStaying, unlessMoving } from '../../features/move/departure.ts'
 import { requireLink } from '../../features/people/authorize.ts'
 import { acceptInvite, acceptInviteAsMember } from '../../features/people/invitations.ts'
 import { confirmClaims } from '../../features/people/membership.ts'
@@ -23,6 +24,7 @@ export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
   handle(joinApi.peek, async ({ c, body }) => {
     const { token } = await body()
     const invite = await inviteOf(c, token)
+    await requireStaying(store, invite.committee)
     const here = await sessionIn(deps, c, invite.committee)
     const plan = invite.plan === null ? null : await store.plans.find(invite.plan)
     return {
@@ -44,7 +46,7 @@ export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
     const here = await sessionIn(deps, c, committee)
     // An invitation never changes the role of someone who is signed in, unless they are a guest.
     if (here !== null) {
-      await acceptInviteAsMember(deps, here, token)
+      await unlessMoving(store, committee, () => acceptInviteAsMember(deps, here, token))
       deps.relay.refresh()
       c.status(200)
       return meOf(deps, c, (await sessionIn(deps, c, committee)) ?? here)
@@ -54,7 +56,7 @@ export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
     )
     const former = removed.find((session) => session?.committee === committee)?.user ?? null
     const who = claim === undefined ? { name: requireName(name ?? ''), former, claimAsGuest } : { claim }
-    return signIn(deps, c, await acceptInvite(deps, token, who))
+    return signIn(deps, c, await unlessMoving(store, committee, () => acceptInvite(deps, token, who)))
   })
 
   handle(joinApi.confirm, async ({ by, body }) => {

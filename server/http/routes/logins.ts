@@ -3,12 +3,12 @@ import { MAX_LOGINS_PER_MINUTE } from '#shared/plan/limits.ts'
 import type { LoginMade } from '#shared/wire/api.ts'
 import { loginApi } from '#shared/wire/routes/logins.ts'
 import type { Deps } from '../../features/deps.ts'
-import { requireLink } from '../../features/people/authorize.ts'
 import {
   createDeviceLink,
   createRecoveryLink,
   type LoginLink,
   redeemLoginLink,
+  requireLoginLink,
 } from '../../features/people/logins.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter.ts'
@@ -30,7 +30,7 @@ export function loginRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
   })
 
   const linkOf = (c: Context, token: string): Promise<LoginTarget> =>
-    guesses.guard(c, async () => requireLink(await store.loginLinks.find(token, now())))
+    guesses.guard(c, () => requireLoginLink(deps, token))
 
   handle(loginApi.createOwn, async ({ by }) => {
     if (!rate.allows(by.user)) throw new ApiError('too-many')

@@ -1,6 +1,7 @@
 import { type Context, Hono } from 'hono'
 import { isRaw, type Parsed, type RawBody, type Route } from '#shared/wire/route.ts'
 import type { Deps } from '../../features/deps.ts'
+import { unlessMoving } from '../../features/move/departure.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import type { PlanRecord } from '../../store/text/plans.ts'
@@ -34,7 +35,11 @@ type ApiRouter = {
 }
 
 /** The plan is checked before the role, so that a hidden plan is always 'not-found'. */
-async function authorize(deps: Deps, c: Context, { auth, path, role }: Route): Promise<object> {
+async function authorize(
+  deps: Deps,
+  c: Context,
+  { auth, path, role }: Route,
+): Promise<{ by?: Session; plan?: PlanRecord | undefined }> {
   if (auth === 'public') return {}
   const by = await (auth === 'session' ? requireSession(deps, c) : requireCaller(deps, c))
   const plan = path.split('/').includes(':plan') ? await requirePathPlan(deps, c, by) : undefined
@@ -55,7 +60,9 @@ export function apiRouter(deps: Deps): ApiRouter {
         body: () => (body === undefined || isRaw(body) ? undefined : readJson(c, body, route.maxBodyBytes)),
       }
       c.status(route.statuses?.[0] ?? 200)
-      const result: unknown = await handler(request as unknown as ApiRequest<typeof route>)
+      const run = (): Promise<unknown> => handler(request as unknown as ApiRequest<typeof route>)
+      const writer = route.method === 'GET' || route.whileMoving ? undefined : request.by
+      const result = await (writer === undefined ? run() : unlessMoving(deps.store, writer.committee, run))
       return result instanceof Response ? result : c.json(result)
     })
   }

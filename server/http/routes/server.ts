@@ -2,6 +2,7 @@ import type { Hono } from 'hono'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { serverApi } from '#shared/wire/routes/server.ts'
 import type { Deps } from '../../features/deps.ts'
+import { commonDestination } from '../../features/move/departure.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { isLocalRequest } from '../../lib/clientAddress.ts'
 import { browserSessions } from './auth.ts'
@@ -23,6 +24,7 @@ export function serverRoutes(deps: Deps): Hono {
     return {
       isDataReplaced,
       isEmpty: (sessions.length === 0 && !(await deps.store.committees.exist())) || undefined,
+      movingTo: await commonDestination(deps.store),
       installation,
       epoch: deps.epoch,
       now: deps.now(),

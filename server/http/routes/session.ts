@@ -25,6 +25,7 @@ export const accountOf = async (
   },
   role,
   guest: guest || undefined,
+  movingTo: (await store.moves.find('departure', committee))?.to,
 })
 
 export async function meOf(deps: Deps, c: Context, session: Session): Promise<Me> {

@@ -2,6 +2,7 @@ import { type Context, Hono } from 'hono'
 import { z } from 'zod'
 import { MAX_EXCHANGES_PER_MINUTE } from '#shared/plan/limits.ts'
 import type { Deps } from '../../features/deps.ts'
+import { unlessMoving } from '../../features/move/departure.ts'
 import { visiblePlans } from '../../features/plans/access.ts'
 import { tokenOf } from '../../http/routes/auth.ts'
 import { readJson } from '../../http/routes/body.ts'
@@ -33,6 +34,8 @@ export function mcpRoutes(deps: Deps<ServerPlugin>): Hono {
       throw new ApiError('too-many')
     // Most servers never need the SDK, so it is loaded by the first request.
     const { serve } = await import('./serve.ts')
-    return serve({ deps, by, plan: plan.id }, c.req.raw, parsedBody)
+    return unlessMoving(deps.store, by.committee, () =>
+      serve({ deps, by, plan: plan.id }, c.req.raw, parsedBody),
+    )
   })
 }

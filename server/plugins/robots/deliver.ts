@@ -97,6 +97,8 @@ export async function deliver(deps: Deps, robot: Robot, { delayMs, stop }: Deliv
   const earliest = Math.max(oldest.from + delayMs, notBefore > at + MAX_RETRY_MS ? 0 : notBefore)
   if (earliest > at) return earliest
   if ((await deps.ops.clock.fault()) !== null) return at + MAX_RETRY_MS
+  // The new server has the same robot, and its links.
+  if ((await deps.store.moves.find('departure', committee)) !== null) return at + MAX_RETRY_MS
   await postBatch(deps, robot, waiting, stop)
   return at
 }

@@ -20,6 +20,12 @@ export type Connection = {
 }
 
 /**
+ * How a connection ends while its committee is moving: "try again later". Clients of every version then keep their
+ * edits as unsent, whereas a refused update would be set aside.
+ */
+export const MOVING_CLOSE = [1013, 'moving'] as const
+
+/**
  * Closes a connection that has lost access. A stock y-websocket client stops reconnecting only on codes
  * 4400-4499; Gongni's subprotocol specifies 1008.
  */

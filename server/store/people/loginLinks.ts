@@ -3,6 +3,8 @@ import { Repository } from '../repository.ts'
 import { hashSecret, randomId } from '../secrets.ts'
 
 export type LoginTarget = { user: UserId; committee: CommitteeId }
+/** `use` uses the link up, in the caller's transaction. */
+export type UsableLink = LoginTarget & { use: () => Promise<void> }
 
 /** One-time links that sign a member in on another device (RULES H1, H6). */
 export class LoginLinks extends Repository {

@@ -8,7 +8,7 @@ import { Repository } from '../repository.ts'
 import { isTokenSession, tokenIdOf, tokenSession } from './tokenSession.ts'
 
 /** The facts that decide what a caller may do in a plan. */
-export type Access = { role: Role; stage: Stage; guest?: true }
+export type Access = { role: Role; stage: Stage; guest?: true; isMoving?: true }
 export type AccessKey = { plan: PlanId; user: UserId; session: string }
 
 /** API tokens have no expiry. */
@@ -17,6 +17,7 @@ const Row = z.object({
   stage: Stage,
   guest: z.number().optional(),
   expires: z.number().optional(),
+  departure: z.string().nullable(),
 })
 type Grant = { access: Access; user: UserId; expires: number }
 
@@ -28,14 +29,25 @@ const isVisible = ({ role, stage, all_plans, guest, share }: Membership): boolea
 
 function toGrant(row: unknown, user: UserId, at: number): Grant | null {
   if (row === undefined) return null
-  const { role, stage, guest, expires = Infinity } = Row.parse(row)
-  return expires > at ? { access: { role, stage, ...(guest === 1 && { guest: true }) }, user, expires } : null
+  const { role, stage, guest, departure, expires = Infinity } = Row.parse(row)
+  const access: Access = {
+    role,
+    stage,
+    ...(guest === 1 && { guest: true }),
+    ...(departure !== null && { isMoving: true }),
+  }
+  return expires > at ? { access, user, expires } : null
 }
 
 const keyOf = ({ plan, user, session }: AccessKey): string => `${plan} ${user} ${session}`
 
 /** Matches the current pair in `lookUpEach`. */
 const isPair = (column: string) => sql<boolean>`p.id = pair.plan and ${sql.ref(column)} = pair.id`
+
+/** Null unless the committee of plan `p` is moving (moves.ts). */
+const DEPARTURE = sql<string | null>`(select key from meta where key = 'departure:' || p.committee)`.as(
+  'departure',
+)
 
 const MAX_CACHED = 20_000
 
@@ -63,6 +75,15 @@ export class Permissions extends Repository {
   /** A counter that triggers increment whenever any process may have changed someone's access. */
   async changes(): Promise<number> {
     return Number((await this.counter()).rows[0]?.value ?? 0)
+  }
+
+  /** Increments that counter, for a change that no trigger sees. */
+  async noteChange(): Promise<void> {
+    await this.query
+      .updateTable('meta')
+      .set({ value: sql`cast(value as bigint) + 1` })
+      .where('key', '=', 'standings')
+      .execute()
   }
 
   /** Whether a member sees a plan. */
@@ -159,7 +180,7 @@ export class Permissions extends Repository {
       .innerJoin('sessions as s', (on) =>
         on.onRef('s.user', '=', 'm.user').onRef('s.committee', '=', 'm.committee'),
       )
-      .select('s.expires')
+      .select(['s.expires', DEPARTURE])
   }
 
   private tokens() {
@@ -168,7 +189,7 @@ export class Permissions extends Repository {
       .innerJoin('api_tokens as t', (on) =>
         on.onRef('t.id', '=', 'b.token').onRef('t.committee', '=', 'p.committee'),
       )
-      .select(['t.role', 'p.stage'])
+      .select(['t.role', 'p.stage', DEPARTURE])
       .where('t.revoked_at', 'is', null)
   }
 

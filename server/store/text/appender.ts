@@ -131,10 +131,11 @@ export class Appender {
     for (const { plan, rows } of writes)
       for (const row of rows) {
         const { user, session, clients } = row
-        let code = writeRefusal(
+        const access =
           permissions.cached(plan, user, session, at) ??
-            (await permissions.loadIntoCache(plan, user, session, at)),
-        )
+          (await permissions.loadIntoCache(plan, user, session, at))
+        if (access?.isMoving) throw new AppendRejected({ kind: 'departing' })
+        let code = writeRefusal(access)
         if (code === null && !clientIds.isCachedOwner(plan, user, clients))
           code = await clientIds.claim(plan, row, clients, at)
         if (code !== null) throw new AppendRejected({ kind: 'refused', index: rows.indexOf(row), code })

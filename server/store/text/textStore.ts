@@ -36,6 +36,8 @@ export type PlanOutcome =
   | { kind: 'refused'; index: number; code: RefusalCode }
   /** The log is not at `base` because another process wrote. Nothing was appended. */
   | { kind: 'moved'; missed?: LogEntry[] }
+  /** The plan's committee is moving to another server. Nothing was appended. */
+  | { kind: 'departing' }
   /** An error affected only this plan. Nothing was appended. */
   | { kind: 'failed'; cause: unknown }
 

@@ -9,6 +9,7 @@ export const archiveApi = {
     path: '/archives',
     summary: 'Create a short-lived link to an archive of all the committee’s data',
     auth: 'session',
+    whileMoving: true,
     role: mayExportArchive,
     response: DownloadLink,
     statuses: [201],

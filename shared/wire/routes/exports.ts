@@ -34,6 +34,7 @@ export const exportApi = {
     summary:
       'Create a ten-minute link to an export, or with `materials` to papers; 30 a minute for each user',
     auth: 'session',
+    whileMoving: true,
     params: PlanParams,
     body: LinkRequest,
     response: DownloadLink,

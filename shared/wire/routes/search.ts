@@ -21,6 +21,7 @@ export const searchApi = {
     path: '/search',
     summary: 'Search the text and comments of all plans the caller can open',
     auth: 'session-or-token',
+    whileMoving: true,
     body: Paging.extend({
       query: z
         .string()

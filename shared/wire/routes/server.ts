@@ -19,6 +19,7 @@ export const ServerStatus = z.object({
   /** The database file was replaced or deleted under the running server, which saves nothing more. */
   isDataReplaced: z.literal(true).optional(),
   isEmpty: z.literal(true).optional().describe('No committee has been founded yet.'),
+  movingTo: z.string().optional().describe('The address that all committees here are moving to.'),
   /** For a chair only. */
   backup: BackupStatus.optional(),
   icp: z.string().optional().describe('The site’s ICP filing number, if GONGNI_ICP is set.'),
@@ -54,6 +55,7 @@ export const serverApi = {
     path: '/server/settings',
     summary: 'Have the launcher’s server open its settings page, for a chair at that computer',
     auth: 'session',
+    whileMoving: true,
     role: mayInvite,
     response: z.object({}),
   },

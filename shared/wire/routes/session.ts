@@ -18,6 +18,7 @@ export const sessionApi = {
     path: '/logout',
     summary: 'End all sessions in the cookie and close their sockets',
     auth: 'session',
+    whileMoving: true,
     response: Empty,
   },
 } as const satisfies RouteGroup

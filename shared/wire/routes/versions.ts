@@ -36,6 +36,7 @@ export const versionApi = {
     path: '/plans/:plan/change-authors',
     summary: 'Find in the log who deleted, wrote or moved the text of some blocks',
     auth: 'session',
+    whileMoving: true,
     params: PlanParams,
     body: TraceBody,
     maxBodyBytes: 4 * 1024 * 1024,

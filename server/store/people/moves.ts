@@ -1,0 +1,50 @@
+import { z } from 'zod'
+import { CommitteeId } from '#shared/plan/ids.ts'
+import { Repository } from '../repository.ts'
+import type { Tables } from '../tables.ts'
+
+export const Move = z.object({
+  committee: CommitteeId,
+  /** The new server's origin. */
+  to: z.string(),
+  at: z.number(),
+  /** Seals the login links that the old server makes for the new one. Each move has its own. */
+  key: z.string(),
+  /** On the new server: by copied session, the expiry of its last used link. */
+  used: z.record(z.string(), z.number()),
+})
+export type Move = z.infer<typeof Move>
+
+/** A move is a departure on the old server. The new one turns its copy of that into an arrival. */
+type Side = 'departure' | 'arrival'
+
+/** Planned moves to another server (RULES O10). They are rows of `meta`, so every copy of the data has them. */
+export class Moves extends Repository {
+  async find(side: Side, committee: CommitteeId): Promise<Move | null> {
+    const row = await this.query
+      .selectFrom('meta')
+      .select('value')
+      .where('key', '=', `${side}:${committee}`)
+      .executeTakeFirst()
+    return row === undefined ? null : Move.parse(JSON.parse(row.value))
+  }
+
+  async list(side: Side): Promise<Move[]> {
+    const pattern: Tables['meta']['key'] = `${side}:%`
+    const rows = await this.query.selectFrom('meta').select('value').where('key', 'like', pattern).execute()
+    return rows.map(({ value }) => Move.parse(JSON.parse(value)))
+  }
+
+  async save(side: Side, move: Move): Promise<void> {
+    const value = JSON.stringify(move)
+    await this.query
+      .insertInto('meta')
+      .values({ key: `${side}:${move.committee}`, value })
+      .onConflict((conflict) => conflict.column('key').doUpdateSet({ value }))
+      .execute()
+  }
+
+  async removeDeparture(committee: CommitteeId): Promise<void> {
+    await this.query.deleteFrom('meta').where('key', '=', `departure:${committee}`).execute()
+  }
+}
