@@ -36,7 +36,7 @@ export function moveRoutes(deps: Deps): Hono {
 
   handle(moveApi.createLink, async ({ c, by }) => {
     const move = await store.moves.find('departure', by.committee)
-    if (move === null) throw new ApiError('conflict')
+    if (move === null) throw new ApiError('not-found')
     // A whole day, because the new server judges it by its own clock, and an office computer's may be hours out.
     const expires = now() + RECOVERY_LINK_MS
     return { link: `${move.to}/arrive#${sealArrivalLink(move, await secretOf(c, by), expires)}`, expires }

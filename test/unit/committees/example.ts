@@ -4,7 +4,16 @@ import { newId } from '../../harness/testApp.ts'
 /** Supplies a field's value by its schema or name; undefined leaves it to `example`. */
 export type Lookup = (schema: z.core.$ZodType, key: string) => unknown
 
-const CANDIDATES = ['工会', 1, true, 2026, '2026-01-08', '2026-01', '0'.repeat(64)]
+const CANDIDATES = [
+  '工会',
+  1,
+  true,
+  2026,
+  '2026-01-08',
+  '2026-01',
+  '0'.repeat(64),
+  'https://plan.example.org',
+]
 
 /** A value that the schema accepts. Optional fields are left out unless `lookup` knows them. */
 export function example(schema: z.core.$ZodType, lookup: Lookup, key = ''): unknown {

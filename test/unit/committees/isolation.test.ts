@@ -78,6 +78,8 @@ test.each(ROUTES)('[C1] $method $path shows and changes nothing across committee
   const { app, inside, outsiders } = await setUp()
   if (route.path.startsWith('/federation/')) await addAffiliate(inside)
   if (route.path.endsWith('/anonymise')) await inside.chair.send('DELETE', `/members/${inside.ids['user']}`)
+  if (route.path === '/committee/move/logins')
+    await inside.chair.send('PUT', '/committee/move', { to: 'https://plan.example.org' })
   if (route.path.startsWith('/imports/'))
     inside.plans = [...inside.plans, await inside.chair.plan(`${MARKER}工会2026年工作计划`)]
   const base = await listen(app)
