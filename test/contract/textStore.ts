@@ -1,6 +1,7 @@
 /** The relay's view of the store (server/store/text/textStore.ts). */
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
+import { callOffMove, declareMove } from '../../server/features/move/departure.ts'
 import { type Append, updatesOf } from '../../server/store/text/textStore.ts'
 import { PlanId, type UserId } from '#shared/plan/ids.ts'
 import { MAX_NEW_CLIENT_IDS } from '#shared/plan/limits.ts'
@@ -80,6 +81,22 @@ export function textStoreContract(open: OpenWorld): void {
       await store.members.setRole(committee, member.user, 'member')
       await store.sessions.end(member.session)
       expect(await again()).toEqual([{ kind: 'refused', index: 0, code: 'not-allowed' }])
+    })
+
+    test('[O10] a move is checked at append time, also after access was cached', async () => {
+      const { store, plan, person, chair, now } = await open()
+      const [id, member] = [await plan(), await person('member')]
+      const attempt = (base: number) => store.forRelay.append([{ plan: id, base, rows: [row(member)] }], now)
+      const services = { store, now: () => now }
+      expect(await attempt(1)).toEqual([{ kind: 'appended', seq: 2 }])
+      await declareMove(services, chair, 'https://plan.example.org')
+      expect(await attempt(2)).toEqual([{ kind: 'departing' }])
+      expect(await store.forRelay.access(id, member.user, member.session, now)).toMatchObject({
+        isMoving: true,
+      })
+      expect(await store.moves.list('departure')).toMatchObject([{ to: 'https://plan.example.org' }])
+      await callOffMove(services, chair)
+      expect(await attempt(2)).toEqual([{ kind: 'appended', seq: 3 }])
     })
 
     test('[W7] within a plan, a client id belongs to its first writer', async () => {

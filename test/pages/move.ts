@@ -43,6 +43,7 @@ export class MovePages extends Screen {
 
   /** On the page that an arrival with unsynced work leads to. */
   async importFile(file: SavedFile): Promise<void> {
+    await this.shows('还差一步')
     await new RecoveryPages(this.page).chooseOwn(file)
     await new Confirmation(this.page).submit()
     await this.shows('已导入')

@@ -23,7 +23,7 @@ const SLOW_UNITS = filesIn({
   'unit/adoption': ['corrections', 'votesCast'],
   'unit/archive': ['archive'],
   'unit/comments': ['internal', 'journal'],
-  'unit/committees': ['documentedAccess', 'isolation'],
+  'unit/committees': ['documentedAccess', 'isolation', 'move'],
   'unit/editor': ['typedLines', 'undoTableEdits'],
   'unit/export': ['annex', 'docx', 'download', 'edition'],
   'unit/files': ['formats'],

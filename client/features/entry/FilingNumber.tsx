@@ -1,12 +1,13 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { ICP_REGISTER, serverApi } from '#shared/wire/routes/server.ts'
 import { call } from '../../api/call.ts'
+import { noteMove } from '../../api/heardOfMove.ts'
 import { savedMe } from '../../sync/storage/deviceIndex.ts'
 import './entry.css'
 
 /** Members open their invitation again and again, and should not pay a request for it. */
 async function loadNumber(): Promise<string | undefined> {
-  return (await savedMe()) === null ? (await call(serverApi.status, { from: null })).icp : undefined
+  return (await savedMe()) === null ? noteMove(await call(serverApi.status, { from: null })).icp : undefined
 }
 
 /** The site's ICP filing number, at the foot of the page, for a visitor who is not signed in. */

@@ -165,7 +165,7 @@ export default function AppNotes({ me }: { me: Me | null }) {
           <Button onClick={() => setLater(waiting)}>{common.close}</Button>
         </p>
       )}
-      {!isSecureContext && <Slot name="insecureNotes" me={me} />}
+      {!isSecureContext && me?.movingTo === undefined && <Slot name="insecureNotes" me={me} />}
       <AtRiskNotes />
       {me !== null && <OfflineStartNote />}
       {me !== null && <StrandedNote />}

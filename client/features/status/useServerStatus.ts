@@ -1,7 +1,7 @@
 import type { SWRResponse } from 'swr'
 import { serverApi, type ServerStatus } from '#shared/wire/routes/server.ts'
 import { call } from '../../api/call.ts'
-import { heardOfMove } from '../../api/heardOfMove.ts'
+import { noteMove } from '../../api/heardOfMove.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 
 /** The server counts a device's clock for an hour. */
@@ -11,9 +11,7 @@ type Status = ServerStatus & { deviceNow: number }
 
 async function load(): Promise<Status> {
   const deviceNow = Date.now()
-  const status = await call(serverApi.status, { query: { clock: deviceNow } })
-  if (status.movingTo !== undefined) heardOfMove.set({ to: status.movingTo })
-  return { ...status, deviceNow }
+  return { ...noteMove(await call(serverApi.status, { query: { clock: deviceNow } })), deviceNow }
 }
 
 /** The server's clock and backups. Asking also tells the server this device's time. */

@@ -96,19 +96,20 @@ export default function DevicePage({ me, onAsk }: DevicePageProps): ReactNode {
   const [imports, setImports] = useState(0)
   const { data: stranded = [] } = useServerData('stranded', strandedAccounts)
   useTabTitle(words.title)
-  // She comes from the committee's old address with a recovery file.
-  const hasArrived = new URLSearchParams(location.search).has('import')
-  const importing = !onAsk && <ImportSection me={me} onImported={() => setImports((count) => count + 1)} />
+  // A member who comes from the committee's old address has nothing here yet.
+  const hasArrived = !onAsk && new URLSearchParams(location.search).has('import')
+  const accounts = hasArrived ? [] : [...stranded, ...accountsOf(me)]
   return (
     <main className="page device-page">
       <h1>{words.title}</h1>
       {onAsk && <p className="warning-note">{words.stranded}</p>}
-      {hasArrived && importing}
-      <p className="soft">{words.intro}</p>
-      {[...stranded, ...accountsOf(me)].map((account) => (
+      {!hasArrived && <p className="soft">{words.intro}</p>}
+      {accounts.map((account) => (
         <AccountCopy key={account.user.id} account={account} imports={imports} />
       ))}
-      {!hasArrived && importing}
+      {!onAsk && (
+        <ImportSection me={me} hasArrived={hasArrived} onImported={() => setImports((count) => count + 1)} />
+      )}
       <p className="row">
         {onAsk ? <Button onClick={onAsk}>{words.ask}</Button> : <HomeButton />}
         {onAsk && (

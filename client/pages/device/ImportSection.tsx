@@ -55,8 +55,11 @@ function Contents({ file }: { file: SavedFile }): ReactNode {
   )
 }
 
+/** `hasArrived`: she comes from the committee's old address, where she was offered the file. */
+type ImportSectionProps = { me: Me; hasArrived: boolean; onImported: () => void }
+
 /** Carries work from another address or browser: the user's own recovery file is shown, and imported on their word. */
-export function ImportSection({ me, onImported }: { me: Me; onImported: () => void }): ReactNode {
+export function ImportSection({ me, hasArrived, onImported }: ImportSectionProps): ReactNode {
   const words = useMessages(deviceWords)
   const { untitled } = useMessages(commonWords)
   const { problems } = RECOVERY_WORDS[useLanguage()]
@@ -83,10 +86,15 @@ export function ImportSection({ me, onImported }: { me: Me; onImported: () => vo
       : words.notYours(committee.name, user.name) + (user.name === me.user.name ? words.sameName : '')
   return (
     <section className="stack gap-2 import-work">
-      <h2>{words.movedTitle}</h2>
-      <p>{words.movedIntro}</p>
+      <h2>{hasArrived ? words.arrivedTitle : words.movedTitle}</h2>
+      <p>{hasArrived ? words.arrivedIntro : words.movedIntro}</p>
       <div>
-        <Button onClick={() => input.current?.click()}>{words.importFile}</Button>
+        <Button
+          variant={hasArrived && imported === null ? 'primary' : 'secondary'}
+          onClick={() => input.current?.click()}
+        >
+          {words.importFile}
+        </Button>
         <input
           ref={input}
           type="file"
