@@ -129,14 +129,14 @@ describe('the old server', () => {
   })
 })
 
-describe('a member’s link', () => {
-  async function moved() {
-    const office = new TestApp()
-    const people = await office.committee()
-    await declare(people.chair)
-    return { office, home: await copyOf(office), ...people }
-  }
+async function moved() {
+  const office = new TestApp()
+  const people = await office.committee()
+  await declare(people.chair)
+  return { office, home: await copyOf(office), ...people }
+}
 
+describe('a member’s link', () => {
   test('[O10] it signs her in with her role, once, and she can fetch another', async () => {
     const { office, home, member, plan } = await moved()
     const [first, arrived] = [await linkOf(member), new Visitor(home)]
