@@ -124,7 +124,8 @@ export default defineConfig({
           sequence: PAGES.sequence,
         },
       },
-      // Only `npm run soak` runs these three.
+      // Only `npm run soak` runs these.
+      { test: { ...NATIVE, ...timeouts(1800), name: 'container', include: [SOAK_PROJECTS.container] } },
       { test: { ...PAGES, name: 'webkit', include: [SOAK_PROJECTS.webkit], setupFiles: [] } },
       {
         test: {

@@ -56,7 +56,11 @@ if (!(minutes > 0) || chosen.length === 0) {
   process.exit(2)
 }
 const missing = installPrograms(ALL_PROGRAMS)
-if (chosen.some(({ files }) => files.some((file) => needsBrowser(file) || /^(webkit|firefox)\//u.test(file))))
+if (
+  chosen.some(({ files }) =>
+    files.some((file) => needsBrowser(file) || /^(webkit|firefox|container)\//u.test(file)),
+  )
+)
   await buildClient()
 const bundle = mkdtempSync(join(tmpdir(), 'gongni-bundle-'))
 await bundleServer(bundle)

@@ -9,9 +9,11 @@ type Program = {
   /** Glob patterns for where it is installed outside the PATH. */
   places?: readonly string[]
   /** Its package for each installer. */
-  apt: string
+  apt?: string
   brew?: string
   winget?: string
+  /** Its package on conda-forge, where Debian's is too old. */
+  conda?: string
 }
 
 const PROGRAM_FILES = 'C:/Program Files{, (x86)}'
@@ -64,6 +66,13 @@ const PROGRAMS = {
   git: { apt: 'git', brew: 'git', winget: 'Git.Git' },
   curl: { apt: 'curl', brew: 'curl' },
   jq: { apt: 'jq', brew: 'jq' },
+  buildah: { apt: 'buildah' },
+  debootstrap: { apt: 'debootstrap' },
+  compose: {
+    names: ['docker-compose'],
+    places: ['/usr/{lib,libexec}/docker/cli-plugins/docker-compose'],
+    conda: 'docker-compose',
+  },
 } satisfies Record<string, Program>
 
 export type ProgramName = keyof typeof PROGRAMS
@@ -95,13 +104,13 @@ export const hasProgram = (name: ProgramName): boolean => findProgram(name) !== 
 
 /** Says that a program is missing, and how to get it on this system. */
 export function adviceFor(name: ProgramName): string {
-  const { apt, brew, winget }: Program = PROGRAMS[name]
+  const { apt, brew, winget, conda }: Program = PROGRAMS[name]
   const commands: Partial<Record<NodeJS.Platform, string | undefined>> = {
-    linux: `sudo apt-get install ${apt}${name === 'chromium' ? ` ${FONTS}` : ''}`,
+    linux: apt && `sudo apt-get install ${apt}${name === 'chromium' ? ` ${FONTS}` : ''}`,
     darwin: brew && `brew install ${brew}`,
     win32: winget && `winget install ${winget}`,
   }
-  const command = commands[process.platform]
+  const command = commands[process.platform] ?? (conda && `micromamba install -c conda-forge ${conda}`)
   return command === undefined
     ? `${name} is missing: its tests run on Linux.`
     : `${name} is missing: run \`${command}\`, or set ${variableOf(name)} to its path.`
@@ -115,7 +124,7 @@ export function installPrograms(names: readonly ProgramName[]): ProgramName[] {
   if (process.getuid?.() === 0 && existsSync('/usr/bin/apt-get')) {
     const packages = names
       .filter((name) => !hasProgram(name) && !(variableOf(name) in process.env))
-      .map((name) => PROGRAMS[name].apt)
+      .flatMap((name) => (PROGRAMS[name] as Program).apt ?? [])
       .concat(names.includes('chromium') && !hasFonts() ? [FONTS] : [])
     // PostgreSQL brings in packages that would otherwise ask questions, such as tzdata.
     const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }

@@ -55,9 +55,9 @@ export class Server {
 
   /** Starts the server, on the same port as before if it ran before, and waits for its address. */
   async start(): Promise<this> {
-    const [command = '', ...args] = [...this.wrapper, ...this.command]
     const settings = { ...DEFAULT_SETTINGS, ...(await this.journeySettings()), ...this.environment }
-    const child = spawn(command, [...args, '--port', String(this.port), '--data', this.data], {
+    const [command = '', ...args] = this.commandLine(settings)
+    const child = spawn(command, args, {
       env: { ...process.env, ...settings },
       stdio: ['ignore', 'pipe', 'pipe'],
     })
@@ -87,6 +87,11 @@ export class Server {
     return this
   }
 
+  /** The process also gets the settings as its environment. */
+  protected commandLine(_settings: Record<string, string>): string[] {
+    return [...this.wrapper, ...this.command, '--port', String(this.port), '--data', this.data]
+  }
+
   private async journeySettings(): Promise<Record<string, string>> {
     if (!this.isForJourney) return {}
     this.port ||= await freePort()
@@ -113,8 +118,12 @@ export class Server {
     const { child } = this
     if (child === null || child.exitCode !== null || child.signalCode !== null) return child?.exitCode ?? null
     const gone = new Promise<number | null>((resolve) => child.once('exit', resolve))
-    child.kill(signal)
+    this.signal(signal)
     return gone
+  }
+
+  protected signal(signal: NodeJS.Signals): void {
+    this.child?.kill(signal)
   }
 
   async remove(): Promise<void> {

@@ -2,9 +2,11 @@
 import { appendFileSync, openSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
+import { z } from 'zod'
 import { Server } from './relayProcess.ts'
 
-type Address = { url: string; origin: string; data: string }
+const Address = z.object({ url: z.string(), origin: z.string(), data: z.string() })
+type Address = z.infer<typeof Address>
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -15,19 +17,22 @@ declare module 'vitest' {
 const logFile = ({ data }: Server): string => join(data, 'test.log')
 
 /** Logs to a file, which the workers can read. */
-class LoggedServer extends Server {
+export class LoggedServer extends Server {
   override isForJourney = true
-  private readonly file = openSync(logFile(this), 'a')
+  private file: number | undefined
 
   protected override onLog(text: string): void {
+    this.file ??= openSync(logFile(this), 'a')
     appendFileSync(this.file, text)
   }
 }
 
+/** GONGNI_TEST_SERVER names a LoggedServer that runs already, as the JSON of its address. */
 export async function setup(project: TestProject): Promise<() => Promise<void>> {
-  const server = await new LoggedServer().start()
-  project.provide('sharedServer', { url: server.url, origin: server.origin, data: server.data })
-  return () => server.remove()
+  const running = process.env['GONGNI_TEST_SERVER']
+  const own = running === undefined ? await new LoggedServer().start() : undefined
+  project.provide('sharedServer', Address.parse(own ?? JSON.parse(running ?? '')))
+  return async () => own?.remove()
 }
 
 /** A worker's handle on the shared server. */

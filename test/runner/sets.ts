@@ -56,13 +56,14 @@ const isMain = (file: string): boolean =>
   SAMPLES.includes(file) ||
   (/^test\/(unit|simulation\/scripts)\/(?!cli\/|workers\/)/u.test(file) && !SLOW_UNITS.includes(file))
 
-/** These need Wine, Firefox or fcitx5, or repeat a story in WebKit. Only `npm run soak` runs them. */
+/** These need Wine, Firefox, fcitx5 or buildah, or repeat a story in WebKit. Only `npm run soak` runs them. */
 export const SOAK_PROJECTS = {
   wine: 'test/install/windows.test.ts',
   // It changes the system, so it needs namespaces of its own.
   installed: 'test/plugins/hosting/installed/*.test.ts',
   webkit: 'test/webkit/*.test.ts',
   firefox: 'test/firefox/*.test.ts',
+  container: 'test/container/*.test.ts',
 }
 
 /** Takes a path from the project's root, with forward slashes. */

@@ -100,6 +100,13 @@ export const ITEMS: readonly Item[] = [
   },
   { item: 14, what: 'the Windows download under Wine', files: ['install/windows'], scenarios: 0, weight: 1 },
   {
+    item: 34,
+    what: 'the container image, built and run with buildah, and compose.yaml',
+    files: ['container/image', 'container/compose'],
+    scenarios: 0,
+    weight: 1,
+  },
+  {
     item: 21,
     what: 'starting offline, commenting, and merging under each storage fault, in WebKit',
     files: ['webkit/offline', 'webkit/review', 'webkit/storageFaults'],
