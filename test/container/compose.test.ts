@@ -8,6 +8,9 @@ import { source } from '../harness/programs.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { findProgram, hasProgram } from '../system.ts'
 
+/** The one that `gongni install` uses. */
+const CADDYFILE = 'server/plugins/hosting/Caddyfile'
+
 /** A variable that is null stays unset in the container. */
 const Service = z.looseObject({
   environment: z.record(
@@ -50,10 +53,27 @@ describe.runIf(hasProgram('compose'))('compose.yaml (needs docker-compose)', () 
     expect(caddy).toMatchObject({
       environment: { GONGNI_DOMAIN: 'plan.example.org', GONGNI_UPSTREAM: 'gongni:8440' },
       ports: [{ published: '80' }, { published: '443' }, { published: '443', protocol: 'udp' }],
-      volumes: [{ target: '/etc/caddy/Caddyfile' }, { source: 'certificates', target: '/data' }],
+      volumes: [
+        { source: expect.stringContaining(CADDYFILE), target: '/etc/caddy/Caddyfile' },
+        { source: 'certificates', target: '/data' },
+      ],
     })
     // Another name would give an upgraded server empty volumes.
     expect(volumes).toEqual({ data: { name: 'gongni_data' }, certificates: { name: 'gongni_certificates' } })
+  })
+
+  test.runIf(hasProgram('caddy'))('gives the Caddyfile its domain and its upstream', async () => {
+    const { caddy } = projectOf(await config({ GONGNI_DOMAIN: 'plan.example.org' })).services
+    const environment = { HOME: tempFolder(), ...caddy.environment }
+    const { code, output } = await runFile(
+      findProgram('caddy'),
+      ['adapt', '--config', CADDYFILE],
+      source('.'),
+      environment,
+    )
+    expect(code, output).toBe(0)
+    expect(output).toContain('"host":["plan.example.org"]')
+    expect(output).toContain('"upstreams":[{"dial":"gongni:8440"}]')
   })
 
   test('passes on settings and mirrors from .env and the shell, but no other port or folder', async () => {

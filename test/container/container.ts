@@ -1,5 +1,5 @@
 /** A server that is the image's own command, run as the image's own user. It shares this machine's network. */
-import { globSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
+import { globSync, readFileSync, realpathSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { LoggedServer } from '../harness/sharedServer.ts'
@@ -20,7 +20,7 @@ function commandBelow(pid: number): number {
 
 export class Container extends LoggedServer {
   private readonly image: Image
-  private readonly name: string
+  private name: string
 
   private constructor(image: Image, name: string, settings: Record<string, string>) {
     super(settings)
@@ -34,12 +34,33 @@ export class Container extends LoggedServer {
     onTestFinished(() => container.remove())
     const { Entrypoint, Cmd } = await image.config()
     container.command = [...(Entrypoint ?? []), ...Cmd]
-    // The first run makes the volume.
-    await container.exec(['true'])
-    const [volume = ''] = globSync(join(image.root, 'storage/*/*/userdata/buildah-volumes/*'))
-    rmSync(container.data, { recursive: true })
-    symlinkSync(volume, container.data)
+    container.link(await container.makeVolume())
     return container
+  }
+
+  /** Keeps only the volume, as an upgrade does. Buildah gives each container its own, so the folder is moved. */
+  async recreate(): Promise<void> {
+    const old = this.name
+    this.name = await this.image.buildah('from', '--pull-never', this.image.name)
+    const volume = await this.makeVolume()
+    const kept = realpathSync(this.data)
+    this.link(volume)
+    renameSync(kept, volume)
+    await this.image.buildah('rm', old)
+  }
+
+  /** The first run makes it. Returns its folder. */
+  private async makeVolume(): Promise<string> {
+    await this.exec(['true'])
+    const id = await this.image.buildah('inspect', '--format={{.ContainerID}}', this.name)
+    const [volume] = globSync(join(this.image.root, 'storage/*', id, 'userdata/buildah-volumes/*'))
+    if (volume === undefined) throw new Error('the image has no volume')
+    return volume
+  }
+
+  private link(volume: string): void {
+    rmSync(this.data, { recursive: true })
+    symlinkSync(volume, this.data)
   }
 
   private inside(command: readonly string[], settings: Record<string, string>): string[] {

@@ -2,12 +2,16 @@ import { execFileSync } from 'node:child_process'
 import { globSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { FileInfo } from '#shared/plan/files/file.ts'
+import { LoginMade } from '#shared/wire/api.ts'
 import { databaseFile } from '../../server/store/sqlite/connection.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { runFile } from '../harness/desktop.ts'
+import { PDF } from '../harness/images.ts'
 import { source } from '../harness/programs.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { enter, foundCommittee } from '../harness/relayProcess.ts'
+import { getBytes } from '../harness/released.ts'
 import { startTestServer, textFor, withStore } from '../harness/testServer.ts'
 import { hasProgram } from '../system.ts'
 import { Container } from './container.ts'
@@ -28,6 +32,7 @@ describe.runIf(canBuild)('the image (needs root, buildah and debootstrap)', () =
     console.log(await image.buildah('images'))
   })
   afterAll(() => image.remove())
+  const healthCheck = async (): Promise<string[]> => (await image.config()).Healthcheck.Test.slice(1)
 
   test.runIf(hasProgram('chromium'))('passes the main job', async () => {
     const { url, origin, data } = await (await Container.create(image)).start()
@@ -42,13 +47,12 @@ describe.runIf(canBuild)('the image (needs root, buildah and debootstrap)', () =
     expect(readFileSync(join(data, 'test.log'), 'utf8')).toContain('/api/plans')
   })
 
-  test('runs as an ordinary user, is healthy, stops cleanly and keeps its data in the volume', async () => {
+  test('runs as an ordinary user, is healthy, stops cleanly and leaves its data to the next container', async () => {
     const server = await (await Container.create(image)).start()
     expect(statSync(`/proc/${server.pid()}`)).toMatchObject({ uid: 1000, gid: 1000 })
     expect(statSync(server.data).mode & 0o777).toBe(0o700)
     expect(await server.exec(['find', '/opt/gongni', '-writable'])).toBe('')
-    const [, ...healthCheck] = (await image.config()).Healthcheck.Test
-    await server.exec(healthCheck)
+    await server.exec(await healthCheck())
 
     const chair = await foundCommittee(server)
     const plan = await chair.createPlan(SCHOOL_YEAR)
@@ -57,8 +61,9 @@ describe.runIf(canBuild)('the image (needs root, buildah and debootstrap)', () =
     await client.until(() => client.acked === client.sent)
     expect(await server.stop('SIGTERM')).toBe(0)
     expect(readdirSync(server.data).filter((name) => name.startsWith('gongni.'))).toEqual(['gongni.sqlite'])
-    await expect(server.exec(healthCheck)).rejects.toThrow('ECONNREFUSED')
+    await expect(server.exec(await healthCheck())).rejects.toThrow('ECONNREFUSED')
 
+    await server.recreate()
     await server.start()
     const again = await enter(server, '/login', {
       token: tokenIn(await server.exec(['gongni', 'chair-link'])),
@@ -94,10 +99,17 @@ describe.runIf(canBuild)('the image (needs root, buildah and debootstrap)', () =
 
   test('takes the data folder of an office that is moving, and never over data of its own', async () => {
     const url = 'https://plan.example.test'
-    const { server: office, chair } = await startTestServer()
+    const { server: office, chair, member } = await startTestServer()
     onTestFinished(() => office.remove())
     const plan = await chair.createPlan(SCHOOL_YEAR)
+    const upload = await fetch(`${office.url}/api/plans/${plan}/files`, {
+      method: 'POST',
+      headers: { cookie: chair.cookie, origin: office.url, 'content-type': 'application/octet-stream' },
+      body: PDF,
+    })
+    const { hash } = FileInfo.parse(await upload.json())
     expect((await chair.request('PUT', '/committee/move', { to: url })).ok).toBe(true)
+    const { link } = LoginMade.parse(await (await member.request('POST', '/committee/move/logins')).json())
     const epoch = await withStore(office, ({ meta }) => meta.epoch())
     await office.stop('SIGKILL')
     expect(statSync(`${databaseFile(office.data)}-wal`).size).toBeGreaterThan(0)
@@ -107,18 +119,19 @@ describe.runIf(canBuild)('the image (needs root, buildah and debootstrap)', () =
     const server = await Container.create(image, { GONGNI_URL: url })
     await server.exec(['sh', '-c', TAKE_DATA], folder)
     expect(readdirSync(server.data)).toEqual(['gongni.sqlite'])
+    expect(statSync(databaseFile(server.data))).toMatchObject({ uid: 1000, gid: 1000 })
+    await server.recreate()
     await server.start()
+    await server.exec(await healthCheck())
     expect(await withStore(server, ({ meta }) => meta.epoch())).toBe(epoch)
-    const link = await server.exec(['gongni', 'chair-link'])
-    expect(link).toContain(`${url}/login#`)
+    expect(await server.exec(['gongni', 'chair-link'])).toContain(`${url}/login#`)
     const arrived = await enter(server, '/login', { token: tokenIn(link) })
+    expect(await getBytes(arrived, `/plans/${plan}/files/${hash}`)).toEqual(PDF)
     const client = await openRaw(arrived, plan)
     client.type('搬家之后写的')
     await client.until(() => client.acked === client.sent)
     await server.stop('SIGTERM')
 
-    // Each `docker compose run` has a /tmp of its own.
-    await server.exec(['rm', '-r', '/tmp/old'])
     await expect(server.exec(['sh', '-c', TAKE_DATA], folder)).rejects.toThrow('已经存在')
     await server.start()
     expect(await textFor(arrived, plan)).toContain('搬家之后写的')
