@@ -55,12 +55,12 @@ export const moveWords = messages({
     signIn: (name) => `Sign in there as ${name}`,
     notYet: 'If the new address does not open, it is not ready yet. Come back to this page later.',
     oldServerOff:
-      'The old server does not answer, so it cannot make your login link. Wait until it is on, or ask to be let in at the new address.',
+      'The old server does not answer, so it cannot make your sign-in link. Wait until it is on, or ask to be let in at the new address.',
     others: 'Other committees on this device:',
     note: 'The committee has a new address, and this one takes no more edits.',
     showWay: 'Go to the new address',
     badLink:
-      'The link is used or expired, or the committee’s data has not arrived here yet. Go back a page for another link. If that fails too, ask the chair for a login link.',
+      'The link is used or expired, or the committee’s data has not arrived here yet. Go back a page for another link. If that fails too, ask the chair for a sign-in link.',
 
     chairTitle: 'For the chair',
     chairSteps:
