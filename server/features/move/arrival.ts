@@ -127,7 +127,10 @@ export async function prepareArrival(
   const { moves, isHere } = await stage(transfer, staging.path)
   const list = moves
     .map(({ name, at }) => {
-      const time = new Date(at).toLocaleString(tr('zh-CN', 'en-GB'), { timeZoneName: 'short' })
+      const time = new Date(at).toLocaleString(tr('zh-CN', 'en-GB'), {
+        dateStyle: 'medium',
+        timeStyle: 'long',
+      })
       return tr(`${name}（${time} 宣布搬家）`, `${name} (moving since ${time})`)
     })
     .join(tr('、', ', '))

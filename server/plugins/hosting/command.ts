@@ -5,6 +5,7 @@ import { CliError, command, type Given, withData } from '../../cli/command.ts'
 import { confirms } from '../../cli/confirms.ts'
 import { errorMessage } from '../../lib/errors.ts'
 import { tr } from '../../lib/locale.ts'
+import { checkArrival } from './arrival.ts'
 import { requireCaddy } from './caddy.ts'
 import {
   lockInstallation,
@@ -24,7 +25,7 @@ import { probe } from './probe.ts'
 import { installedVersion, ownProgram } from './program.ts'
 import { siteOf } from './serviceFiles.ts'
 import { installSteps, undoSteps } from './steps.ts'
-import { readIfAny, type Step } from './system.ts'
+import { quoted, readIfAny, type Step } from './system.ts'
 
 const OPTIONS = {
   from: { type: 'string' },
@@ -52,6 +53,9 @@ function numberOf(flag: string, given: string | undefined, min: number, max: num
 
 /** Shows the steps, and runs them if the operator agrees. Returns false after a dry run. */
 async function perform(steps: readonly Step[], notes: readonly string[], values: Values): Promise<boolean> {
+  // The files fill several screens, so they come first and leave the list beside the question.
+  for (const { file, text } of steps.flatMap(({ writes }) => writes ?? []))
+    console.log(`${tr(`将写入 ${file} 的内容：`, `What will be written to ${file}:`)}\n${quoted(text)}\n`)
   const list = steps.map(({ says }, index) => `${index + 1}. ${says}`)
   console.log([tr('将要做这些事：', 'This is what will be done:'), ...list, '', ...notes].join('\n'))
   if (values['dry-run']) {
@@ -119,14 +123,14 @@ async function installAt(given: string, values: Values): Promise<void> {
   const config = serviceConfig(site)
   requirePorts(site)
   requireCaddy()
-  const arrival = null
+  const arrival = values.from === undefined ? null : await checkArrival(values.from, url, config)
 
   const notes: string[] = []
-  if (installed !== null)
+  if (installed !== null && arrival === null)
     notes.push(
       tr(
-        `将替换已安装的 ${installed}，设置保留。`,
-        `This replaces the installed ${installed}, and keeps the settings.`,
+        `将替换已安装的 ${installed}，数据和设置都保留。`,
+        `This replaces the installed ${installed}, and keeps the data and the settings.`,
       ),
     )
   if (before !== null && before.domain !== domain)
@@ -139,10 +143,16 @@ async function installAt(given: string, values: Values): Promise<void> {
   if (!(await perform(installSteps(site, program, arrival), notes, values))) return
   await waitForHttps(site, seconds)
   const links = await withData(config, (store) => chairLinks(store, url, arrival !== null))
+  const places = tr(
+    `数据和每日备份在 ${DATA}，设置在 ${SETTINGS}，日志见 sudo journalctl -u gongni`,
+    `The data and its daily backups are in ${DATA}, and the settings in ${SETTINGS}. For the log, run sudo journalctl -u gongni`,
+  )
+  const arrived = tr(
+    '其他人打开原来的网址，就能自己登录过来；在那之前，请让原来的电脑开着。',
+    'The others open the old address, which signs them in here, so keep the old computer on until they have.',
+  )
   console.log(
-    [`共拟 Gongni: ${url}`, tr(`设置在 ${SETTINGS}。`, `The settings are in ${SETTINGS}.`), ...links].join(
-      '\n',
-    ),
+    ['', `共拟 Gongni: ${url}`, places, ...(arrival === null ? [] : [arrived]), '', ...links].join('\n'),
   )
 }
 

@@ -23,6 +23,9 @@ export async function chairLinks(store: Store, url: string, hasArrived: boolean)
     ]
   const lines: string[] = []
   for (const name of chairs.length === 0 ? [undefined] : chairs.map((chair) => chair.name))
-    lines.push(await createChairLink(store, url, only.id, { name }))
+    // Only the Chinese line says whose link it is.
+    lines.push(
+      tr('', name === undefined ? '' : `${name}: `) + (await createChairLink(store, url, only.id, { name })),
+    )
   return lines
 }

@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { tr } from '../../lib/locale.ts'
+import type { Arrival } from './arrival.ts'
 import { loadCaddyfile, readCaddyfile, validateCaddyfile } from './caddy.ts'
 import { addSite } from './caddyConfig.ts'
 import { withoutLines } from './caddyfile.ts'
@@ -20,13 +21,7 @@ import {
 } from './places.ts'
 import { copyProgram, type Program, removeUnusedCopies, switchToCopy } from './program.ts'
 import { commandText, SETTINGS_TEXT, unitText } from './serviceFiles.ts'
-import { attempt, quoted, readIfAny, replaceFile, run, type Step, unitProperty } from './system.ts'
-
-/** The data of a committee that moves here. */
-export type Arrival = { summary: string; take: () => Promise<void> }
-
-const writes = (file: string, text: string): string =>
-  `${tr(`写入 ${file}：`, `Write ${file}:`)}\n${quoted(text)}`
+import { attempt, readIfAny, replaceFile, run, type Step, unitProperty } from './system.ts'
 
 const userStep = (): Step => ({
   says: tr(`新建系统用户 ${USER}。`, `Create the system user ${USER}.`),
@@ -38,7 +33,8 @@ const userStep = (): Step => ({
 
 /** Only root and the service read it, because it may come to hold a password. */
 const settingsStep = (): Step => ({
-  says: writes(SETTINGS, SETTINGS_TEXT),
+  says: tr(`写入设置文件 ${SETTINGS}。`, `Write the settings file, ${SETTINGS}.`),
+  writes: { file: SETTINGS, text: SETTINGS_TEXT },
   run: () => replaceFile(SETTINGS, SETTINGS_TEXT, { mode: 0o640, gid: Number(run('id', '-g', USER)) }),
 })
 
@@ -82,7 +78,8 @@ export function installSteps(site: Site, program: Program, arrival: Arrival | nu
     },
     ...(existsSync(SETTINGS) ? [] : [settingsStep()]),
     {
-      says: writes(UNIT, unit),
+      says: tr(`写入服务文件 ${UNIT}。`, `Write the service’s unit, ${UNIT}.`),
+      writes: { file: UNIT, text: unit },
       run() {
         replaceFile(UNIT, unit, { mode: 0o644 })
         run('systemctl', 'daemon-reload')
@@ -102,12 +99,20 @@ export function installSteps(site: Site, program: Program, arrival: Arrival | nu
         removeUnusedCopies()
       },
     },
-    { says: writes(COMMAND, command), run: () => replaceFile(COMMAND, command, { mode: 0o755 }) },
     {
-      says: `${tr(
-        `在 ${CADDYFILE} 里加上这些行，并让 Caddy 载入。其他网站保持不变，只是 Caddy 的默认日志不再记录路径和请求头：`,
-        `Add these lines to ${CADDYFILE}, and have Caddy load them. Other sites stay, but Caddy’s default log omits their paths and headers too:`,
-      )}\n${quoted(caddyfile.added)}`,
+      says: tr(
+        `写入 ${COMMAND}，以后在任何文件夹里都能运行 sudo gongni。`,
+        `Write ${COMMAND}, so that sudo gongni works from any folder.`,
+      ),
+      writes: { file: COMMAND, text: command },
+      run: () => replaceFile(COMMAND, command, { mode: 0o755 }),
+    },
+    {
+      says: tr(
+        `在 ${CADDYFILE} 里加上 ${site.domain}，让 Caddy 为它申请证书。其他网站保持不变，只是 Caddy 的默认日志不再记录路径和请求头。`,
+        `Add ${site.domain} to ${CADDYFILE}, and have Caddy get its certificate. Other sites stay, but Caddy’s default log omits their paths and headers too.`,
+      ),
+      writes: { file: CADDYFILE, text: caddyfile.added },
       run() {
         // Somebody may have edited the file while the preview waited.
         const { text } = addSite(CADDYFILE, readCaddyfile(), site)

@@ -15,8 +15,8 @@ import { dirname } from 'node:path'
 import { CliError } from '../../cli/command.ts'
 import { tr } from '../../lib/locale.ts'
 
-/** One change to the server. The preview prints `says`. Running it twice does no harm. */
-export type Step = { says: string; run: () => unknown }
+/** One change to the server. The preview prints `says` and `writes`. Running it twice does no harm. */
+export type Step = { says: string; writes?: { file: string; text: string }; run: () => unknown }
 
 /** After a plain `su`, root's own PATH lacks the sbin folders. */
 const ENVIRONMENT = {
