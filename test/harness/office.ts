@@ -1,9 +1,11 @@
 /** An office's server on plain http under a name that browsers do not treat as secure, and a browser that restarts. */
-import { globSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { cpSync, globSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { chromium, type Page, type Request } from 'playwright-core'
 import { expect, onTestFinished } from 'vitest'
 import type { Release } from '#shared/wire/release.ts'
+import { findProgram } from '../system.ts'
 import { CHROMIUM, JOURNEY_SWITCHES, prepareContext, SWITCHES } from './browser.ts'
 import { freePort } from './daemon.ts'
 import { Device } from './device.ts'
@@ -19,6 +21,15 @@ const read = (file: string): string => readFileSync(source(join('dist', file)), 
 export class OfficeServer extends Server {
   constructor(host: string, port: number, environment: Record<string, string> = {}) {
     super({ GONGNI_URL: `http://${host}:${port}`, ...environment }, port)
+  }
+
+  /** Stops, copies its data folder as for a move, and starts again. Returns the copy. */
+  async copyData(): Promise<string> {
+    const copy = tempFolder()
+    await this.stop()
+    cpSync(this.data, copy, { recursive: true })
+    await this.start()
+    return copy
   }
 
   /** From its next start, it serves a release in which every asset has another name. Returns that release. */
@@ -42,6 +53,14 @@ export async function startOffice(host: string, environment?: Record<string, str
   const server = new OfficeServer(host, await freePort(), environment)
   onTestFinished(() => server.remove())
   return server.start()
+}
+
+/** Makes a browser that starts in `home` trust this authority. */
+export function trust(home: string, certificate: Buffer): void {
+  const [certutil, folder] = [findProgram('certutil'), join(home, '.pki/nssdb')]
+  mkdirSync(folder, { recursive: true })
+  execFileSync(certutil, ['-d', `sql:${folder}`, '-N', '--empty-password'])
+  execFileSync(certutil, ['-d', `sql:${folder}`, '-A', '-n', 'gongni', '-t', 'C,,'], { input: certificate })
 }
 
 type BrowserOptions = Parameters<typeof chromium.launchPersistentContext>[1]

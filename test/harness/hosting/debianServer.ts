@@ -6,7 +6,8 @@ import { execFile, execFileSync } from 'node:child_process'
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setDefaultCACertificates } from 'node:tls'
-import { onTestFinished } from 'vitest'
+import { pathToFileURL } from 'node:url'
+import { expect, onTestFinished } from 'vitest'
 import { findProgram, hasProgram } from '../../system.ts'
 import { certificateIn, hasOpenssl } from '../certificate.ts'
 import type { CommandResult } from '../command.ts'
@@ -92,7 +93,8 @@ export class DebianServer {
     return readFileSync(ROOT_CERTIFICATE)
   }
 
-  static async start(): Promise<DebianServer> {
+  /** DNS leads `domains` to it. */
+  static async start(...domains: string[]): Promise<DebianServer> {
     if (!isIsolated()) throw new Error('This would change the real system. Run it by `npm run soak`.')
     const server = new DebianServer()
     mountFolders()
@@ -101,6 +103,7 @@ export class DebianServer {
     await server.dns.start()
     await server.startPebble()
     await server.must('systemctl', 'start', 'caddy')
+    for (const domain of domains) await server.point(domain)
     return server
   }
 
@@ -158,12 +161,27 @@ export class DebianServer {
     return out
   }
 
+  /** Runs a Node program, and kills it before the first call that matches (fixtures/killBefore.mjs). */
+  async killBefore(call: string, ...command: string[]): Promise<void> {
+    const hook = `NODE_OPTIONS=--import=${pathToFileURL(source('test/fixtures/killBefore.mjs')).href}`
+    const words = ['env', hook, `KILL_BEFORE=${call}`, ...command]
+    expect(await this.must('sh', '-c', '"$@" >&2; echo $?', 'sh', ...words), call).toBe('137\n')
+  }
+
+  /** The command must end with this code and these words, and change no file. */
+  async expectNoChange(code: number, words: string, program: string, ...args: string[]): Promise<void> {
+    const before = this.changes()
+    const result = await this.run(program, ...args)
+    expect([result.code, result.out + result.err]).toEqual([code, expect.stringContaining(words)])
+    expect(this.changes()).toEqual(before)
+  }
+
   logOf(service: string): string {
     return readFileSync(join(STATE, `${service}.service.log`), 'utf8')
   }
 
   /** The files that differ from this machine's, with their content, outside what a running Caddy keeps. */
-  changes(): Record<string, string> {
+  private changes(): Record<string, string> {
     const files = globSync('/run/upper/**/{*,.*}', {
       withFileTypes: true,
       exclude: ['/run/upper/var/lib/caddy'],

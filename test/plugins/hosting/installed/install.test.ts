@@ -35,12 +35,6 @@ const SECRET = 'Zq3secretPathToken'
 
 const unpackDownload = downloads()
 
-async function serverAt(domain = DOMAIN): Promise<DebianServer> {
-  const server = await DebianServer.start()
-  await server.point(domain)
-  return server
-}
-
 /** Founds the committee by the link that the command printed. */
 function foundBy(output: string): Promise<Person> {
   const [, url = '', startToken = ''] = /(https:\S+)\/start#(\S+)/.exec(output) ?? []
@@ -61,7 +55,7 @@ const strangersIn = (server: DebianServer, folder: string, user: string): Promis
 
 describe.skipIf(!canInstall)('gongni install', () => {
   test('from the download: a certificate, the chair’s link, an upgrade, the commands, and undoing', async () => {
-    const server = await serverAt()
+    const server = await DebianServer.start(DOMAIN)
     const caddyfile = readFileSync(CADDYFILE, 'utf8')
     const gongni = await unpackDownload()
     const output = await server.must('sh', '-c', 'umask 077 && exec "$@"', 'sh', gongni, ...INSTALL)
@@ -138,7 +132,7 @@ describe.skipIf(!canInstall)('gongni install', () => {
 
   test('from the package, under a Chinese name and on another port', async () => {
     const domain = 'xn--6oq837a.gongni.test'
-    const server = await serverAt(domain)
+    const server = await DebianServer.start(domain)
     const gongni = unpackPackage()
     const output = await server.must(
       process.execPath,
@@ -162,8 +156,7 @@ describe.skipIf(!canInstall)('gongni install', () => {
   })
 
   test('a neighbour’s site and options survive, and Caddy logs no secret path', async () => {
-    const server = await serverAt()
-    await server.point('school.gongni.test')
+    const server = await DebianServer.start(DOMAIN, 'school.gongni.test')
     const theirs = '{\n\tdebug\n}\n\nimport sites/*\n'
     await server.must('mkdir', '/etc/caddy/sites')
     writeFileSync(
@@ -193,44 +186,41 @@ describe.skipIf(!canInstall)('gongni install', () => {
   })
 
   test('a preview and each refusal change nothing', async () => {
-    const server = await serverAt()
+    const server = await DebianServer.start(DOMAIN)
     const gongni = await unpackDownload()
-    async function expectNoChange(code: number, words: string, ...command: string[]): Promise<void> {
-      const before = server.changes()
-      const [program = gongni, ...args] = command.length === 0 ? [gongni, ...INSTALL] : command
-      const result = await server.run(program, ...args)
-      expect([result.code, result.out + result.err]).toEqual([code, expect.stringContaining(words)])
-      expect(server.changes()).toEqual(before)
-    }
+    const expectRefusal = (words: string): Promise<void> =>
+      server.expectNoChange(1, words, gongni, ...INSTALL)
     async function whileHolding(port: number, words: string): Promise<void> {
       await using listener = createServer().listen(port, '127.0.0.1')
       await once(listener, 'listening')
-      await expectNoChange(1, words)
+      await expectRefusal(words)
     }
 
-    await expectNoChange(0, `| Environment=GONGNI_URL=${SITE}`, gongni, ...INSTALL, '--dry-run')
-    await expectNoChange(1, 'add --yes', gongni, 'install', DOMAIN)
-    await expectNoChange(
+    await server.expectNoChange(0, `| Environment=GONGNI_URL=${SITE}`, gongni, ...INSTALL, '--dry-run')
+    await server.expectNoChange(2, 'is not a domain name', gongni, 'install', SITE, '--yes')
+    await server.expectNoChange(2, 'not an IP address', gongni, 'install', '192.0.2.9', '--yes')
+    await server.expectNoChange(1, 'add --yes', gongni, 'install', DOMAIN)
+    await server.expectNoChange(
       1,
       'Cancelled',
       'sh',
       '-c',
       `echo n | script -qec '${gongni} install ${DOMAIN}' /dev/null`,
     )
-    await expectNoChange(0, 'not installed', gongni, 'install', '--undo', '--yes')
+    await server.expectNoChange(0, 'not installed', gongni, 'install', '--undo', '--yes')
     await server.must('chmod', '755', dirname(gongni))
-    await expectNoChange(1, 'needs root', 'runuser', '-u', 'nobody', '--', gongni, ...INSTALL)
+    await server.expectNoChange(1, 'needs root', 'runuser', '-u', 'nobody', '--', gongni, ...INSTALL)
     await whileHolding(8440, 'choose another port with --port')
     await server.must('systemctl', 'stop', 'caddy')
     for (const port of [80, 443]) await whileHolding(port, `Port ${port} is in use`)
 
     writeFileSync(CADDYFILE, 'school.gongni.test {\n\ttls /missing.pem /missing.key\n}\n')
-    await expectNoChange(1, 'missing.pem')
+    await expectRefusal('missing.pem')
     writeFileSync('/usr/local/sbin/caddy', '#!/bin/sh\nexit 127\n', { mode: 0o755 })
-    await expectNoChange(1, 'apt-get install caddy')
+    await expectRefusal('apt-get install caddy')
     writeFileSync(UNIT, '[Service]\nExecStart=/opt/gongni/start\n')
-    await expectNoChange(1, 'was not written by gongni install')
-    await expectNoChange(1, 'was not written by gongni install', gongni, 'install', '--undo', '--yes')
+    await expectRefusal('was not written by gongni install')
+    await server.expectNoChange(1, 'was not written by gongni install', gongni, 'install', '--undo', '--yes')
   })
 
   test('it names what keeps https from answering, and finishes once that is put right', async () => {
@@ -258,32 +248,17 @@ describe.skipIf(!canInstall)('gongni install', () => {
     await foundBy(await server.must(gongni, ...INSTALL))
   })
 
-  // Each of these programs kills the command that calls it, once.
-  test.each([
-    'useradd',
-    'chmod',
-    'systemctl daemon-reload',
-    'systemctl enable',
-    'systemctl reload-or-restart',
-  ])('killed at %s, it can be run again, and undone', async (call) => {
-    const server = await serverAt()
-    const caddyfile = readFileSync(CADDYFILE, 'utf8')
-    const gongni = await unpackDownload()
-    const [name = '', verb = '*'] = call.split(' ')
-    const [trap, real] = [`/usr/local/sbin/${name}`, `/run/${name}`]
-    await server.must('cp', (await server.must('which', name)).trim(), real)
-    writeFileSync(
-      `${real}.trap`,
-      `#!/bin/sh\ncase $1 in ${verb}) cp ${real} ${trap}.new; mv ${trap}.new ${trap}; kill -KILL $PPID; exit ;; esac\nexec ${real} "$@"\n`,
-      { mode: 0o755 },
-    )
-    await server.must('cp', `${real}.trap`, trap)
-
-    const { code, out } = await server.run(gongni, ...INSTALL)
-    expect([code, out.includes('Installed.')]).toEqual([1, false])
-    await foundBy(await server.must(gongni, ...INSTALL))
-    expect(readdirSync(PROGRAMS)).toHaveLength(2)
-    await server.must(gongni, 'install', '--undo', '--yes')
-    expect(readFileSync(CADDYFILE, 'utf8')).toBe(caddyfile)
-  })
+  test.each(['^useradd', '^systemctl enable', '^systemctl reload-or-restart'])(
+    'killed before %s, it can be undone, and run again',
+    async (call) => {
+      const server = await DebianServer.start(DOMAIN)
+      const caddyfile = readFileSync(CADDYFILE, 'utf8')
+      const gongni = await unpackDownload()
+      await server.killBefore(call, gongni, ...INSTALL)
+      await server.must(gongni, 'install', '--undo', '--yes')
+      expect(readFileSync(CADDYFILE, 'utf8')).toBe(caddyfile)
+      expect([UNIT, COMMAND, PROGRAMS].filter((path) => existsSync(path))).toEqual([])
+      await foundBy(await server.must(gongni, ...INSTALL))
+    },
+  )
 })

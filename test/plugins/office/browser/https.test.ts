@@ -1,6 +1,4 @@
-import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, readFileSync } from 'node:fs'
 import { expect, onTestFinished, test } from 'vitest'
 import { authorityFor } from '../../../../server/plugins/office/https/authorities.ts'
 import { issueCertificate } from '../../../../server/plugins/office/https/certificates.ts'
@@ -9,7 +7,7 @@ import { databaseFile } from '../../../../server/store/sqlite/connection.ts'
 import { SCHOOL_YEAR } from '../../../fixtures/plans.ts'
 import { expectAccessible } from '../../../harness/axe.ts'
 import { freePort } from '../../../harness/daemon.ts'
-import { startBrowser, startOffice, primed } from '../../../harness/office.ts'
+import { startBrowser, startOffice, primed, trust } from '../../../harness/office.ts'
 import { foundCommittee } from '../../../harness/relayProcess.ts'
 import { tempFolder } from '../../../harness/tempFolder.ts'
 import { textFor } from '../../../harness/testServer.ts'
@@ -18,13 +16,6 @@ import { HttpsPage } from '../../../pages/https.ts'
 import { findProgram } from '../../../system.ts'
 
 const CERTUTIL = findProgram('certutil')
-
-function trust(home: string, certificate: Buffer): void {
-  const folder = join(home, '.pki/nssdb')
-  mkdirSync(folder, { recursive: true })
-  execFileSync(CERTUTIL, ['-d', `sql:${folder}`, '-N', '--empty-password'])
-  execFileSync(CERTUTIL, ['-d', `sql:${folder}`, '-A', '-n', 'gongni', '-t', 'C,,'], { input: certificate })
-}
 
 test.skipIf(!existsSync(CERTUTIL))(
   '[soak] a colleague installs the authority, moves to https once her work is synced, and starts offline',
