@@ -91,7 +91,7 @@ test('[O10] words typed as a move begins are not called saved, and sync once it 
 
   // The invitation in the group chat leads a member to her own link, and a newcomer to the new address.
   await writer.goto(`/join#${token}`)
-  await hers.shows('还有没同步的内容')
+  await hers.shows('有未同步的内容')
   const newcomer = new MovePages((await visit(null, `/join#${token}`)).page)
   expect(await newcomer.hyperlink('plan.example.org').getAttribute('href')).toBe(
     `https://plan.example.org/join#${token}`,

@@ -121,10 +121,12 @@ test('[O10] a move can be called off after the copy and made again, until somebo
   expect(await textFor(there, plan)).toMatch(/取消后写的.*在家写的/u)
 })
 
-test('[O10] a committee that was founded on the new server is not replaced', async () => {
+test('[O10] a new server that has only been started takes the data, but not once a committee was founded there', async () => {
   const { office, home, declare, prepare } = await setUp()
-  await foundCommittee(await home.start())
+  await home.start()
   await declare()
   await office.stop()
+  expect((await prepare(office.data)).summary).toContain(office.data)
+  await foundCommittee(home)
   await expect(prepare(office.data)).rejects.toThrow('gongni restore')
 })

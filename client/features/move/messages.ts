@@ -15,7 +15,7 @@ export const moveWords = messages({
     title: (committee: string) => `${committee}搬到了新网址`,
     visitorTitle: '共拟搬到了新网址',
     readOnly: '这里不再接受修改。已保存的内容都会在新网址上。',
-    hasWork: '这台设备上还有没同步的内容。请先保存恢复文件，登录新网址后导入它。',
+    hasWork: '这台设备上有未同步的内容。请先保存恢复文件，登录新网址后导入它。',
     inApp: '微信等应用里可能保存不了文件。那就请把没同步的文字复制过去：',
     signIn: (name: string) => `以“${name}”的身份登录新网址`,
     notYet: '如果新网址还打不开，说明还没装好，请过一会儿再来这一页。',
