@@ -17,6 +17,7 @@ const ITEM = '教工书画展两场和摄影展，在礼堂'
 
 /** The browsers ask the namespace's DNS. */
 const args = [...SWITCHES.filter((one) => !one.startsWith('--host-resolver-rules')), ...JOURNEY_SWITCHES]
+const browserIn = (home: string, origin: string): Promise<Device> => startBrowser(home, origin, { args })
 
 const unpackDownload = downloads()
 
@@ -29,7 +30,6 @@ test.skipIf(!canInstall || !hasProgram('certutil'))(
     const plan = await chair.createPlan(SCHOOL_YEAR)
     const [chairsHome, herHome] = [tempFolder(), tempFolder()]
     for (const home of [chairsHome, herHome]) trust(home, server.rootCertificate)
-    const browserIn = (home: string, origin: string): Promise<Device> => startBrowser(home, origin, { args })
 
     let laptop = await browserIn(herHome, office.origin)
     await laptop.goto((await chair.invite('member', plan)).link)
