@@ -22,7 +22,7 @@ import { parseDomain } from './domain.ts'
 import { chairLinks } from './links.ts'
 import { DATA, SETTINGS, type Site, UNIT, USER } from './places.ts'
 import { probe } from './probe.ts'
-import { installedVersion, ownProgram } from './program.ts'
+import { installedVersion, isInstalledCopy, ownProgram } from './program.ts'
 import { siteOf } from './serviceFiles.ts'
 import { installSteps, undoSteps } from './steps.ts'
 import { quoted, readIfAny, type Step } from './system.ts'
@@ -126,7 +126,15 @@ async function installAt(given: string, values: Values): Promise<void> {
   const arrival = values.from === undefined ? null : await checkArrival(values.from, url, config)
 
   const notes: string[] = []
-  if (installed !== null && arrival === null)
+  // Root's PATH finds the installed command before a newer one that npm has put beside it.
+  if (isInstalledCopy(program))
+    notes.push(
+      tr(
+        `现在运行的就是已安装的 ${installed}，所以不会升级。要升级，请改为运行新版本的命令：压缩包里的 ./gongni，或 npm 装的 /usr/local/bin/gongni。`,
+        `This is the installed ${installed} itself, so nothing is upgraded. To upgrade, run the new version’s command instead: ./gongni in the download, or npm’s /usr/local/bin/gongni.`,
+      ),
+    )
+  else if (installed !== null && arrival === null)
     notes.push(
       tr(
         `将替换已安装的 ${installed}，数据和设置都保留。`,

@@ -52,6 +52,9 @@ export function ownProgram(): Program {
 export const installedVersion = (): string | null =>
   existsSync(CURRENT) ? manifestIn(CURRENT).version : null
 
+export const isInstalledCopy = ({ folder }: Program): boolean =>
+  existsSync(CURRENT) && realpathSync(CURRENT) === folder
+
 /** Where Node would look for a package from `folder`, nearest first. */
 function placesOf(name: string, folder: string): string[] {
   const above = dirname(folder)
@@ -97,7 +100,6 @@ function copyFiles({ folder, entry }: Program, target: string): void {
 
 /** Returns the copy's folder, once the service's user has run it. The service still uses the one before. */
 export function copyProgram(program: Program): string {
-  if (existsSync(CURRENT) && realpathSync(CURRENT) === program.folder) return program.folder
   mkdirSync(PROGRAMS, { recursive: true })
   // A run that was cut off has left its copy, which may be what filled the disk.
   removeUnusedCopies()

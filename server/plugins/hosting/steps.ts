@@ -19,7 +19,7 @@ import {
   UNIT,
   USER,
 } from './places.ts'
-import { copyProgram, type Program, removeUnusedCopies, switchToCopy } from './program.ts'
+import { copyProgram, isInstalledCopy, type Program, removeUnusedCopies, switchToCopy } from './program.ts'
 import { commandText, SETTINGS_TEXT, unitText } from './serviceFiles.ts'
 import { attempt, readIfAny, replaceFile, run, type Step, unitProperty } from './system.ts'
 
@@ -62,20 +62,21 @@ const arrivalStep = ({ summary, take }: Arrival): Step => ({
 export function installSteps(site: Site, program: Program, arrival: Arrival | null): Step[] {
   const caddyfile = addSite(CADDYFILE, readCaddyfile(), site)
   const [unit, command] = [unitText(site, program.entry), commandText(site, program.entry)]
-  let copy = ''
+  let copy = program.folder
+  const copyStep: Step = {
+    says: tr(
+      `把共拟 ${program.version} 和它的 Node 复制到 ${PROGRAMS}。`,
+      `Copy Gongni ${program.version} and its Node to ${PROGRAMS}.`,
+    ),
+    run: () => (copy = copyProgram(program)),
+  }
   return [
     {
       says: tr('用 caddy validate 检查新的配置。', 'Check the new configuration with caddy validate.'),
       run: () => validateCaddyfile(caddyfile.text),
     },
     ...(hasUser() ? [] : [userStep()]),
-    {
-      says: tr(
-        `把共拟 ${program.version} 和它的 Node 复制到 ${PROGRAMS}。`,
-        `Copy Gongni ${program.version} and its Node to ${PROGRAMS}.`,
-      ),
-      run: () => (copy = copyProgram(program)),
-    },
+    ...(isInstalledCopy(program) ? [] : [copyStep]),
     ...(existsSync(SETTINGS) ? [] : [settingsStep()]),
     {
       says: tr(`写入服务文件 ${UNIT}。`, `Write the service’s unit, ${UNIT}.`),

@@ -107,7 +107,7 @@ describe.skipIf(!canInstall)('gongni install', () => {
     await expect.poll(() => globSync('/mnt/backup/gongni/daily-*.sqlite')).toHaveLength(1)
     const older = await server.run(await unpackDownload(), ...INSTALL)
     expect([older.code, older.err]).toEqual([1, expect.stringContaining('99.0.0 is installed')])
-    await server.must('gongni', ...INSTALL)
+    expect(await server.must('gongni', ...INSTALL)).toContain('nothing is upgraded')
 
     // The commands work on the installed data, and on files where only root may go.
     const link = /\/login#(\S+)/.exec(await server.must('gongni', 'chair-link'))?.[1]
