@@ -8,7 +8,7 @@ import { source } from '../harness/programs.ts'
 import { hasProgram } from '../system.ts'
 
 /** Vitest's own variables, and those with which a developer chooses what a benchmark measures. */
-const NOT_INHERITED = /^(VITEST.*|NODE_ENV|GONGNI_CORPUS|BENCH_PLANS|ROUNDS|BLOCKS|PARTS)$/u
+const NOT_INHERITED = /^(VITEST.*|NODE_ENV|GONGNI_CORPUS|BENCH_PLANS|ROUNDS|BLOCKS|PARTS|CADDY)$/u
 
 /** Benchmarks read /proc. */
 const canRun = process.platform === 'linux' && hasProgram('chromium')

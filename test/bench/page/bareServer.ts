@@ -9,6 +9,7 @@ import { Hono } from 'hono'
 import { build } from 'vite'
 import * as Y from 'yjs'
 import { precompress } from '../../../server/build/precompress.ts'
+import type { Caddy } from './caddy.ts'
 
 export type BareServer = AsyncDisposable & {
   /** Adds a text with one paragraph per line, and returns the address of its editor. */
@@ -27,7 +28,7 @@ function updateOf(text: string): Uint8Array<ArrayBuffer> {
 }
 
 /** Builds the bare editor, and serves it compressed and cached as Gongni is. */
-export async function startBareServer(host: string): Promise<BareServer> {
+export async function startBareServer(host: string, caddy: Caddy | null): Promise<BareServer> {
   const outDir = mkdtempSync(join(tmpdir(), 'gongni-bare-'))
   await build({
     configFile: false,
@@ -47,8 +48,9 @@ export async function startBareServer(host: string): Promise<BareServer> {
   const server = serve({ fetch: app.fetch, hostname: '127.0.0.1', port: 0 })
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo
+  const origin = caddy ? await caddy.proxy(port) : `http://${host}:${port}`
   return {
-    add: (text) => `http://${host}:${port}/?text=${texts.push(updateOf(text)) - 1}`,
+    add: (text) => `${origin}/?text=${texts.push(updateOf(text)) - 1}`,
     [Symbol.asyncDispose]: async () => {
       server.close()
       rmSync(outDir, { recursive: true })

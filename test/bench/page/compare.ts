@@ -9,10 +9,11 @@ import { OfficeServer } from '../../harness/office.ts'
 import { foundCommittee, OFFICE_HOST, type Person } from '../../harness/relayProcess.ts'
 import { quantile } from '../figures.ts'
 import { breaksLimit, isQuick, sized } from '../quick.ts'
+import { type Caddy, IS_BEHIND_CADDY, prepareCaddy } from './caddy.ts'
 
 export const ROUNDS = z.coerce.number().int().positive().default(sized(3, 1)).parse(process.env['ROUNDS'])
 
-export type Stack = { browser: Browser; origin: string; chair: Person }
+export type Stack = { browser: Browser; origin: string; chair: Person; caddy: Caddy | null }
 export type Pair<T> = [subject: T[], yardstick: T[]]
 
 export const urlOf = ({ origin }: Stack, plan: PlanId): string => `${origin}/plan/${plan}`
@@ -20,18 +21,23 @@ export const urlOf = ({ origin }: Stack, plan: PlanId): string => `${origin}/pla
 export async function withStack(work: (stack: Stack) => Promise<void>): Promise<void> {
   // Tests that run beside a quick run serve dist/.
   if (!isQuick) await build({ logLevel: 'error' })
-  const server = await new OfficeServer(OFFICE_HOST, await freePort()).start()
+  await using caddy = IS_BEHIND_CADDY ? prepareCaddy() : null
+  const port = await freePort()
+  const settings = caddy ? { GONGNI_URL: await caddy.proxy(port) } : undefined
+  const server = await new OfficeServer(OFFICE_HOST, port, settings).start()
+  // Only the browser trusts the proxy's certificate.
+  server.url = `http://127.0.0.1:${port}`
   try {
-    await using browser = await launch()
-    await work({ browser, origin: server.origin, chair: await foundCommittee(server) })
+    await using browser = await launch(caddy ? [caddy.trustSwitch] : [])
+    await work({ browser, origin: server.origin, chair: await foundCommittee(server), caddy })
   } finally {
     await server.remove()
   }
 }
 
 /** A new browser profile, in which the chair is signed in. */
-export async function newProfile({ browser, origin, chair }: Stack): Promise<BrowserContext> {
-  const context = await newContext(browser)
+export async function newProfile({ browser, origin, chair, caddy }: Stack): Promise<BrowserContext> {
+  const context = await newContext(browser, { serviceWorker: caddy !== null })
   const [name = '', value = ''] = chair.cookie.split('=')
   await context.addCookies([{ name, value, url: origin }])
   return context

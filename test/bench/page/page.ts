@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- page`: the plan page beside a bare TipTap editor, in one run of Chromium.
- * `PARTS=keys,words`, `BLOCKS=100,1000` and `ROUNDS=1` shorten it.
+ * `PARTS=keys,words`, `BLOCKS=100,1000` and `ROUNDS=1` shorten it. `CADDY=1` puts both behind Caddy.
  */
 import assert from 'node:assert/strict'
 import type { BrowserContext } from 'playwright-core'
@@ -13,6 +13,7 @@ import { textFor } from '../../harness/testServer.ts'
 import { anchorsOf, COMMENTS, deadlineIn } from '../consultation.ts'
 import { textOf } from '../typing.ts'
 import { type BareServer, startBareServer } from './bareServer.ts'
+import { checkDelivery } from './delivery.ts'
 import {
   compare,
   newProfile,
@@ -87,6 +88,8 @@ async function visits(setup: Setup): Promise<void> {
   report('size of those requests', pair, ({ first }) => first.kB, ' kB')
   report('repeat visit until editable', pair, ({ repeat }) => repeat.editableMs / 1000, ' s')
   report('repeat visit, CPU until editable', pair, ({ repeat }) => repeat.cpuMs, ' ms', MAX_RATIO.reopening)
+  report('requests until then', pair, ({ repeat }) => repeat.requests, '')
+  report('size of those requests', pair, ({ repeat }) => repeat.kB, ' kB')
 }
 
 const typing =
@@ -178,8 +181,9 @@ async function withComments(setup: Setup): Promise<void> {
 
 export const page = (): Promise<void> =>
   withStack(async (stack) => {
-    await using bare = await startBareServer(OFFICE_HOST)
+    await using bare = await startBareServer(OFFICE_HOST, stack.caddy)
     const setup = { ...stack, bare }
+    if (stack.caddy) await checkDelivery(stack)
     printHeading(`medians of ${ROUNDS}`, 'Gongni', 'bare')
     if (PARTS.includes('visits')) await visits(setup)
     if (PARTS.includes('keys')) for (const blocks of SIZES ?? [100, 1_000, 5_000]) await keys(setup, blocks)
