@@ -1,4 +1,5 @@
 import type { Editor } from '@tiptap/core'
+import { flushSync } from 'react-dom'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { blockOf, topOf } from '../../../editor/comments/placeOnScreen.ts'
 import { isLong } from '../../../editor/layout/longText.ts'
@@ -56,7 +57,9 @@ export class MarginLayout {
       blocks: () => this.findPassages(),
       place: (hasMoved) => {
         this.findNearCards()
-        this.place(hasMoved)
+        if (hasMoved) this.place(true)
+        // Otherwise a frame is painted before the cards that come into view are drawn, and another after.
+        else flushSync(() => this.place())
       },
     })
     this.scroller.addEventListener('scroll', this.onWriting, { passive: true })
