@@ -9,6 +9,7 @@ import { focusBlankPlan, writeBelow } from './commands/blank.ts'
 import { extensionsOf } from './extensions.ts'
 import { imageView } from './image/ImageView.tsx'
 import { addExtensions, LateExtensions } from './lateExtensions.ts'
+import { DrawOnce } from './layout/drawOnce.ts'
 import { useBlockLink } from './navigation/useBlockLink.ts'
 import { OrdinaryPaste } from './paste/ordinaryPaste.ts'
 import { useReadingPlace } from './navigation/useReadingPlace.ts'
@@ -57,6 +58,7 @@ export function PlanEditor({
     ...extensionsOf(session, name, imageView, isWordsOnly),
     SafeUndo,
     CompositionGuard,
+    DrawOnce,
     ...(extensions ?? [LateExtensions]),
     // The last extension's handlers run first.
     OrdinaryPaste.configure({ onTooLong: () => showRefusal(messagesNow(editorWords).tooLongToPaste) }),

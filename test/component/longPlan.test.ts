@@ -208,3 +208,27 @@ test('replacing all matches is one undo step', async () => {
   await plan.press('Escape', 'ControlOrMeta+z')
   await expect.poll(async () => (await editor.lines()).slice(1)).toEqual(VISITS)
 })
+
+test('opening a plan draws its blocks once', async () => {
+  const plan = await mount([0, 1, 2].map(line).join('\n'))
+  const path = `/plan/${plan.id}`
+  await plan.remount('/')
+  const watch = await plan.page.evaluateHandle(() => {
+    const removed: unknown[] = []
+    const observer = new MutationObserver((changes) => {
+      for (const { target, removedNodes } of changes)
+        if (target instanceof Element && target.matches('.tiptap'))
+          removed.push(...Array.from(removedNodes, ({ textContent }) => textContent))
+    })
+    observer.observe(document, { childList: true, subtree: true })
+    return { removed, observer }
+  })
+  await plan.remount(path)
+  await plan.ready()
+  const removed = await watch.evaluate((seen) => {
+    seen.observer.disconnect()
+    return seen.removed
+  })
+  expect(await blockCount(plan)).toBe(3)
+  expect(removed).toEqual([])
+})

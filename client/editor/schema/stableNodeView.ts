@@ -14,14 +14,13 @@ function elementOf(node: Node): HTMLElement {
 export function stableNodeView({ node: first }: { node: Node }): NodeView {
   const dom = elementOf(first)
   let node = first
-  let rendered = elementOf(first)
   return {
     dom,
     contentDOM: dom,
     update: (next) => {
       if (next.type !== node.type) return false
       if (!next.sameMarkup(node)) {
-        const nextElement = elementOf(next)
+        const [rendered, nextElement] = [elementOf(node), elementOf(next)]
         // Patch only changed attributes: decorations set their own.
         for (const name of new Set([...rendered.getAttributeNames(), ...nextElement.getAttributeNames()])) {
           const value = nextElement.getAttribute(name)
@@ -30,7 +29,6 @@ export function stableNodeView({ node: first }: { node: Node }): NodeView {
           if (value === null) dom.removeAttribute(name)
           else dom.setAttribute(name, value)
         }
-        rendered = nextElement
       }
       node = next
       return true
