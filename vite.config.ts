@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin } from 'vite'
 import { chunkGroups } from './server/build/chunks.ts'
+import { compileHints } from './server/build/compileHints.ts'
 import { dropDescriptions } from './server/build/dropDescriptions.ts'
 import { fetchFirst } from './server/build/fetchFirst.ts'
 import { guide } from './server/build/guide.ts'
@@ -36,6 +37,7 @@ export default defineConfig({
     dropDescriptions(),
     trimPackages(),
     fetchFirst(),
+    compileHints(),
     polyfills(),
     guide(),
     oldBrowsers(),

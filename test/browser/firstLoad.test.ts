@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { type Release, RELEASE_PATH } from '#shared/wire/release.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { fullStack } from '../harness/fullStack.ts'
 
@@ -68,4 +69,14 @@ test('little JavaScript loads between an invitation link and readable, then edit
     return (performance.getEntriesByName('error') as PerformanceMark[]).map(({ detail }) => String(detail))
   })
   expect(errors).toEqual([])
+})
+
+test('the chunks that open a plan begin with the compile hint', async () => {
+  const { assets } = (await (await fetch(server.url + RELEASE_PATH)).json()) as Release
+  const hinted: string[] = []
+  for (const path of assets) {
+    const code = await (await fetch(server.url + path)).text()
+    if (code.startsWith('//# allFunctionsCalledOnLoad\n')) hinted.push(path.replace(/-.*/u, ''))
+  }
+  expect(hinted).toEqual(['/assets/common', '/assets/editor', '/assets/index'])
 })
