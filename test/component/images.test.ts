@@ -54,6 +54,8 @@ test('[soak] offline, the tab of files prints an image, and its JSON brings it t
   await plan.editor.transferImage('drop', geotagged('jpg', 8))
   await widths(plan).toEqual([120])
   await plan.materials.open()
+  // While the browser's own printing lasts, it makes no PDF.
+  await plan.stub('window', 'print', () => undefined)
   await plan.materials.button('打印/PDF').click()
   await plan.materials.printCopy.waitFor({ state: 'attached' })
   expect(String(await plan.page.pdf())).toMatch(/\/Subtype \/Image\s+\/Width (?:120|240)/u)
