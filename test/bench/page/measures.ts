@@ -158,7 +158,7 @@ export async function type(page: Page, { strokes, intervalMs, strike }: Rhythm):
 }
 
 /** A mouse wheel that is turned steadily, through most of 200 blocks. */
-const WHEEL = { notches: sized(60, 2), pixels: 100, intervalMs: 80 }
+export const WHEEL = { notches: sized(60, 2), pixels: 100, intervalMs: 80 }
 
 /** The CPU time per notch of the wheel, with the pointer over the text. */
 export async function measureScrolling(page: Page): Promise<number> {

@@ -3,7 +3,7 @@
  * `PARTS=keys,words`, `BLOCKS=100,1000` and `ROUNDS=1` shorten it. `CADDY=1` puts both behind Caddy.
  */
 import assert from 'node:assert/strict'
-import type { BrowserContext } from 'playwright-core'
+import type { BrowserContext, Page } from 'playwright-core'
 import { z } from 'zod'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { InviteMade } from '#shared/wire/api.ts'
@@ -37,6 +37,7 @@ import {
   measureVisit,
   openForTyping,
   type Typing,
+  WHEEL,
   type Visit,
 } from './measures.ts'
 import { pause, sized } from '../quick.ts'
@@ -153,14 +154,17 @@ async function withComments(setup: Setup): Promise<void> {
     await tabs[0].locator('.comment-margin .thread').first().waitFor()
     // The margin's code puts off prefetching, which would be counted as typing.
     await pause(SETTLE_MS)
-    // The pages take keys in turn: a machine's speed can drift by more than the limit allows between two visits.
-    const typeIn = async (side: 0 | 1): Promise<Typing> => {
-      if (side === round % 2) await pause(KEY_BY_KEY.intervalMs / 2)
-      return measureTyping(tabs[side], KEY_BY_KEY)
+    // The pages take keys and notches in turn: a machine's speed can drift by more than the limit allows between two visits.
+    const inTurn = <T>(intervalMs: number, measure: (tab: Page) => Promise<T>): Promise<[T, T]> => {
+      const measureSide = async (side: 0 | 1): Promise<T> => {
+        if (side === round % 2) await pause(intervalMs / 2)
+        return measure(tabs[side])
+      }
+      return Promise.all([measureSide(0), measureSide(1)])
     }
-    const typed = await Promise.all([typeIn(0), typeIn(1)])
-    for (const side of [0, 1] as const)
-      pair[side].push({ ...typed[side], cpuMsPerNotch: await measureScrolling(tabs[side]) })
+    const typed = await inTurn(KEY_BY_KEY.intervalMs, (tab) => measureTyping(tab, KEY_BY_KEY))
+    const scrolled = await inTurn(WHEEL.intervalMs, measureScrolling)
+    for (const side of [0, 1] as const) pair[side].push({ ...typed[side], cpuMsPerNotch: scrolled[side] })
   }
   printHeading('', 'with', 'without')
   report(
