@@ -17,7 +17,9 @@ test('the guide opens at the current page’s part, fits a phone and keeps its t
       guide.evaluate(async () => ({
         overflows: document.documentElement.scrollWidth > innerWidth,
         brokenImages: [...document.images].filter((image) => image.naturalWidth === 0).map(({ src }) => src),
+        // Links to the guide's other pages are checked in test/unit/guide.test.ts.
         brokenLinks: [...document.links]
+          .filter(({ pathname }) => pathname === location.pathname)
           .map(({ hash }) => decodeURIComponent(hash.slice(1)))
           .filter((id) => id !== '' && document.getElementById(id) === null),
         cachesImages: (await Promise.all([...document.images].map(({ src }) => caches.match(src)))).some(
