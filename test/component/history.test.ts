@@ -78,6 +78,8 @@ test('[W15] importing into a plan saves the previous text as a version', async (
   const before = await editor.lines()
   await plan.importDialog.importText('一、补充目标\n1、新建职工书屋2个。')
   await editor.block('新建职工书屋').waitFor()
+  // The text takes the focus a frame later, which would close an open menu.
+  await expect.poll(() => editor.hasFocus()).toBe(true)
   await history.showAutomaticVersion('王敏导入之前')
   await history.inserted.filter({ hasText: '新建职工书屋2个' }).waitFor()
   await expect.poll(() => history.deleted.count()).toBe(1)

@@ -292,6 +292,24 @@ test('a row shows its doubt and leads to its words, and the table comes back as 
   await expect.poll(() => table.groupNames()).toEqual(['一、月度安排'])
 })
 
+test('a plan that is left before the text is shown raises no error', async () => {
+  const plan = await mountTable()
+  const frames = await plan.page.evaluateHandle(() => {
+    const held: FrameRequestCallback[] = []
+    const request = window.requestAnimationFrame.bind(window)
+    window.requestAnimationFrame = (callback) => held.push(callback)
+    return {
+      release() {
+        window.requestAnimationFrame = request
+        return held.map((callback) => callback(performance.now())).length
+      },
+    }
+  })
+  await plan.table.row('春游').goButton.click()
+  await plan.remount()
+  expect(await frames.evaluate(({ release }) => release())).toBeGreaterThan(0)
+})
+
 test('on a phone it is a list, whose cells open within the screen', async () => {
   const { table, editor, page } = await mountTable(TABLE_PLAN, PHONE)
   await table.row('春游').cell('owners').tap()

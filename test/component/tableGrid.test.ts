@@ -181,6 +181,8 @@ test('建议模式 marks changed cells with their old words, new rows and delete
   await expect.poll(() => changed.count()).toBe(3)
   await plan.press('ControlOrMeta+z')
   await table.row('志愿服务').goButton.click()
+  // The text takes the focus a frame later.
+  await expect.poll(() => plan.editor.hasFocus()).toBe(true)
   await plan.press('End')
   await plan.pressTimes('Backspace', 4)
   await table.openTab()

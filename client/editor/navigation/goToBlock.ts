@@ -6,9 +6,10 @@ import { positionOf } from './findBlock.ts'
 
 /**
  * Scrolls to a block, flashes it and gives it the cursor. Without `isEditing`, a phone's keyboard stays closed.
- * Returns false if the block was deleted.
+ * Returns false if the block was deleted or the editor has closed, as it may while a caller waits for a frame.
  */
 export function goToBlock(editor: Editor, block: BlockId, isEditing = true): boolean {
+  if (editor.isDestroyed) return false
   const position = positionOf(editor, block)
   const element = position === null ? null : editor.view.nodeDOM(position)
   if (position === null || !(element instanceof HTMLElement)) return false
