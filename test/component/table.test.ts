@@ -307,7 +307,7 @@ test('a plan that is left before the text is shown raises no error', async () =>
   })
   await plan.table.row('春游').goButton.click()
   await plan.remount()
-  expect(await frames.evaluate(({ release }) => release())).toBeGreaterThan(0)
+  expect(await frames.evaluate((held) => held.release())).toBeGreaterThan(0)
 })
 
 test('on a phone it is a list, whose cells open within the screen', async () => {
