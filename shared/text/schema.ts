@@ -26,9 +26,9 @@ import { FIX_ATTRIBUTES, ITEM_FIX_ATTRIBUTES } from '#shared/plan/fixAttributes.
  *    Cells have `widths` (shared/plan/columns.ts). TipTap's `colwidth` stays unread: older texts may hold it, and
  *    printing it would change their fingerprints.
  * 10: drafts are read differently, so a page of 9 would put another fingerprint to the vote than the server's.
- * 11: the same for a page of 10.
+ * 11, 12: the same for a page of the version before.
  */
-export const SCHEMA_VERSION = 11
+export const SCHEMA_VERSION = 12
 /** The last version that changed the text itself. Later ones changed only what pages make of it and of stored changes. */
 export const TEXT_SCHEMA = 8
 
