@@ -354,3 +354,31 @@ test('[P3] lines that were typed offline in 2ca0a5b reach the server as goals, i
     })
   expect(await textFor(member, typed)).toContain('服务全校教职工')
 })
+
+test('[P3] answers and edits that were made offline in c2f5698 join the chair’s rewording', async () => {
+  const { expected, member, context } = await upgrade('c2f5698')
+  const { backlog } = expected.plans
+  await openPlanPage(context, member, backlog)
+  await expect
+    .poll(async () => (await typedPlan(member, backlog)).monthly)
+    .toMatchObject([
+      { title: '植树', amount: { value: 1100 } },
+      { title: expect.stringContaining('读书会'), owners: ['周敏'] },
+      { title: expect.stringContaining('棋赛'), owners: [] },
+      { title: '教工合唱排练', months: [3] },
+      { title: '整理退休会员档案' },
+    ])
+  expect(await textFor(member, backlog)).toContain('穿好防滑鞋')
+  await expect
+    .poll(() => getJson(member, `/plans/${backlog}/events`))
+    .toMatchObject([{ body: { text: '离线写的意见', anchor: { quote: '棋赛' } } }])
+})
+
+test('[J7][O5] comments stay where the anchor corrections of c2f5698 put them', async () => {
+  const { expected, member, context } = await upgrade('c2f5698')
+  const { editor } = await new Device(await context.newPage(), member.server.origin).openPlan(
+    expected.plans.commented,
+  )
+  await expect.poll(() => editor.find('.comment-mark').allTextContents()).toEqual(['植树', '教工书画展'])
+  expect(await editor.block('送清凉').locator('.comment-mark').allTextContents()).toEqual(['植树'])
+})

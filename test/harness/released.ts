@@ -16,9 +16,7 @@ export type Release =
   | 'b4ee23c'
   | '4cc5ad1'
   | '2ca0a5b'
-
-/** Those whose data e98e80d's recorded answers are about. */
-export type ProbedRelease = Exclude<Release, '087eeb9' | 'b4ee23c' | '4cc5ad1' | '2ca0a5b'>
+  | 'c2f5698'
 
 export const releasedPath = (release: Release, name: string): string =>
   join(import.meta.dirname, '../fixtures/released', release, name)

@@ -9,7 +9,7 @@ import { Report } from '../harness/upgrade/report.ts'
 const { GONGNI_PLANS, GONGNI_CASES, GONGNI_RELEASE = LAST_RELEASE } = process.env
 const today = await todaysCode()
 
-test.each(['4cc5ad1', '2ca0a5b'] as const)(
+test.each(['4cc5ad1', '2ca0a5b', 'c2f5698'] as const)(
   '[O5] the stored drafts of %s show only the differences that were judged',
   async (release) => {
     const report = new Report(today)

@@ -11,7 +11,7 @@ import type * as toDoc from '#shared/text/toDoc.ts'
 import type * as applyToDoc from '#shared/writing/doc/applyToDoc.ts'
 import type * as write from '#shared/writing/write.ts'
 
-export const LAST_RELEASE = '2ca0a5b'
+export const LAST_RELEASE = 'c2f5698'
 
 const ROOT = join(import.meta.dirname, '../../..')
 
