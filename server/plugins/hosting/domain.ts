@@ -1,16 +1,16 @@
 import { isIP } from 'node:net'
 import { domainToASCII } from 'node:url'
+import { domainName } from '#shared/wire/domainName.ts'
 import { CliError } from '../../cli/command.ts'
 import { tr } from '../../lib/locale.ts'
 
-const LABEL = /^(?!-)[a-z\d-]{1,63}(?<!-)$/
 /** Caddy would sign these with an authority of its own, which no phone trusts. */
 const LOCAL = /\.(localhost|local|internal|lan|home\.arpa)$/
 
-/** The name in ASCII. It holds only letters, digits, hyphens and dots, so it is safe in every file that we write. */
+/** The name in ASCII. Throws CliError unless it can get a public certificate. */
 export function parseDomain(given: string): string {
   // domainToASCII would drop a path or a line break, and decode `%`.
-  const domain = /^[\p{L}\p{M}\p{N}.。-]+$/u.test(given) ? domainToASCII(given).replace(/\.$/, '') : ''
+  const domain = domainName(/^[\p{L}\p{M}\p{N}.。-]+$/u.test(given) ? domainToASCII(given) : '') ?? ''
   if (isIP(domain) !== 0 || isIP(given.replaceAll(/^\[|\]$/g, '')) !== 0)
     throw new CliError(
       tr(
@@ -19,8 +19,7 @@ export function parseDomain(given: string): string {
       ),
       2,
     )
-  const labels = domain.split('.')
-  if (labels.length < 2 || domain.length > 253 || !labels.every((label) => LABEL.test(label)))
+  if (!domain.includes('.'))
     throw new CliError(
       tr(
         `${JSON.stringify(given)} 不是域名。请只写域名，如 plan.example.org，不带 https://、端口或路径。`,

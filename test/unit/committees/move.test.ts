@@ -110,11 +110,25 @@ describe('the old server', () => {
     'https://plan.example.org/gongni',
     'https://user:secret@plan.example.org',
     'https://plan.example.org/#x',
+    'https://a.org;id',
+    'https://a.org$(id)',
+    'https://plan..example.org',
     'http://127.0.0.1:9200',
   ])('%s is no new address', async (to) => {
     const chair = await new TestApp().chair()
     expect((await declare(chair, to)).said).toBe('400 malformed')
     expect((await chair.me()).movingTo).toBeUndefined()
+  })
+
+  test.each([
+    ['https://plan.example.org。', 'https://plan.example.org'],
+    ['https://工会.中国', 'https://xn--6oq837a.xn--fiqs8s'],
+    ['http://192.168.1.35:8440/', 'http://192.168.1.35:8440'],
+    ['http://[fd00::1]:8440', 'http://[fd00::1]:8440'],
+  ])('%s is stored as the installer would name it', async (to, stored) => {
+    const chair = await new TestApp().chair()
+    await declare(chair, to)
+    expect((await chair.me()).movingTo).toBe(stored)
   })
 
   test('[O10][C1] another committee goes on, and visitors are told only once all are moving', async () => {
