@@ -8,6 +8,7 @@ import { freePort } from '../harness/daemon.ts'
 import { OfficeServer } from '../harness/office.ts'
 import { openClosed, openRaw } from '../harness/rawClient.ts'
 import { foundCommittee, Person, type Server } from '../harness/relayProcess.ts'
+import { canMount, SmallDisk } from '../harness/smallDisk.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { startTestServer, textFor } from '../harness/testServer.ts'
 
@@ -129,4 +130,19 @@ test('[O10] a new server that has only been started takes the data, but not once
   expect((await prepare(office.data)).summary).toContain(office.data)
   await foundCommittee(home)
   await expect(prepare(office.data)).rejects.toThrow('gongni restore')
+})
+
+test.runIf(canMount)('a full disk is named, and the move works once there is room', async () => {
+  const { office, url, declare } = await setUp()
+  await declare()
+  await office.stop()
+  const data = tempFolder()
+  const disk = new SmallDisk(data, '8m')
+  onTestFinished(() => disk.remove())
+  const { take } = await prepareArrival({ from: office.data, data, url })
+  disk.fill()
+  await expect(take()).rejects.toThrow(`${data} 所在的磁盘满了`)
+  disk.empty()
+  await take()
+  expect(readFileSync(databaseFile(data))).not.toHaveLength(0)
 })

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { errorMessage } from '../../lib/errors.ts'
+import { errorMessage, failureCode } from '../../lib/errors.ts'
 import { tr } from '../../lib/locale.ts'
 import { compareWithCopy } from '../../store/backup/compareWithCopy.ts'
 import { syncDirectory, syncFile } from '../../store/backup/disk.ts'
@@ -84,9 +84,10 @@ async function stage(
       ),
     )
   }
-  const { missing } = await stageBackup({ file, staging, data, folders: [] }).catch((cause: unknown) =>
-    copyAgain(errorMessage(cause)),
-  )
+  const { missing } = await stageBackup({ file, staging, data, folders: [] }).catch((cause: unknown) => {
+    if (failureCode(cause) === 'ENOSPC') throw cause
+    return copyAgain(errorMessage(cause))
+  })
   if (missing.length > 0) copyAgain(tr('缺少照片或附件', 'photos or attachments are missing'))
   const store = openStore(staging)
   const moves = await requireMoves(store, url).finally(store.maintenance.close)
@@ -119,12 +120,27 @@ async function take(transfer: Transfer): Promise<void> {
   }
 }
 
+/** SQLite's own message does not say which disk is full. */
+const namingDisk = <T>(folder: string, work: Promise<T>): Promise<T> =>
+  work.catch((cause: unknown) => {
+    if (failureCode(cause) !== 'ENOSPC') throw cause
+    const message = tr(
+      `${folder} 所在的磁盘满了，请先腾出空间。（${errorMessage(cause)}）`,
+      `The disk that holds ${folder} is full. Make room there first. (${errorMessage(cause)})`,
+    )
+    throw new Error(message, { cause })
+  })
+
+async function tryOut(transfer: Transfer): ReturnType<typeof stage> {
+  using staging = stagingIn(tmpdir())
+  return await stage(transfer, staging.path)
+}
+
 /** Checks a transfer and changes nothing. Rejects with a message for the operator. Stop the server before `take`. */
 export async function prepareArrival(
   transfer: Transfer,
 ): Promise<{ summary: string; take: () => Promise<void> }> {
-  using staging = stagingIn(tmpdir())
-  const { moves, isHere } = await stage(transfer, staging.path)
+  const { moves, isHere } = await namingDisk(tmpdir(), tryOut(transfer))
   const list = moves
     .map(({ name, at }) => {
       const time = new Date(at).toLocaleString(tr('zh-CN', 'en-GB'), {
@@ -137,5 +153,5 @@ export async function prepareArrival(
   const summary = isHere
     ? tr(`数据已经搬来了，保持不变：${list}`, `The data is here already, and stays as it is: ${list}`)
     : tr(`从 ${transfer.from} 复制数据：${list}`, `Copy the data from ${transfer.from}: ${list}`)
-  return { summary, take: () => take(transfer) }
+  return { summary, take: () => namingDisk(transfer.data, take(transfer)) }
 }

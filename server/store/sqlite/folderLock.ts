@@ -15,15 +15,18 @@ export function createDataFolder(folder: string): void {
   mkdirSync(folder, { recursive: true, mode: 0o700 })
 }
 
+const isBusy = (cause: unknown): boolean =>
+  cause instanceof Error && 'errcode' in cause && cause.errcode === SQLITE_BUSY
+
 function tryLock(folder: string, begin: string): (() => void) | null {
   const lock = new DatabaseSync(join(folder, LOCK))
   try {
     lock.exec(begin)
     return () => lock.close()
-  } catch {
-    // A conflicting lock. Any other error is reported when the database itself is opened.
+  } catch (cause) {
     lock.close()
-    return null
+    if (isBusy(cause)) return null
+    throw cause
   }
 }
 
@@ -43,8 +46,7 @@ export function lockForServer(folder: string): () => void {
     return () => lock.close()
   } catch (cause) {
     lock.close()
-    const isHeld = cause instanceof Error && 'errcode' in cause && cause.errcode === SQLITE_BUSY
-    if (!isHeld) throw cause
+    if (!isBusy(cause)) throw cause
     const message = bilingual('服务器正在使用这个文件夹，请先停止它', 'another server is running on it')
     throw Object.assign(new Error(message, { cause }), { code: 'FOLDER_LOCKED' })
   }
