@@ -4,6 +4,13 @@
 # The volumes are named after this. The default is the folder's name, which an upgrade may change.
 name: gongni
 
+# By default Docker keeps a container's log until the disk is full.
+x-logging: &logging
+  driver: json-file
+  options:
+    max-size: 10m
+    max-file: '5'
+
 services:
   gongni:
     build:
@@ -12,21 +19,24 @@ services:
         - BASE_IMAGE
         - NPM_CONFIG_REGISTRY
     restart: unless-stopped
+    logging: *logging
     # Process 1 ignores a signal that it has no handler for, as Gongni has none while it starts or in its other commands.
     init: true
     volumes:
       - data:/data
+      # GONGNI_BACKUP_DIR names a folder of the host, since an upgrade deletes the container's own. Without it, this is unused.
+      - ${GONGNI_BACKUP_DIR:-data}:/second-copy
     environment:
       GONGNI_URL: https://${GONGNI_DOMAIN:?请在 .env 里写明域名 / write the domain in .env, as GONGNI_DOMAIN=plan.example.org}
       # Docker gives Caddy an address in one of these ranges; a fixed subnet could clash with the host's networks.
       # Do not publish Gongni's port: whoever reached it from these ranges could claim any client's address.
       GONGNI_TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
+      GONGNI_BACKUP_DIR: ${GONGNI_BACKUP_DIR:+/second-copy}
       # These come from .env or the shell, if they are set there.
       GONGNI_ICP:
       GONGNI_LANG:
       GONGNI_LOG_LEVEL:
       GONGNI_METRICS:
-      GONGNI_BACKUP_DIR:
       GONGNI_BACKUP_KEEP:
       GONGNI_DRIVES:
       GONGNI_PROXY:
@@ -49,6 +59,7 @@ services:
   caddy:
     image: ${CADDY_IMAGE:-caddy:2}
     restart: unless-stopped
+    logging: *logging
     depends_on:
       - gongni
     ports:
@@ -61,6 +72,9 @@ services:
     environment:
       GONGNI_DOMAIN:
       GONGNI_UPSTREAM: gongni:8440
+      # Docker hands its proxy setting to each container, and Caddy would send every request and cookie to that proxy.
+      NO_PROXY: gongni
+      no_proxy: gongni
 
 volumes:
   data:

@@ -49,7 +49,10 @@ describe.runIf(hasProgram('compose'))('compose.yaml (needs docker-compose)', () 
       trustedProxies: expect.arrayContaining(['172.16.0.0/12']),
     })
     expect(gongni).not.toHaveProperty('ports')
-    expect(gongni).toMatchObject({ volumes: [{ source: 'data', target: '/data' }] })
+    expect(gongni).toMatchObject({ volumes: [{ source: 'data', target: '/data' }, { source: 'data' }] })
+    expect(readConfig(gongni.environment, []).backupDir).toBeNull()
+    for (const service of [gongni, caddy]) expect(service).toHaveProperty(['logging', 'options', 'max-size'])
+    expect(caddy.environment).toMatchObject({ NO_PROXY: 'gongni', no_proxy: 'gongni' })
     expect(caddy).toMatchObject({
       environment: { GONGNI_DOMAIN: 'plan.example.org', GONGNI_UPSTREAM: 'gongni:8440' },
       ports: [{ published: '80' }, { published: '443' }, { published: '443', protocol: 'udp' }],
@@ -74,6 +77,13 @@ describe.runIf(hasProgram('compose'))('compose.yaml (needs docker-compose)', () 
     expect(code, output).toBe(0)
     expect(output).toContain('"host":["plan.example.org"]')
     expect(output).toContain('"upstreams":[{"dial":"gongni:8440"}]')
+  })
+
+  test('puts the second copy of the backups in a folder of the host', async () => {
+    const shell = { GONGNI_DOMAIN: 'plan.example.org', GONGNI_BACKUP_DIR: '/mnt/backup/gongni' }
+    const { gongni } = projectOf(await config(shell)).services
+    const target = readConfig(gongni.environment, []).backupDir
+    expect(gongni).toMatchObject({ volumes: [{}, { type: 'bind', source: '/mnt/backup/gongni', target }] })
   })
 
   test('passes on settings and mirrors from .env and the shell, but no other port or folder', async () => {
