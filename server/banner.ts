@@ -4,6 +4,7 @@ import type { HttpsOffer } from '#shared/wire/https.ts'
 import { publicUrl, urlOf } from './lib/addresses.ts'
 import type { Config } from './lib/config.ts'
 import { bilingual, tr } from './lib/locale.ts'
+import { noBackupNotice } from './ops/backupSettings.ts'
 
 /** The colours are fixed because a light terminal theme would invert the code. */
 const qrCode = (url: string): string[] =>
@@ -98,6 +99,7 @@ export function banner(
       ),
     )
   }
+  lines.push(...noBackupNotice(config))
   if (startToken === null) lines.push(...addressChange(lastUrl, url))
   else lines.push(`${bilingual('主席的一次性链接', "the chair's one-time link")}: ${url}/start#${startToken}`)
   return [...lines, `共拟 Gongni: ${url}`].join('\n')

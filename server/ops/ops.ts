@@ -3,6 +3,7 @@ import { type LogLevel, makeLog } from '../lib/log/log.ts'
 import { serializeError } from '../lib/log/serializeError.ts'
 import { DailyBackups } from '../store/backup/dailyBackups.ts'
 import type { Store } from '../store/store.ts'
+import { dailyBackupsKept } from './backupSettings.ts'
 import { ClockWatch } from './clockWatch.ts'
 import { Metrics } from './metrics.ts'
 import { readiness, type Readiness } from './readiness.ts'
@@ -47,7 +48,7 @@ export function makeOps(
     data: settings.data,
     configured: settings.backupDir ?? null,
     chosen: settings.chosenBackupDir,
-    keep: settings.databaseUrl ? 0 : (settings.backupKeep ?? 0),
+    keep: dailyBackupsKept(settings),
     now,
     onBackup: (file) => log.info({ file }, 'backup written'),
     onFault: fault,

@@ -48,8 +48,11 @@ test('Home tells the chair of backups on one disk until she hides it for the mon
   await screen.text(ONE_DISK).waitFor()
 })
 
-test('without daily backups, as on PostgreSQL, Settings says that it does not know where any are', async () => {
-  const screen = await mountPath('/committee/settings')
-  await screen.text('共拟不知道别处有没有备份').waitFor()
+test('without daily backups, as on PostgreSQL, Home and Settings tell the chair so', async () => {
+  await backend().createPlan('一、工作目标')
+  const screen = await mountPath('/')
+  await screen.text('这里没有每日备份').waitFor()
+  await screen.remount('/committee/settings')
+  await screen.text('这里没有每日备份').waitFor()
   expect(await screen.text(ONE_DISK).count()).toBe(0)
 })

@@ -12,13 +12,15 @@ import { oneDiskWords } from '../status/messages/oneDisk.ts'
 
 const thisMonth = (): string => today().slice(0, 7)
 
-/** A row of the chair's inbox while all backups are on the data's disk. An export puts it off until next month. */
+/** A row of the chair's inbox while no backup is known beyond the data's disk. An export puts it off until next month. */
 export function OneDiskReminder(): ReactNode {
   const words = useMessages(oneDiskWords)
   const storageId = `${useMe().user.id}.one-disk`
   const [isDue, setDue] = useState(() => !readSkipped(storageId).has(thisMonth()))
   const { data } = useServerData(isDue ? 'backups' : null, () => call(serverApi.status, { query: {} }))
-  if (!data?.backup?.isOnDataDisk) return null
+  const backup = data?.backup
+  const isUnscheduled = backup?.isDaily === false && backup.lastGoodAt === null
+  if (!backup?.isOnDataDisk && !isUnscheduled) return null
   const putOff = (): void => writeSkipped(storageId, new Set([thisMonth()]))
   const hide = (): void => {
     putOff()
@@ -26,7 +28,7 @@ export function OneDiskReminder(): ReactNode {
   }
   return (
     <div className="inbox-row reminder gap-2 one-disk">
-      <p>{words.warning + words.advice}</p>
+      <p>{(isUnscheduled ? words.unknown : words.warning) + words.advice}</p>
       <ArchiveButton small onStarted={putOff}>
         <Button small variant="quiet" onClick={hide}>
           {words.later}

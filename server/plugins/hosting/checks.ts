@@ -26,8 +26,8 @@ export function requireHost({ platform, uid, hasSystemd }: Host): void {
   if (platform !== 'linux')
     throw new CliError(
       tr(
-        'gongni install 只能在 Linux 服务器（Debian 12）上运行。',
-        'gongni install runs only on a Linux server (Debian 12).',
+        'gongni install 只能在 Linux 服务器（Debian）上运行。',
+        'gongni install runs only on a Linux server (Debian).',
       ),
     )
   if (!hasSystemd)

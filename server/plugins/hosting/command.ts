@@ -5,6 +5,7 @@ import { CliError, command, type Given, withData } from '../../cli/command.ts'
 import { confirms } from '../../cli/confirms.ts'
 import { errorMessage } from '../../lib/errors.ts'
 import { tr } from '../../lib/locale.ts'
+import { dailyBackupsKept, noBackupNotice } from '../../ops/backupSettings.ts'
 import { checkArrival } from './arrival.ts'
 import { requireCaddy } from './caddy.ts'
 import {
@@ -17,11 +18,11 @@ import {
   serviceConfig,
   thisHost,
 } from './checks.ts'
-import { causeOf, explain } from './diagnosis.ts'
+import { type Cause, causeBeforeInstall, causeOf, explain } from './diagnosis.ts'
 import { parseDomain } from './domain.ts'
 import { chairLinks } from './links.ts'
 import { DATA, SETTINGS, type Site, UNIT, USER } from './places.ts'
-import { probe } from './probe.ts'
+import { probe, type Sight } from './probe.ts'
 import { installedVersion, isInstalledCopy, ownProgram } from './program.ts'
 import { siteOf } from './serviceFiles.ts'
 import { installSteps, undoSteps } from './steps.ts'
@@ -85,6 +86,17 @@ async function perform(steps: readonly Step[], notes: readonly string[], values:
   return true
 }
 
+const unreachable = (cause: Cause, sight: Sight, domain: string): CliError =>
+  new CliError(
+    `${explain(cause, sight, domain)}\n${tr('处理之后，再运行同一条命令即可。', 'Then run the same command again.')}`,
+  )
+
+async function requireDns(site: Site): Promise<void> {
+  const sight = await probe(site)
+  const cause = causeBeforeInstall(sight, site.domain)
+  if (cause !== null) throw unreachable(cause, sight, site.domain)
+}
+
 async function waitForHttps(site: Site, seconds: number): Promise<void> {
   const { domain } = site
   console.log(
@@ -98,10 +110,7 @@ async function waitForHttps(site: Site, seconds: number): Promise<void> {
     const sight = await probe(site)
     const cause = causeOf(sight, domain)
     if (cause === null) return
-    if (cause === 'no-dns' || performance.now() >= deadline) {
-      const again = tr('处理之后，再运行同一条命令即可。', 'Then run the same command again.')
-      throw new CliError(`${explain(cause, sight, domain)}\n${again}`)
-    }
+    if (cause === 'no-dns' || performance.now() >= deadline) throw unreachable(cause, sight, domain)
     await delay(PROBE_PAUSE_MS)
   }
 }
@@ -124,6 +133,7 @@ async function installAt(given: string, values: Values): Promise<void> {
   requirePorts(site)
   requireCaddy()
   const arrival = values.from === undefined ? null : await checkArrival(values.from, url, config)
+  await requireDns(site)
 
   const notes: string[] = []
   // Root's PATH finds the installed command before a newer one that npm has put beside it.
@@ -151,16 +161,22 @@ async function installAt(given: string, values: Values): Promise<void> {
   if (!(await perform(installSteps(site, program, arrival), notes, values))) return
   await waitForHttps(site, seconds)
   const links = await withData(config, (store) => chairLinks(store, url, arrival !== null))
-  const places = tr(
-    `数据和每日备份在 ${DATA}，设置在 ${SETTINGS}，日志见 sudo journalctl -u gongni`,
-    `The data and its daily backups are in ${DATA}, and the settings in ${SETTINGS}. For the log, run sudo journalctl -u gongni`,
-  )
+  const places = [
+    ...noBackupNotice(config),
+    ...(dailyBackupsKept(config) > 0
+      ? [tr(`数据和每日备份在 ${DATA}。`, `The data and its daily backups are in ${DATA}.`)]
+      : []),
+    tr(
+      `设置在 ${SETTINGS}，日志见 sudo journalctl -u gongni`,
+      `The settings are in ${SETTINGS}. For the log, run sudo journalctl -u gongni`,
+    ),
+  ]
   const arrived = tr(
     '其他人打开原来的网址，就能自己登录过来；在那之前，请让原来的电脑开着。',
     'The others open the old address, which signs them in here, so keep the old computer on until they have.',
   )
   console.log(
-    ['', `共拟 Gongni: ${url}`, places, ...(arrival === null ? [] : [arrived]), '', ...links].join('\n'),
+    ['', `共拟 Gongni: ${url}`, ...places, ...(arrival === null ? [] : [arrived]), '', ...links].join('\n'),
   )
 }
 

@@ -1,4 +1,5 @@
 /** Why https does not answer with this installation, and what to do about it. */
+import { z } from 'zod'
 import { tr } from '../../lib/locale.ts'
 import { CADDY, SERVICE } from './places.ts'
 import type { Answer, Sight } from './probe.ts'
@@ -18,6 +19,26 @@ export type Cause =
 const isFilingPage = ({ status = 0, location = '', body = '' }: Answer): boolean =>
   /webblock|beian/i.test(location) || (status === 403 && /备案|ICP|beian/.test(body))
 
+const redirectsToHttps = ({ location }: Answer, domain: string): boolean =>
+  location?.startsWith(`https://${domain}/`) === true
+
+/**
+ * Why a certificate would be refused, as far as that shows before Caddy has the site. Each reload asks Let's Encrypt
+ * again, and five failures in an hour block the name.
+ */
+export function causeBeforeInstall({ caddy, caddyHttp, addresses }: Sight, domain: string): Cause | null {
+  const hasCertificate = caddy.status !== undefined
+  if (hasCertificate) return null
+  if (addresses.length === 0) return 'no-dns'
+  if (addresses.some(({ http }) => isFilingPage(http))) return 'filing'
+  const isAnother = ({ isOwn, http }: Sight['addresses'][number]): boolean =>
+    !isOwn &&
+    http.status !== undefined &&
+    !redirectsToHttps(http, domain) &&
+    (http.status !== caddyHttp.status || http.body !== caddyHttp.body)
+  return addresses.some(isAnother) ? 'elsewhere' : null
+}
+
 /** Null once the name leads to this installation, and only to it. */
 export function causeOf({ service, caddy, addresses }: Sight, domain: string): Cause | null {
   if (service.identity === undefined) return 'service'
@@ -29,11 +50,27 @@ export function causeOf({ service, caddy, addresses }: Sight, domain: string): C
   // A server that the data was copied from has the same identity, but then this one has no certificate.
   if (addresses.some(({ https }) => isOurs(https))) return isOurs(caddy) ? null : 'certificate'
   const answered = addresses.filter(({ http }) => http.status !== undefined)
-  if (answered.some(({ isOwn, http }) => !isOwn && http.location?.startsWith(`https://${domain}/`) !== true))
-    return 'elsewhere'
+  if (answered.some(({ isOwn, http }) => !isOwn && !redirectsToHttps(http, domain))) return 'elsewhere'
   if (answered.length === 0) return 'ports'
   return isOurs(caddy) ? 'port-443' : 'certificate'
 }
+
+const IssuerError = z.object({ identifier: z.string(), issuer: z.string(), error: z.string() })
+
+function issuerErrorIn(line: string): z.infer<typeof IssuerError>[] {
+  try {
+    return [IssuerError.parse(JSON.parse(line))]
+  } catch {
+    // The journal also has systemd's own lines.
+    return []
+  }
+}
+
+/** Let's Encrypt's last reason. Debian's Caddy then tries ZeroSSL, which always refuses its account. */
+export const refusalIn = (log: readonly string[], domain: string): string | undefined =>
+  log
+    .flatMap(issuerErrorIn)
+    .findLast(({ identifier, issuer }) => identifier === domain && !issuer.includes('zerossl'))?.error
 
 const logOf = (lines: string[]): string => (lines.length === 0 ? '' : `\n${quoted(lines.join('\n'))}`)
 
@@ -77,11 +114,7 @@ export function explain(cause: Cause, { caddy, addresses }: Sight, domain: strin
         `This server has no valid certificate for ${domain} yet (${caddy.error ?? caddy.status}). Check that ${where} is its public IP address, that ports 80 and 443 are open to everybody, and that it can reach the internet. See sudo journalctl -u caddy. `,
       ) +
       filing +
-      logOf(
-        journalOf(CADDY, 200)
-          .filter((line) => line.includes('"error"') && line.includes(domain))
-          .slice(-1),
-      ),
+      logOf([refusalIn(journalOf(CADDY, 200), domain) ?? []].flat()),
     'port-443': () =>
       tr(
         `证书已经有了，但 ${where} 的 443 端口没有应答。请在云服务器的安全组和防火墙里放行这个 TCP 端口。`,

@@ -17,6 +17,8 @@ export type Sight = {
   service: Answer
   /** https on loopback, with the certificate checked. */
   caddy: Answer
+  /** http on loopback. */
+  caddyHttp: Answer
   /** What the name resolves to. Behind a cloud's NAT, none is this server's own. */
   addresses: { address: string; isOwn: boolean; http: Answer; https: Answer }[]
 }
@@ -66,10 +68,11 @@ export async function probe({ domain, port }: Site): Promise<Sight> {
   const own = Object.values(networkInterfaces()).flatMap((list = []) => list.map(({ address }) => address))
   const service = await ask('127.0.0.1', port, domain)
   const caddy = await ask('127.0.0.1', 443, domain)
+  const caddyHttp = await ask('127.0.0.1', 80, domain)
   const found = await lookup(domain, { all: true, order: 'ipv4first' }).catch(() => [])
   const addresses = found.map(async ({ address }) => {
     const [http, https] = await Promise.all([ask(address, 80, domain), ask(address, 443, domain)])
     return { address, isOwn: own.includes(address), http, https }
   })
-  return { service, caddy, addresses: await Promise.all(addresses) }
+  return { service, caddy, caddyHttp, addresses: await Promise.all(addresses) }
 }

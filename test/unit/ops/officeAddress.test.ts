@@ -44,3 +44,9 @@ test('the start warns when an address that colleagues used has changed', () => {
   expect(after('http://192.168.1.9:8440')).toContain('http://192.168.1.9:8440')
   expect(after('http://127.0.0.1:8440')).toBe(after('http://192.168.1.23:8440'))
 })
+
+test('the start tells the operator of a server on PostgreSQL to schedule backups', () => {
+  const onPostgres = readConfig({ DATABASE_URL: 'postgres://localhost/gongni' }, [])
+  expect(banner(onPostgres, 8440, [], null)).toContain('gongni backup')
+  expect(banner(config, 8440, [], null)).not.toContain('gongni backup')
+})

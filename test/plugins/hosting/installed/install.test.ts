@@ -232,7 +232,7 @@ describe.skipIf(!canInstall)('gongni install', () => {
       expect(out).not.toContain('/start#')
     }
 
-    await expectCause('add an A record')
+    await server.expectNoChange(1, 'add an A record', gongni, ...INSTALL)
     await server.point(DOMAIN, '192.0.2.9')
     await expectCause('192.0.2.9, where ports 80 and 443 do not answer')
     await server.point(DOMAIN)

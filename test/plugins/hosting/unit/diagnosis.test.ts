@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest'
-import { type Cause, causeOf } from '../../../../server/plugins/hosting/diagnosis.ts'
+import {
+  type Cause,
+  causeBeforeInstall,
+  causeOf,
+  refusalIn,
+} from '../../../../server/plugins/hosting/diagnosis.ts'
 import type { Answer, Sight } from '../../../../server/plugins/hosting/probe.ts'
 
 const OURS = { status: 200, identity: 'installation epoch' }
@@ -44,6 +49,40 @@ test.each<[string, Partial<Sight>, Cause | null]>([
     'certificate',
   ],
 ])('the cause when %s', (_name, sight, cause) => {
-  const seen = { service: OURS, caddy: OURS, addresses: at(REDIRECT, OURS), ...sight }
+  const seen = { service: OURS, caddy: OURS, caddyHttp: REDIRECT, addresses: at(REDIRECT, OURS), ...sight }
   expect(causeOf(seen, 'plan.example.org')).toBe(cause)
+})
+
+const WELCOME = { status: 200, body: 'Caddy works!' }
+
+test.each<[string, Partial<Sight>, Cause | null]>([
+  ['the name leads to this Caddy’s welcome page', {}, null],
+  ['the server cannot reach its own address', { addresses: at(SILENT, SILENT) }, null],
+  ['the site works already, though DNS is down', { caddy: OURS, addresses: [] }, null],
+  ['the name has no record', { addresses: [] }, 'no-dns'],
+  ['a parking page answers', { addresses: at({ status: 200, body: 'For sale' }, REFUSED) }, 'elsewhere'],
+  ['a server answers while this Caddy is stopped', { caddyHttp: REFUSED }, 'elsewhere'],
+  ['the cloud shows a notice', { addresses: at({ status: 403, body: '网站未完成备案' }, SILENT) }, 'filing'],
+])('before Caddy asks for a certificate, the cause when %s', (_name, sight, cause) => {
+  const seen = {
+    service: REFUSED,
+    caddy: REFUSED,
+    caddyHttp: WELCOME,
+    addresses: at(WELCOME, REFUSED),
+    ...sight,
+  }
+  expect(causeBeforeInstall(seen, 'plan.example.org')).toBe(cause)
+})
+
+test('the reason for a missing certificate is Let’s Encrypt’s, for this name', () => {
+  const refusal = (identifier: string, issuer: string, error: string) =>
+    JSON.stringify({ level: 'error', logger: 'tls.obtain', identifier, issuer, error })
+  const log = [
+    'Reloaded caddy.service - Caddy.',
+    refusal('plan.example.org', 'acme-v02.api.letsencrypt.org-directory', 'Timeout during connect'),
+    refusal('old.plan.example.org', 'acme-v02.api.letsencrypt.org-directory', 'NXDOMAIN'),
+    refusal('plan.example.org', 'acme.zerossl.com-v2-DV90', 'caddy_legacy_user_removed'),
+    JSON.stringify({ msg: 'will retry', error: '[plan.example.org] Obtain: caddy_legacy_user_removed' }),
+  ]
+  expect(refusalIn(log, 'plan.example.org')).toBe('Timeout during connect')
 })
