@@ -30,6 +30,7 @@ const OPTIONS = {
   group: { type: 'string' },
   fields: { type: 'string' },
   comments: { type: 'boolean' },
+  'internal-comments': { type: 'boolean' },
   letterhead: { type: 'string' },
   'document-number': { type: 'string' },
 } as const
@@ -91,6 +92,7 @@ export const exportCommand = command(OPTIONS, async ({ config, values, positiona
   const request = DownloadRequest.safeParse({
     ...values,
     format: values.to,
+    internalComments: values['internal-comments'],
     documentNumber: values['document-number'],
   })
   if (!request.success) throw new CliError(invalidOption(request.error.issues[0]?.path[0]), 2)

@@ -49,7 +49,8 @@ const COMMANDS: Record<string, Command> = {
   export: {
     usage: [
       'PLAN|FILE --to docx|xlsx|csv|ics|md|html|json [-o FILE] [--data DIR] [--year N]',
-      'PLAN|FILE --to docx [--letterhead TEXT] [--document-number TEXT] [--comments]',
+      'PLAN|FILE --to docx [--letterhead TEXT] [--document-number TEXT]',
+      'PLAN --to docx [--comments] [--internal-comments]',
       'PLAN|FILE --to docx|md|html [--fields annex|inline]',
       'PLAN|FILE --to docx|xlsx|html --report tasks [--group month|owner|section]',
     ],

@@ -1,4 +1,5 @@
-import { hash } from 'node:crypto'
+import { createHmac, hash } from 'node:crypto'
+import type { CommitteeId } from '#shared/plan/ids.ts'
 import { generatePrivateKey, publicKeyOf } from './adoption/ed25519.ts'
 import { Repository } from './repository.ts'
 import { randomId } from './secrets.ts'
@@ -77,6 +78,24 @@ export class Meta extends Repository {
       .onConflict((conflict) => conflict.doNothing())
       .execute()
     return (await this.signingKey()) ?? candidate
+  }
+
+  /**
+   * The secret that opens a committee's Word stamps. It follows from the signing key, so a backup of any age has it.
+   * A committee that came in an archive keeps the one that it brought.
+   */
+  async stampSecret(committee: CommitteeId): Promise<string> {
+    const key = `stamp-secret ${committee}` as const
+    return (
+      (await this.get(key)) ??
+      createHmac('sha256', await this.ensureSigningKey())
+        .update(key)
+        .digest('base64url')
+    )
+  }
+
+  setStampSecret(committee: CommitteeId, secret: string): Promise<void> {
+    return this.set(`stamp-secret ${committee}`, secret)
   }
 
   private async get(key: Tables['meta']['key']): Promise<string | null> {

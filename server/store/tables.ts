@@ -17,6 +17,7 @@ export type Tables = {
       | 'signing-key'
       | 'last-backup'
       | 'misdated'
+      | `stamp-secret ${CommitteeId}`
       | `${'departure' | 'arrival'}:${string}`
     value: string
   }

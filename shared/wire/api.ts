@@ -12,7 +12,12 @@ export const FROM_HEADER = 'gongni-from'
 /** A person in one committee. They have another user id in each. */
 export const Account = z.object({
   user: z.object({ id: UserId, name: z.string() }),
-  committee: z.object({ id: CommitteeId, name: z.string(), isFederation: z.literal(true).optional() }),
+  committee: z.object({
+    id: CommitteeId,
+    name: z.string(),
+    isFederation: z.literal(true).optional(),
+    stampKey: z.string().optional().describe('The public key under which a draft’s Word file is stamped.'),
+  }),
   role: Role,
   /** Came in by a consultation's link. */
   guest: z.literal(true).optional(),

@@ -6,6 +6,7 @@ import { textOfFile } from '#shared/reading/inputs/readFile.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { importPlan } from '#shared/writing/import/importPlan.ts'
 import { testId } from './ids.ts'
+import { testSealing } from './stamping.ts'
 
 /** The document that importing a text or a file gives. */
 export function importDoc(source: string | Uint8Array): Y.Doc {
@@ -18,7 +19,11 @@ export function importDoc(source: string | Uint8Array): Y.Doc {
 }
 
 export const exportDoc = (doc: Y.Doc, format: ExportFormat, options?: ExportOptions): Promise<ExportedFile> =>
-  exportPlan({ id: 'plan', doc, now: new Date(0), edition: { kind: 'unmarked' } }, format, options)
+  exportPlan(
+    { id: 'plan', sealing: testSealing(), doc, now: new Date(0), edition: { kind: 'unmarked' } },
+    format,
+    options,
+  )
 
 export const zipEntry = (bytes: Uint8Array, path: string): string =>
   strFromU8(unzipSync(bytes)[path] ?? new Uint8Array())

@@ -10,6 +10,7 @@ import { CLERK, PLAN } from '../fixtures/review/plan.ts'
 import { zipEntry } from './exporting.ts'
 import { fork } from './merge/replicas.ts'
 import { PolishedPlan } from './polish.ts'
+import { testSealing } from './stamping.ts'
 import { editPart, ReviewedPlan } from './wordReview.ts'
 
 /** What a draft can change: its lines of text. Typed numbers follow from their order. */
@@ -34,7 +35,8 @@ export class SuggestedPlan extends ReviewedPlan {
   }
 }
 
-const exported = (doc: Y.Doc): Promise<Uint8Array> => writePlanDocx(PLAN, doc, renderDocument(doc), {})
+const exported = (doc: Y.Doc): Promise<Uint8Array> =>
+  writePlanDocx({ id: PLAN, sealing: testSealing() }, doc, renderDocument(doc), {})
 
 /** Each makes the suggestions on `doc` that lead to `wanted`. */
 export const SOURCES = {

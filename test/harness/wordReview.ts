@@ -1,7 +1,6 @@
 import { strToU8, unzipSync, zipSync } from 'fflate'
 import type * as Y from 'yjs'
 import { type ReviewEvent, reviewItems } from '#shared/documents/review/review.ts'
-import { readReviewedFile } from '#shared/documents/review/reviewedFile.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { decide } from '#shared/record/decide.ts'
 import { PlanEventBody, type ProposedEvent } from '#shared/record/events.ts'
@@ -11,6 +10,7 @@ import { listThreads, suggestedText, type Thread } from '#shared/record/threads.
 import { applySuggestion, type SuggestionResult } from '#shared/writing/merge/accept.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { CLERK, PLAN, planDoc, QUESTION, questionAnchor } from '../fixtures/review/plan.ts'
+import { readStamped } from './stamping.ts'
 import { zipEntry } from './exporting.ts'
 import { plainText } from './plainText.ts'
 
@@ -54,7 +54,7 @@ export class ReviewedPlan {
   }
 
   import(bytes: Uint8Array): ReviewEvent[] {
-    const file = readReviewedFile(bytes, PLAN, TextDecoder)
+    const file = readStamped(bytes, PLAN)
     if (file === null) throw new Error('no version')
     const events = [...reviewItems(file, this.doc, this.state)].flatMap((item) => item.events)
     for (const event of events) this.post(event)

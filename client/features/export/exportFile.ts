@@ -9,6 +9,7 @@ import { PLUGINS } from '../../plugins/index.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { loadFrozenSource } from './frozenCopy.ts'
 import { loadKeptBudgets } from './keptBudgets.ts'
+import { newSealing } from './sealing.ts'
 
 // On plain http there is no service worker to keep the libraries for offline use.
 for (const format of ExportFormat.options) prefetch(() => loadWriter(format))
@@ -26,7 +27,15 @@ export async function exportFile(
   const plugins = request.format === 'xlsx' && !request.report && isAdopted(stage) ? PLUGINS : []
   const sheets = await Promise.all(plugins.flatMap((one) => one.sheets?.(me.user.id, plan, stage) ?? []))
   const kept = hasFigures(request) ? await loadKeptBudgets(me, session) : null
-  const source = { id: plan, doc, now: new Date(), discussion, sheets: sheets.flat(), kept }
+  const source = {
+    id: plan,
+    sealing: newSealing(me),
+    doc,
+    now: new Date(),
+    discussion,
+    sheets: sheets.flat(),
+    kept,
+  }
   return exportPlan(
     { ...source, ...(await loadFrozenSource(session)), loadFile: (hash) => files.load(hash) },
     request.format,

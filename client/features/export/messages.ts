@@ -32,9 +32,7 @@ export const exportWords = messages({
     documentNumber: '文号（选填）',
     documentNumberExample: '如：校工〔2026〕1号',
     comments: '把意见导出为 Word 批注',
-    internalComments: '把意见导出为 Word 批注（含内部意见，请勿外传）',
-    recoverable:
-      '草稿的 Word 文件里存有导出时全文的加密副本。在 Word 里删掉的文字，知道本计划网址的人仍能还原。',
+    internalComments: '把内部意见导出为 Word 批注（请勿外传）',
     tasks: {
       hint: 'Excel 表格。谁做什么、何时完成、经费多少，带合计',
       grouping: '分组',
@@ -100,9 +98,7 @@ export const exportWords = messages({
     documentNumber: 'Document number (optional)',
     documentNumberExample: 'e.g. No. 1/2026',
     comments: 'Include comments in the Word file',
-    internalComments: 'Include comments in the Word file, internal ones too. Keep it in the committee',
-    recoverable:
-      'A draft’s Word file holds an encrypted copy of the exported text. Anyone who knows this plan’s address can recover what you delete in Word.',
+    internalComments: 'Include internal comments, and keep the file in the committee',
     tasks: {
       hint: 'For Excel. Who does what, when and with what money, with sums',
       grouping: 'Grouping',

@@ -109,7 +109,12 @@ function WordRow({ session, reading, onExport }: Props) {
     </Button>
   )
   const download = (): void =>
-    onExport({ ...ExportOptions.parse(options), comments: isDraft && options.comments, format: 'docx' })
+    onExport({
+      ...ExportOptions.parse(options),
+      comments: isDraft && options.comments,
+      internalComments: isDraft && options.internalComments,
+      format: 'docx',
+    })
   return (
     <FileRow icon={FileText} name={names.plan} hint={hint} action={printButton} onDownload={download}>
       {isInAppBrowser() && <p className="hint">{words.printInApp}</p>}
@@ -117,14 +122,20 @@ function WordRow({ session, reading, onExport }: Props) {
         {...{ session, reading }}
         mayChange={!isGone && round === null && mayWrite(role, stage)}
       />
-      {isDraft && threads.length > 0 && (
+      {isDraft && threads.some(({ internal }) => !internal) && (
         <Checkbox
-          label={threads.some(({ internal }) => internal) ? words.internalComments : words.comments}
+          label={words.comments}
           checked={options.comments ?? false}
           onChange={(comments) => changeOptions({ ...options, comments })}
         />
       )}
-      {isDraft && <p className="hint">{words.recoverable}</p>}
+      {isDraft && threads.some(({ internal }) => internal) && (
+        <Checkbox
+          label={words.internalComments}
+          checked={options.internalComments ?? false}
+          onChange={(internalComments) => changeOptions({ ...options, internalComments })}
+        />
+      )}
       <LateMasthead session={session} options={options} onChange={changeOptions} />
     </FileRow>
   )

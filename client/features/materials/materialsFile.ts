@@ -22,6 +22,7 @@ import { request as fetchBytes } from '../../api/request.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { loadFrozenSource } from '../export/frozenCopy.ts'
 import { loadKeptBudgets } from '../export/keptBudgets.ts'
+import { newSealing } from '../export/sealing.ts'
 
 export type MaterialsContext = {
   me: Me
@@ -77,6 +78,7 @@ export async function materialsFile(
       ...context,
       ...frozen,
       id: plan,
+      sealing: newSealing(me),
       doc,
       now: new Date(),
       loadFile: (hash) => files.load(hash),

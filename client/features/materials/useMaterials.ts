@@ -98,7 +98,10 @@ export function useMaterials(session: PlanSession, reading: DocReading): Materia
 
   const saveExport = async (chosen: DownloadRequest): Promise<Saved> => {
     const request = { ...chosen, locale: browserEnglish() }
-    const timeZone = chosen.comments ? new Intl.DateTimeFormat().resolvedOptions().timeZone : undefined
+    const timeZone =
+      chosen.comments || chosen.internalComments
+        ? new Intl.DateTimeFormat().resolvedOptions().timeZone
+        : undefined
     return deliver(await exportFile(me, session, discussion, request), { ...request, timeZone })
   }
 
@@ -167,7 +170,9 @@ export function useMaterials(session: PlanSession, reading: DocReading): Materia
   const isAsked = (wantsAll || wantsAdopted) && !task.isRunning
   const downloadAsked = useEffectEvent(() =>
     run(() =>
-      wantsAll ? save({}) : saveExport({ ...lastOptions.get(plan), format: 'docx', comments: false }),
+      wantsAll
+        ? save({})
+        : saveExport({ ...lastOptions.get(plan), format: 'docx', comments: false, internalComments: false }),
     ),
   )
   useEffect(() => {

@@ -9,9 +9,13 @@ import { fingerprintOf, parseFrozen } from '#shared/record/adoption/frozen.ts'
 import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { knownEvents } from '#shared/record/events.ts'
 import { replay } from '#shared/record/reduce.ts'
+import type { Account } from '#shared/wire/api.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { browserEnglish } from '../../i18n/language.ts'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
+import { newSealing } from '../../features/export/sealing.ts'
+import { accountsOf } from '../../sync/account/accounts.ts'
+import { savedMe } from '../../sync/storage/deviceIndex.ts'
 import { fileCache } from '../../sync/files/fileCache.ts'
 import { readText } from '../../sync/holdings/storedText.ts'
 import { readStoredRecord } from '../../sync/record/unsent.ts'
@@ -23,7 +27,7 @@ import { useTask } from '../../ui/useTask.ts'
 import { recoveryWords } from '../../features/recovery/messages.ts'
 import '../../features/adoption/adoption.css'
 
-type Source = Omit<ExportSource, 'now'> & { lacksCode: boolean }
+type Source = Omit<ExportSource, 'now'> & { lacksCode: boolean; account: Account | undefined }
 
 /** Only the text with the round's fingerprint gets its date and code. */
 async function loadSource(user: UserId, id: PlanId): Promise<Source | null> {
@@ -35,7 +39,9 @@ async function loadSource(user: UserId, id: PlanId): Promise<Source | null> {
     round === null ? [] : [facts?.frozen ?? '', freeze(synced ?? doc, round.fingerprint).canonical]
   const text = texts.find((one) => fingerprintOf(one) === round?.fingerprint)
   const adoption = adoptionOf(round)
-  const source = { id, doc, loadFile: fileCache(user).get.bind(fileCache(user)) }
+  const me = await savedMe()
+  const account = me ? accountsOf(me).find((one) => one.user.id === user) : undefined
+  const source = { id, doc, account, loadFile: fileCache(user).get.bind(fileCache(user)) }
   return text === undefined
     ? { ...source, lacksCode: adoption !== undefined }
     : { ...source, lacksCode: false, frozen: parseFrozen(text), adoption }
@@ -52,7 +58,8 @@ function HeldText({ source }: { source: Source }): ReactNode {
   // The export's writer escapes all text.
   const html = useMemo(() => ({ __html: documentHtml(document) }), [document])
   const exportWord = async (): Promise<void> => {
-    const { name, bytes, mediaType } = await exportPlan({ ...source, now: new Date() }, 'docx', {
+    const sealing = source.account && newSealing(source.account)
+    const { name, bytes, mediaType } = await exportPlan({ ...source, sealing, now: new Date() }, 'docx', {
       locale: browserEnglish(),
     })
     saveAsFile(name, bytes, mediaType)

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto'
 import type * as Y from 'yjs'
 import { adoptionOf } from '#shared/documents/export/adoption.ts'
 import type { Discussion } from '#shared/documents/export/discussion.ts'
@@ -30,6 +31,7 @@ export type SuggestedBlocks = Pick<Thread, 'patch' | 'base'>
 /** Everything an export reads from the store, in a form that can be sent to a worker. */
 export type StoredPlan = {
   id: PlanId
+  stampKey?: string | undefined
   updates: readonly Uint8Array[]
   frozen?: StoredFrozen | null
   edition?: Edition
@@ -57,10 +59,11 @@ export function sourceOf(
   doc: Y.Doc,
   now: number,
 ): ExportSource & { discussion: Discussion } {
-  const { id, frozen, consultation, names } = plan
+  const { id, stampKey, frozen, consultation, names } = plan
   return {
     id,
     doc,
+    sealing: stampKey === undefined ? undefined : { publicKey: stampKey, random: randomBytes(32) },
     frozen: frozen ? parseFrozen(frozen.canonical) : undefined,
     adoption: adoptionOf(frozen?.round),
     edition: plan.edition,

@@ -1,5 +1,6 @@
 import { type DownloadRequest, hasFigures } from '#shared/documents/export/formats.ts'
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
+import { stampPublicKey } from '#shared/documents/review/stampKeys.ts'
 import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
 import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
@@ -45,7 +46,9 @@ export async function loadText(
   const frozen = await loadFrozen(store, id)
   const updates = updatesOf(await store.texts.stored(id))
   const patches = await loadPatches(store, id, printsComments ? listThreads(threads) : [])
-  return { id, frozen, updates, threads: listThreads(threads), patches, consultation, names }
+  const plan = await store.plans.find(id)
+  const stampKey = plan ? stampPublicKey(await store.meta.stampSecret(plan.committee)) : undefined
+  return { id, stampKey, frozen, updates, threads: listThreads(threads), patches, consultation, names }
 }
 
 /** The same with its images. */
@@ -76,12 +79,12 @@ export async function loadForExport(
   { store, plugins }: ExportDeps,
   id: PlanId,
   viewer: Viewer,
-  { format, report, comments }: Pick<DownloadRequest, 'format' | 'report' | 'comments'>,
+  { format, report, comments, internalComments }: DownloadRequest,
 ): Promise<StoredPlan> {
   const sheets: SheetTable[] = []
   for (const plugin of format === 'xlsx' && report === undefined ? plugins : [])
     sheets.push(...((await plugin.sheets?.(store, id, viewer)) ?? []))
-  const printsComments = comments === true || report === 'consultation'
+  const printsComments = comments === true || internalComments === true || report === 'consultation'
   const kept = hasFigures({ format, report }) ? await loadKeptBudgets({ store, plugins }, id) : null
   return { ...(await loadPlan(store, id, viewer, { printsComments })), sheets, kept }
 }

@@ -1,4 +1,5 @@
 import type { Context, Hono } from 'hono'
+import { stampPublicKey } from '#shared/documents/review/stampKeys.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import type { Account, Me } from '#shared/wire/api.ts'
 import { deviceApi } from '#shared/wire/routes/devices.ts'
@@ -22,6 +23,7 @@ export const accountOf = async (
     id: committee,
     name: committeeName,
     isFederation: (await store.federations.has(committee)) || undefined,
+    stampKey: stampPublicKey(await store.meta.stampSecret(committee)),
   },
   role,
   guest: guest || undefined,

@@ -1,4 +1,5 @@
 import type { Hono } from 'hono'
+import { recoverFileKey } from '#shared/documents/review/stampKeys.ts'
 import { MAX_VERSIONS_PER_MINUTE } from '#shared/plan/limits.ts'
 import { versionApi } from '#shared/wire/routes/versions.ts'
 import type { Deps } from '../../features/deps.ts'
@@ -30,6 +31,10 @@ export function versionRoutes(deps: Deps): Hono {
     const state = await withReadQuota(deps, by.user, () => Buffer.from(bytes).toString('base64'))
     return { ...row, state }
   })
+
+  handle(versionApi.stampKey, async ({ plan, query }) => ({
+    key: recoverFileKey(plan.id, await store.meta.stampSecret(plan.committee), query().sender),
+  }))
 
   handle(versionApi.save, async ({ by, plan, body }) => {
     if (!rate.allows(by.user)) throw new ApiError('too-many')

@@ -56,10 +56,11 @@ export async function exportArchive(
   const db = await connectDatabase(location)
   try {
     const schema = await db.maintenance.schemaVersion()
+    const stampSecret = await new Meta(db).stampSecret(header.committee)
     await db.readTransaction(async () =>
       pipeline(
         encodeArchive(
-          { schema, ...header },
+          { schema, ...header, stampSecret },
           await versionFor(db, header.committee),
           exportedPages(db, header.committee),
         ),

@@ -12,7 +12,15 @@ const MAX_LINE_BYTES = 128 * 1024 * 1024
 const LINE_FEED = 0x0a
 
 const Versioned = z.looseObject({ format: z.literal(FORMAT), version: z.int().positive() })
-const Header = z.object({ schema: z.int(), committee: CommitteeId, exportedAt: z.int() })
+const Header = z.object({
+  schema: z.int(),
+  committee: CommitteeId,
+  exportedAt: z.int(),
+  stampSecret: z
+    .string()
+    .regex(/^[\w-]{43}$/)
+    .optional(),
+})
 type Header = z.infer<typeof Header>
 const Line = z.union([z.object({ table: z.enum(TABLE_NAMES), row: z.unknown() }), z.object({ end: z.int() })])
 

@@ -9,6 +9,7 @@ import { errorCode, errorMessage } from '../../lib/errors.ts'
 import { prepareFolder } from '../backup/prepareFolder.ts'
 import { untyped } from '../backup/readPages.ts'
 import type { Database } from '../database.ts'
+import { Meta } from '../meta.ts'
 import { connectDatabase, openDatabase } from '../open.ts'
 import { ArchiveError } from './archiveError.ts'
 import { decodeArchive } from './format.ts'
@@ -39,12 +40,15 @@ async function checkCollisions(
   }
 }
 
-async function stageFile(staging: Database, path: string, at: number): Promise<Staged> {
+type StagedArchive = Staged & { stampSecret: string | undefined }
+
+async function stageFile(staging: Database, path: string, at: number): Promise<StagedArchive> {
   // Errors surface where the chunks are read.
   const chunks = pipeline(createReadStream(path), createGunzip(), () => undefined)
   try {
     const schema = await staging.maintenance.schemaVersion()
-    return await stagePages(staging, await decodeArchive(chunks, schema), at)
+    const archive = await decodeArchive(chunks, schema)
+    return { ...(await stagePages(staging, archive, at)), stampSecret: archive.stampSecret }
   } finally {
     chunks.destroy()
   }
@@ -57,9 +61,9 @@ function asArchiveError(cause: unknown): never {
 }
 
 /** Fills a temporary database by `stage`, and keeps it while `use` runs. */
-export async function withStaged<T>(
-  stage: (staging: Database) => Promise<Staged>,
-  use: (staging: Database, staged: Staged) => Promise<T>,
+export async function withStaged<T, S extends Staged>(
+  stage: (staging: Database) => Promise<S>,
+  use: (staging: Database, staged: S) => Promise<T>,
 ): Promise<T> {
   const folder = await mkdtemp(join(tmpdir(), 'gongni-import-'))
   const staging = openDatabase(folder)
@@ -75,13 +79,14 @@ export async function withStaged<T>(
 export const importArchive = (path: string, location: string, at: number): Promise<Staged> =>
   withStaged(
     (staging) => stageFile(staging, path, at),
-    async (staging, staged) => {
+    async (staging, { stampSecret, ...staged }) => {
       const { committee } = staged
       await prepareFolder(location)
       const target = await connectDatabase(location)
       const copy = async (): Promise<void> => {
         await checkCollisions(target, staging, staged)
         await insertPages(target, readCommittee(staging, committee))
+        if (stampSecret !== undefined) await new Meta(target).setStampSecret(committee, stampSecret)
       }
       await target.transaction(copy, { committee }).finally(target.maintenance.close)
       return staged

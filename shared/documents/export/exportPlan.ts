@@ -9,6 +9,8 @@ import { entriesByBlock } from '#shared/reading/render/printedFields.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
+import type { Thread } from '#shared/record/threads.ts'
+import type { Sealing } from '../review/stampKeys.ts'
 import { type Adoption, withAdoption } from './adoption.ts'
 import { writeReport } from './consultationReport.ts'
 import { writeCsv } from './csv.ts'
@@ -36,6 +38,8 @@ export type ExportSource = {
   /** Keeps the calendar UIDs of different plans apart. */
   id: string
   doc: Y.Doc
+  /** For a draft's Word stamp. A text that is on no server gets none, since it has nowhere to come back to. */
+  sealing?: Sealing | undefined
   /** During a ballot and after adoption, this is exported instead of a new reading of `doc`. */
   frozen?: FrozenPlan | undefined
   adoption?: Adoption | undefined
@@ -77,21 +81,31 @@ const unprintedCorrections = ({ plan: { goals, monthly }, annex }: RenderedPlan)
 const prose = ({ plan: { goals, monthly } }: RenderedPlan): Loss[] =>
   goals.length + monthly.length === 0 ? ['prose', 'no-entries'] : ['prose']
 
+const isChosen = ({ internal }: Thread, { comments, internalComments }: ExportOptions): boolean =>
+  (internal ? internalComments : comments) === true
+
 const FORMATS: Record<ExportFormat, Format> = {
   docx: {
     omits: unprintedCorrections,
     load: async () => {
       const { writeAdoptedDocx, writePlanDocx } = await import('./docx/planDocx.ts')
       const { writeDocx } = await import('./docx/writeDocx.ts')
-      return async (input, { comments, fields, letterhead, documentNumber, timeZone, locale }) => {
-        const { id, doc, document, discussion, files, footer } = input
-        const located = comments && discussion ? marginThreads(doc, discussion, document.lang) : []
+      return async (input, chosen) => {
+        const { fields, letterhead, documentNumber, timeZone, locale } = chosen
+        const { doc, document, discussion, files, footer } = input
+        const wanted = discussion?.threads.filter((thread) => isChosen(thread, chosen)) ?? []
+        const located =
+          discussion && wanted.length > 0
+            ? marginThreads(doc, { ...discussion, threads: wanted }, document.lang)
+            : []
         const threads = withPrintedRanges(located, input)
         const options = { letterhead, documentNumber, threads, timeZone, locale, files, footer }
         const edition = editionOf(input)
         if (edition.kind === 'preview') return { bytes: await writeDocx(document, options) }
         if (edition.kind !== 'adopted')
-          return { bytes: await writePlanDocx(id, doc, document, options, input.frozen ? undefined : fields) }
+          return {
+            bytes: await writePlanDocx(input, doc, document, options, input.frozen ? undefined : fields),
+          }
         const frozen = input.frozen ?? frozenPlanOf(doc)
         return {
           bytes: await writeAdoptedDocx({ frozen, adoption: edition.adoption }, doc, document, options),
@@ -203,7 +217,11 @@ export async function exportPlan(
   const losses = new Set([...FORMATS[format].omits(rendered), ...(output.losses ?? [])])
   if (format === 'docx' && hasWideTable(document)) losses.add('wide-tables')
   if (images.some((hash) => !files.has(hash))) losses.add('missing-images')
-  if (source.discussion?.threads.length && !(format === 'docx' && options.comments)) losses.add('comments')
+  const threads = source.discussion?.threads ?? []
+  if (format !== 'docx' || !(options.comments || options.internalComments)) {
+    if (threads.length > 0) losses.add('comments')
+  } else if (threads.some((thread) => thread.internal && !isChosen(thread, options)))
+    losses.add('internal-comments')
   return {
     name: exportFileName(document.title, format, suffix),
     mediaType: MEDIA_TYPES[format],

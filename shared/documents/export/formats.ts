@@ -62,7 +62,14 @@ export const ExportOptions = z.object({
     .describe(
       'Word, HTML and Markdown: whether bracketed fields print in an attached task table or in their sentences. The default is the plan’s setting. A frozen plan refuses the one that it was not frozen with.',
     ),
-  comments: z.union([z.boolean(), z.stringbool()]).optional().describe('Word: whether to include comments.'),
+  comments: z
+    .union([z.boolean(), z.stringbool()])
+    .optional()
+    .describe('Word: whether to include the comments that are not internal.'),
+  internalComments: z
+    .union([z.boolean(), z.stringbool()])
+    .optional()
+    .describe('Word: whether to include the internal comments, if the caller may read them.'),
   timeZone: z
     .string()
     .max(64)

@@ -6,6 +6,7 @@ export type Loss =
   | FormatLoss
   | 'prose'
   | 'comments'
+  | 'internal-comments'
   | 'corrections'
   | 'undated'
   | 'exact-days'
@@ -18,6 +19,7 @@ export const LOSS_MESSAGES: Record<Plan['lang'], Record<Loss, string>> = {
   'zh-Hans': {
     prose: '只含任务表的内容，不含其余正文。',
     comments: '不含意见。',
+    'internal-comments': '不含内部意见。',
     'wide-tables': 'Word 的表格最多 63 列，更宽的已分成几张，每张都带第一列。',
     'missing-images': '缺少部分图片：当前离线，或图片还没有上传完。',
     corrections: '负责人和经费以外的更正不会显示在正文里。',
@@ -31,6 +33,7 @@ export const LOSS_MESSAGES: Record<Plan['lang'], Record<Loss, string>> = {
   'zh-Hant': {
     prose: '只含任務表的內容，不含其餘內文。',
     comments: '不含意見。',
+    'internal-comments': '不含內部意見。',
     'wide-tables': 'Word 的表格最多 63 欄，更寬的已分成幾張，每張都帶第一欄。',
     'missing-images': '缺少部分圖片：目前離線，或圖片尚未上傳完成。',
     corrections: '負責人和經費以外的更正不會顯示在內文裡。',
@@ -44,6 +47,7 @@ export const LOSS_MESSAGES: Record<Plan['lang'], Record<Loss, string>> = {
   en: {
     prose: 'Only the task table’s rows are included, not the rest of the text.',
     comments: 'Comments are not included.',
+    'internal-comments': 'Internal comments are not included.',
     'wide-tables': 'Word allows 63 columns. A wider table was split, and each part repeats the first column.',
     'missing-images': 'Some images are missing: you are offline, or they have not finished uploading.',
     corrections: 'Corrections other than owners and amounts do not show in the text.',

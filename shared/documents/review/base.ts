@@ -14,6 +14,7 @@ import { readTree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { tablePartCount } from '../export/tableGrid.ts'
 import { PrintedText, printEditsOf } from './printedText.ts'
+import { hashId } from './stamp.ts'
 import { cellText, type WordBlock, WordBody } from './wordBody.ts'
 import { readComments } from './wordComments.ts'
 
@@ -55,15 +56,27 @@ const Paper = z.object({
   annex: BaseAnnex.optional(),
 })
 
+/** Recognises a comment that the export wrote, without holding its words. */
+export const commentDigest = ({ author, text }: { author: string; text: string }): string =>
+  hashId(squeeze(author), squeeze(text))
+
+const Placed = z.object({ thread: EventId.optional(), quote: z.string() })
+const BaseComment = z.union([
+  Placed.extend({ digest: z.string() }),
+  // Stamps of formats 1 and 2 hold the words.
+  Placed.extend({ author: z.string(), text: z.string() }).transform(({ author, text, ...placed }) => ({
+    ...placed,
+    digest: commentDigest({ author, text }),
+  })),
+])
+
 export const Base = z.object({
   paper: Paper.optional(),
   body: z.array(StoredNode),
   printed: z.array(Printed),
   struck: z.string(),
   images: z.int(),
-  comments: z.array(
-    z.object({ thread: EventId.optional(), author: z.string(), text: z.string(), quote: z.string() }),
-  ),
+  comments: z.array(BaseComment),
 })
 export type Base = z.infer<typeof Base>
 
@@ -157,8 +170,7 @@ export function createBase(
   )
   const comments = readComments(xml.comments, null, ranges).map(({ author, text, range }, index) => ({
     thread: threads[index],
-    author,
-    text,
+    digest: commentDigest({ author, text }),
     quote: range?.text ?? '',
   }))
   const printed = link(blocks, new PrintedText(body, paper?.edits).body, labels)

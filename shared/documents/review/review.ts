@@ -11,7 +11,7 @@ import { type Node, textOf } from '#shared/text/merge/node.ts'
 import { patchText } from '#shared/text/merge/applying/patchText.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { annexChanges, entryPlace } from './annexChanges.ts'
-import { type Base, squeeze } from './base.ts'
+import { type Base, commentDigest, squeeze } from './base.ts'
 import { CurrentText } from './currentText.ts'
 import type { ReviewedFile } from './reviewedFile.ts'
 import { hashId } from './stamp.ts'
@@ -51,19 +51,16 @@ function remarkEvents(id: EventId, target: Anchor | EventId, whole: string, word
   }))
 }
 
-const commentKey = ({ author, text }: { author: string; text: string }): string =>
-  `${squeeze(author)} ${squeeze(text)}`
-
 /** The threads of the comments that the export itself wrote. */
 function exportedThreads(
   comments: readonly WordComment[],
   base: Base,
 ): Map<WordComment, EventId | undefined> {
   const threads = new Map<WordComment, EventId | undefined>()
-  const unmatched = Map.groupBy(base.comments, commentKey)
+  const unmatched = Map.groupBy(base.comments, ({ digest }) => digest)
   for (const byQuote of [true, false])
     for (const comment of comments) {
-      const candidates = threads.has(comment) ? [] : (unmatched.get(commentKey(comment)) ?? [])
+      const candidates = threads.has(comment) ? [] : (unmatched.get(commentDigest(comment)) ?? [])
       const index = candidates.findIndex(({ quote }) => !byQuote || quote === comment.range?.original)
       if (index >= 0) threads.set(comment, candidates.splice(index, 1)[0]?.thread)
     }

@@ -14,7 +14,7 @@ import type { ReadText } from '#shared/writing/workingCopy.ts'
 import { Base } from './base.ts'
 import { Comparison } from './compare.ts'
 import { PrintedText } from './printedText.ts'
-import { openStamp } from './stamp.ts'
+import { hashId, openStamp, SEALED_FORMAT } from './stamp.ts'
 import { WordBody } from './wordBody.ts'
 import { readComments, type WordComment } from './wordComments.ts'
 
@@ -39,16 +39,29 @@ function readingOf({ paper, body }: Base): ReadText | undefined {
   return readText(blocksOfDoc(doc))
 }
 
-/** Null if the file holds no intact version of this plan. Throws UnreadableFile. */
-export function readReviewedFile(bytes: Uint8Array, plan: string, TextDecoder: Decoder): ReviewedFile | null {
+/** What the server needs to give the file's key; null if its stamp needs none. Throws UnreadableFile. */
+export function stampSender(bytes: Uint8Array, TextDecoder: Decoder): string | null {
+  const stamps = readStamps(new OfficePackage(bytes, strictly(TextDecoder)))
+  return stamps.find(({ format }) => format === SEALED_FORMAT)?.version ?? null
+}
+
+/** Null if the file holds no intact version of this plan that `key` opens. Throws UnreadableFile. */
+export function readReviewedFile(
+  bytes: Uint8Array,
+  plan: string,
+  TextDecoder: Decoder,
+  key: string | null = null,
+): ReviewedFile | null {
   const parts = new OfficePackage(bytes, strictly(TextDecoder))
   const main = parts.mainPart()
   const related = parts.relationships(main)
   const xml = (name: string): string | null =>
     parts.xml(related.find(({ type }) => type === name)?.path ?? `word/${name}.xml`)
   for (const stamp of readStamps(parts)) {
-    const base = failFast(Base).safeParse(openStamp(plan, stamp)).data
+    const base = failFast(Base).safeParse(openStamp(plan, stamp, key)).data
     if (base === undefined) continue
+    // Two exports of one text are one version, so that an edit made in both is imported once.
+    const version = stamp.format === SEALED_FORMAT ? hashId(plan, base) : stamp.version
     const reading = readingOf(base)
     const text = new PrintedText(base.body, base.paper?.edits, reading?.plan)
     const styles = stylesOf(xml('styles'))
@@ -59,8 +72,8 @@ export function readReviewedFile(bytes: Uint8Array, plan: string, TextDecoder: D
       base,
       text,
       reading,
-      version: stamp.version,
-      comparison: new Comparison(base, text.body, stamp.version, body, styles.headingOf),
+      version,
+      comparison: new Comparison(base, text.body, version, body, styles.headingOf),
       comments: readComments(xml('comments'), xml('commentsExtended'), body.ranges),
       savedBy: savedBy === 'Gongni' ? '' : savedBy,
       omitted: body.omissions.list(),

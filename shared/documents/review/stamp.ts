@@ -1,11 +1,10 @@
 /**
  * The stamp in an exported Word file: a tag that identifies the plan, and the exported version. The version is
- * encrypted with a key derived from the plan's id, which the file does not hold, so text deleted in Word cannot be
- * recovered from the file alone.
+ * encrypted (stampKeys.ts), so that only a writer of the plan can recover text that was deleted in Word.
  */
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { gunzipSync, gzipSync, strFromU8, strToU8 } from 'fflate'
-import { fromBase64, toBase64, toBase64UrlEncoded } from 'lib0/buffer'
+import { fromBase64, fromBase64UrlEncoded, toBase64, toBase64UrlEncoded } from 'lib0/buffer'
 import { digest } from 'lib0/hash/sha256'
 import type { Stamp } from '#shared/reading/inputs/docx/stamp.ts'
 
@@ -19,19 +18,32 @@ export const hashId = (...parts: unknown[]): string => toBase64UrlEncoded(hash(.
 
 export const planTag = (plan: string): string => hashId('word tag', plan)
 
-/** Format 2 is for a paper that differs from its text, which earlier releases would take for a reviewer's edits. */
-export function sealStamp(plan: string, json: string, format: '1' | '2'): Stamp {
-  // Derived from the content, so a nonce is reused only for an identical message.
-  const nonce = hash('word nonce', plan, json).slice(0, NONCE_BYTES)
-  const data = xchacha20poly1305(hash('word key', plan), nonce).encrypt(gzipSync(strToU8(json), { mtime: 0 }))
-  return { format, tag: planTag(plan), version: toBase64(nonce), data: toBase64(data) }
+/** One file's key, and the public half from which the server derives it again. */
+export type FileKey = { sender: string; key: string }
+
+export const SEALED_FORMAT = '3'
+
+/** A key seals one message, so the nonce can be constant. */
+const cipherOf = (key: string): ReturnType<typeof xchacha20poly1305> =>
+  xchacha20poly1305(fromBase64UrlEncoded(key), new Uint8Array(NONCE_BYTES))
+
+export function sealStamp(plan: string, json: string, { sender, key }: FileKey): Stamp {
+  const data = cipherOf(key).encrypt(gzipSync(strToU8(json), { mtime: 0 }))
+  return { format: SEALED_FORMAT, tag: planTag(plan), version: sender, data: toBase64(data) }
 }
 
-/** The sealed JSON; null if the stamp is another plan's, damaged or in a newer format. */
-export function openStamp(plan: string, { format, version, data }: Stamp): unknown {
+/** Formats 1 and 2 are under a key derived from the plan's id. */
+function decrypt(plan: string, { format, version, data }: Stamp, key: string | null): Uint8Array | null {
+  if (format === SEALED_FORMAT) return key === null ? null : cipherOf(key).decrypt(fromBase64(data))
   if (format !== '1' && format !== '2') return null
+  return xchacha20poly1305(hash('word key', plan), fromBase64(version)).decrypt(fromBase64(data))
+}
+
+/** The sealed JSON; null if the stamp is another plan's, damaged, in a newer format, or not under `key`. */
+export function openStamp(plan: string, stamp: Stamp, key: string | null = null): unknown {
   try {
-    const packed = xchacha20poly1305(hash('word key', plan), fromBase64(version)).decrypt(fromBase64(data))
+    const packed = decrypt(plan, stamp, key)
+    if (packed === null) return null
     const size = new DataView(packed.slice(-4).buffer).getUint32(0, true)
     if (size > MAX_INFLATED_BYTES) return null
     return JSON.parse(strFromU8(gunzipSync(packed, { out: new Uint8Array(size) })))

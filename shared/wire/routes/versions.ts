@@ -42,6 +42,16 @@ export const versionApi = {
     maxBodyBytes: 4 * 1024 * 1024,
     response: z.array(ChangeAuthors),
   },
+  stampKey: {
+    method: 'GET',
+    path: '/plans/:plan/stamp-key',
+    summary: 'Get the key to the version in one exported Word file; null if `sender` is damaged',
+    auth: 'session-or-token',
+    role: maySeeHistory,
+    params: PlanParams,
+    query: z.object({ sender: z.string().describe('The third field of the file’s stamp.') }),
+    response: z.object({ key: z.string().nullable() }),
+  },
   save: {
     method: 'POST',
     path: '/plans/:plan/versions',

@@ -98,14 +98,7 @@ test('[J11][J12] no byte that a guest or a delegate receives holds an internal c
   for (const words of [SECRET, '早先的', '未到的杨老师', '赵强', '"choice":"no"', '年内的备注'])
     expect(toGuest.placesOf(words), words).toEqual([])
   // The search does find what is there. A member's papers and bundle have no internal comment either.
-  expect(toMember.placesOf(SECRET).toSorted()).toEqual([
-    '/inbox',
-    '/plans/:plan/events',
-    '/search',
-    'docx',
-    'socket',
-  ])
-  expect(toMember.texts.get('docx')).toMatch(new RegExp(`stamp: .*${SECRET}`))
+  expect(toMember.placesOf(SECRET).toSorted()).toEqual(['/inbox', '/plans/:plan/events', '/search', 'socket'])
   expect(toMember.texts.get('minutes')).toContain('共收到意见2条')
   const common = ['socket', '/plans/:plan/events', '/search', 'docx', 'report.xlsx', 'zip']
   expect(toGuest.placesOf('大家看的')).toEqual(expect.arrayContaining(common))

@@ -5,6 +5,7 @@ import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
 import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
 import { PLAN } from '../../fixtures/review/plan.ts'
 import { importDoc, zipEntry } from '../../harness/exporting.ts'
+import { testSealing } from '../../harness/stamping.ts'
 import { editPart, ReviewedPlan } from '../../harness/wordReview.ts'
 
 const meeting = { meeting: '会员大会', date: '2027-01-08' }
@@ -88,7 +89,10 @@ test.each([
   ],
 ])('a reviewer who %s the draft mark suggests nothing about it', async (_name, change, suggestions) => {
   const plan = new ReviewedPlan()
-  const { bytes } = await exportPlan({ id: PLAN, doc: plan.doc, now: new Date(0) }, 'docx')
+  const { bytes } = await exportPlan(
+    { id: PLAN, sealing: testSealing(), doc: plan.doc, now: new Date(0) },
+    'docx',
+  )
   expect(plan.import(editPart(bytes, change))).toHaveLength(suggestions.length)
   plan.acceptAll()
   expect(plan.text.split('\n')[0]).toBe(suggestions[0] ?? '云岭中学工会2027年工作计划')

@@ -11,6 +11,7 @@ import { PLAN } from '../../fixtures/review/plan.ts'
 import { adoptedDocx } from '../../harness/adoptedDocx.ts'
 import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
 import { plainText } from '../../harness/plainText.ts'
+import { testSealing } from '../../harness/stamping.ts'
 import { editPart, ReviewedPlan } from '../../harness/wordReview.ts'
 
 const SOURCE = `Oakfield PTA work plan 2027
@@ -87,7 +88,10 @@ const change = (text: string): string => text.replace('Picnic', 'Barbecue').repl
 
 test('a reviewed file suggests only what was changed in it', async () => {
   const plan = new ReviewedPlan(importDoc(SOURCE), false)
-  const { bytes } = await exportPlan({ id: PLAN, doc: plan.doc, now: new Date(0) }, 'docx')
+  const { bytes } = await exportPlan(
+    { id: PLAN, sealing: testSealing(), doc: plan.doc, now: new Date(0) },
+    'docx',
+  )
   expect(plan.import(bytes)).toEqual([])
   plan.import(editPart(bytes, change))
   plan.acceptAll()

@@ -21,6 +21,7 @@ import { PLAN } from '../../fixtures/review/plan.ts'
 import { adoptedDocx } from '../../harness/adoptedDocx.ts'
 import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
 import { testId } from '../../harness/ids.ts'
+import { testSealing } from '../../harness/stamping.ts'
 import { editPart, ReviewedPlan } from '../../harness/wordReview.ts'
 
 const textOf = (block: RenderedBlock): string => ('runs' in block ? blockText(block) : block.type)
@@ -96,7 +97,10 @@ describe('a notice with a red head and a landscape attachment', () => {
 
   test('is unchanged to a Word review, which still finds an edit', async () => {
     const plan = new ReviewedPlan(notice(), false)
-    const { bytes } = await exportPlan({ id: PLAN, doc: plan.doc, now: new Date(0) }, 'docx')
+    const { bytes } = await exportPlan(
+      { id: PLAN, sealing: testSealing(), doc: plan.doc, now: new Date(0) },
+      'docx',
+    )
     expect(plan.import(bytes)).toEqual([])
     plan.import(editPart(bytes, (xml) => xml.replace('3200', '3500')))
     expect(plan.acceptAll()).toEqual(['applied'])

@@ -7,6 +7,7 @@ import { PLAN } from '../../fixtures/review/plan.ts'
 import { adoptedDocx } from '../../harness/adoptedDocx.ts'
 import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
 import { plainText } from '../../harness/plainText.ts'
+import { testSealing } from '../../harness/stamping.ts'
 import { editPart, ReviewedPlan } from '../../harness/wordReview.ts'
 
 const ENGLISH = ['Recruit 20 new volunteers.', 'Raise £8,000 for the library.', 'Be a good neighbour.']
@@ -47,7 +48,10 @@ describe.each([
 
   test('is imported, reviewed and verified as it was written', async () => {
     const plan = new ReviewedPlan(doc, false)
-    const { bytes } = await exportPlan({ id: PLAN, doc: plan.doc, now: new Date(0) }, 'docx')
+    const { bytes } = await exportPlan(
+      { id: PLAN, sealing: testSealing(), doc: plan.doc, now: new Date(0) },
+      'docx',
+    )
     const edited = editPart(bytes, (xml) => xml.replace(/20(?=人| new)/u, '30'))
     expect(textOf(edited)).toBe(textOf(source.replace(/20(?=人| new)/u, '30')))
     expect([plan.import(bytes).length, plan.import(edited).length]).toEqual([0, 1])

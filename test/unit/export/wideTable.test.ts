@@ -7,6 +7,7 @@ import { cell, docOfNodes, node, paragraph, row } from '../../fixtures/formatted
 import { PLAN } from '../../fixtures/review/plan.ts'
 import { adoptedDocx } from '../../harness/adoptedDocx.ts'
 import { importDoc, zipEntry } from '../../harness/exporting.ts'
+import { testSealing } from '../../harness/stamping.ts'
 import { editPart, ReviewedPlan } from '../../harness/wordReview.ts'
 
 const weeks = (count: number): string[] => Array.from({ length: count }, (_, index) => `第${index + 1}周`)
@@ -23,7 +24,8 @@ const scheduleOf = (count: number) =>
     node('table', {}, row(cell('联系人'), cell('林芳'))),
   ])
 
-const write = (doc = scheduleOf(70)) => exportPlan({ id: PLAN, doc, now: new Date(0) }, 'docx')
+const write = (doc = scheduleOf(70)) =>
+  exportPlan({ id: PLAN, sealing: testSealing(), doc, now: new Date(0) }, 'docx')
 
 test('a table of more than 63 columns is split, repeats its first column, and says so', async () => {
   const doc = scheduleOf(70)

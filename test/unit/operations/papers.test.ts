@@ -23,7 +23,7 @@ test('the margin names each changed field, and the month of a new item', async (
   ]
   await program.operate(seq, operations, { suggest: true })
   const { headers } = program
-  const file = await app.hono.request(`/api/plans/${id}/export/docx?comments=true`, { headers }, {})
+  const file = await app.hono.request(`/api/plans/${id}/export/docx?internalComments=true`, { headers }, {})
   const margin = zipEntry(Buffer.from(await file.bytes()), 'word/comments.xml')
   expect([...margin.matchAll(/<w:t\b[^>]*>([^<]+)/gu)].map(([, line]) => line)).toEqual([
     'Change the owner from Tom to Dev',

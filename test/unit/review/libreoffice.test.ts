@@ -124,7 +124,7 @@ test.each([/customXml/u, /custom\.xml/u])('the version survives without %s', (pa
   expect(new ReviewedPlan().import(without(pattern))).toHaveLength(11)
 })
 
-test('only the plan’s id, which the file lacks, opens an intact stamp', () => {
+test('a stamp of format 1 opens by the plan’s id, which the file lacks, if it is intact', () => {
   for (const path of Object.keys(unzipSync(bytes))) expect(zipEntry(bytes, path)).not.toContain(PLAN)
   expect(readReviewedFile(bytes, 'another plan', TextDecoder)).toBeNull()
   expect(readReviewedFile(without(/custom/u), PLAN, TextDecoder)).toBeNull()

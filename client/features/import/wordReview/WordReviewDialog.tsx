@@ -2,6 +2,11 @@ import * as Y from 'yjs'
 import { useEffect, useState, useSyncExternalStore } from 'react'
 import { type ReviewItem, reviewItems } from '#shared/documents/review/review.ts'
 import { defaultAudience, mayWrite } from '#shared/record/permissions.ts'
+import { versionApi } from '#shared/wire/routes/versions.ts'
+import { call } from '../../../api/call.ts'
+import { NetworkError } from '../../../api/errors.ts'
+import { ErrorNote } from '../../../ui/ErrorNote.tsx'
+import { useServerData } from '../../../ui/useServerData.ts'
 import { proposeRevision } from '../../../sync/record/proposeRevision.ts'
 import { useStage } from '../../../sync/session/useStage.ts'
 import { importWords } from '../messages.ts'
@@ -16,7 +21,7 @@ import { Button } from '../../../ui/Button.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { Redline } from '../../../ui/Redline.tsx'
 import { AudienceChoice } from '../../../ui/ThreadAudience.tsx'
-import { readReviewedFile } from '#shared/documents/review/reviewedFile.ts'
+import { readReviewedFile, stampSender } from '#shared/documents/review/reviewedFile.ts'
 import type { Omission } from '#shared/reading/inputs/omissions.ts'
 import { commentWords } from '../../comments/messages.ts'
 import { suggestedText } from '#shared/record/threads.ts'
@@ -28,13 +33,20 @@ type Review = { items: ReviewItem[]; omitted: Omission[] }
 /** An ordinary import omits these; the review handles them itself. */
 const HANDLED = new Set<Omission['kind']>(['comments', 'deleted', 'struck', 'image', 'textbox'])
 
+/** Only the server can give the key to a file's stamp, and it gives it only to writers. */
+async function loadKey({ bytes }: ReviewedUpload, { plan }: PlanSession): Promise<{ key: string | null }> {
+  const sender = stampSender(bytes, TextDecoder)
+  return sender === null ? { key: null } : call(versionApi.stampKey, { params: { plan }, query: { sender } })
+}
+
 /** Compares a file with a snapshot of the plan, yielding to the page as it goes. Null if aborted or unreadable. */
 async function compareFile(
   upload: ReviewedUpload,
+  key: string | null,
   session: PlanSession,
   signal: AbortSignal,
 ): Promise<Review | null> {
-  const file = readReviewedFile(upload.bytes, session.plan, TextDecoder)
+  const file = readReviewedFile(upload.bytes, session.plan, TextDecoder, key)
   if (file === null) return null
   const snapshot = new Y.Doc()
   Y.applyUpdate(snapshot, Y.encodeStateAsUpdate(session.doc))
@@ -78,9 +90,14 @@ type WordReviewDialogProps = { session: PlanSession; upload: ReviewedUpload; onC
 const REFRESH_MS = 500
 
 /** Compares again as the text or record changes: a plan that was just opened may still be syncing. */
-function useReview(upload: ReviewedUpload, session: PlanSession): Review | null | undefined {
+function useReview(
+  upload: ReviewedUpload,
+  key: string | null | undefined,
+  session: PlanSession,
+): Review | null | undefined {
   const [review, setReview] = useState<Review | null>()
   useEffect(() => {
+    if (key === undefined) return undefined
     const abort = new AbortController()
     let isStale = true
     const invalidate = (): void => void (isStale = true)
@@ -88,7 +105,7 @@ function useReview(upload: ReviewedUpload, session: PlanSession): Review | null 
       while (!abort.signal.aborted) {
         if (isStale) {
           isStale = false
-          const next = await compareFile(upload, session, abort.signal)
+          const next = await compareFile(upload, key, session, abort.signal)
           if (!abort.signal.aborted) setReview(next)
         }
         await new Promise((resolve) => setTimeout(resolve, REFRESH_MS))
@@ -105,7 +122,7 @@ function useReview(upload: ReviewedUpload, session: PlanSession): Review | null 
       session.doc.off('update', invalidate)
       unsubscribe()
     }
-  }, [upload, session])
+  }, [upload, key, session])
   return review
 }
 
@@ -114,7 +131,11 @@ export default function WordReviewDialog({ session, upload, onClose }: WordRevie
   const me = useMe()
   const words = useMessages(wordReviewWords)
   const buttons = useMessages(importWords)
-  const review = useReview(upload, session)
+  const { data, error } = useServerData('key', () => loadKey(upload, session), {
+    // The server may be away while the browser is online, or not have a plan that was made offline yet.
+    shouldRetryOnError: true,
+  })
+  const review = useReview(upload, data?.key, session)
   const access = useSyncExternalStore(session.access.subscribe, session.access.get)
   const { stage } = useStage(session)
   // The words are a reviewer's, who is seldom on the committee.
@@ -159,7 +180,13 @@ export default function WordReviewDialog({ session, upload, onClose }: WordRevie
           {refusal}
         </p>
       )}
-      <p role="status">{review ? summary : review === null ? words.damaged : words.comparing}</p>
+      {data !== undefined || error === undefined ? (
+        <p role="status">{review ? summary : review === null ? words.damaged : words.comparing}</p>
+      ) : error instanceof NetworkError ? (
+        <p role="status">{words.offline}</p>
+      ) : (
+        !refusal && <ErrorNote error={error} />
+      )}
       {items.length > 0 && <ReviewList items={items} />}
       {items.length > 0 && !refusal && (
         <AudienceChoice role={me.role} stage={stage} value={audience} onChange={setAudience} />

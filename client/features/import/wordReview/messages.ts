@@ -13,6 +13,7 @@ export const wordReviewWords = messages({
     review: '查看修改和批注',
     asText: '作为普通文件导入',
     comparing: '正在比较…',
+    offline: '连上服务器后才能比较，届时会自动继续。',
     damaged: '文件里的版本信息已损坏或丢失，无法比较。请重新导出，把改好的内容粘贴进去，再导入。',
     summary: (edits: number, comments: number) => `${edits} 条修改建议，${comments} 条批注和回复。`,
     effect: '导入后在“意见”里逐条处理；采纳建议之前，正文不变。',
@@ -47,6 +48,7 @@ export const wordReviewWords = messages({
     review: 'Review changes and comments',
     asText: 'Import as an ordinary file',
     comparing: 'Comparing…',
+    offline: 'The file will be compared as soon as the server can be reached.',
     damaged:
       'The version information in this file is damaged or missing. Export the plan again, paste the edited text into the new file and import that.',
     summary: (edits: number, comments: number) =>

@@ -17,6 +17,7 @@ import { storedNodes } from '#shared/text/storedNodes.ts'
 import { validateNodes } from '#shared/text/validateNodes.ts'
 import { createBase, exportedText } from '../../review/base.ts'
 import { sealStamp } from '../../review/stamp.ts'
+import { newFileKey, type Sealing } from '../../review/stampKeys.ts'
 import { ADOPTED_NAMESPACE, writeAdoptedPart } from '../../verify/adoptedPart.ts'
 import { type Adoption, adoptionNote } from '../adoption.ts'
 import { printable } from '../characters.ts'
@@ -61,9 +62,12 @@ async function writeText(
   return { files, printed }
 }
 
-/** A draft, stamped for a Word review. `document` is the rendering of `doc`, with `fields` in place of its setting. */
+/**
+ * A draft, stamped for a Word review if it has a `sealing`. `document` is the rendering of `doc`, with `fields` in place
+ * of its setting.
+ */
 export async function writePlanDocx(
-  plan: string,
+  { id, sealing }: { id: string; sealing?: Sealing | undefined },
   doc: Y.Doc,
   document: RenderedDocument,
   options: DocxOptions,
@@ -71,13 +75,14 @@ export async function writePlanDocx(
 ): Promise<Uint8Array> {
   const text = exportedText(doc, fields)
   const { files, printed } = await writeText(doc, document, options, { ...frontOf(doc), fields })
+  if (sealing === undefined) return zipSync(files)
   const xml = {
     document: readPart(files, 'word/document.xml'),
     comments: readPart(files, 'word/comments.xml') || null,
   }
   const threads = options.threads?.flatMap(({ id, comments }) => comments.map(() => id)) ?? []
   const base = createBase(text, printed, xml, threads)
-  addStamp(files, sealStamp(plan, JSON.stringify(base), base.paper ? '2' : '1'))
+  addStamp(files, sealStamp(id, JSON.stringify(base), newFileKey(id, sealing)))
   return zipSync(files)
 }
 
