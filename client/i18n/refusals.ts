@@ -49,6 +49,11 @@ export const refusals: Messages<Sentences> = messages({
     'year-closed': '这份计划已总结，不能再填报或修订。',
     'date-invalid':
       '日期不对，请核对年份。会议不能晚于今天，修订不能早于原稿通过；截止时间须在今后一年内；填报日期不能离计划的时间太远。',
+    'date-before-consultation':
+      '会议日期不能早于开始征求意见的那一天，因为会议记录会写明草案在表决前征求了意见。',
+    'date-before-notice':
+      '会议日期不能早于会议通知的日期。请核对这两个日期；通知的日期在“文件”的会议信息里。',
+    'date-out-of-order': '会议日期不能早于这份计划的上一次表决，也不能晚于下一次表决或公示开始的那一天。',
     'record-again': '未通过的表决不能更正为通过。请核对正文后，重新“提交表决”。',
     'key-lost': '这份计划是从设备恢复的，原来的签名密钥已丢失，不能再生成存档凭证。通过稿（Word）仍可核对。',
     'clock-wrong': '服务器的日期看来不对，这一步没有记录。请把运行共拟的那台电脑的时间调准，再试一次。',
@@ -133,6 +138,12 @@ export const refusals: Messages<Sentences> = messages({
     'year-closed': 'This plan is closed and takes no more reports or amendments.',
     'date-invalid':
       'Check the date and its year. A meeting cannot be after today, or an amendment before its original. A deadline must be within the coming year, and a report near the plan’s period.',
+    'date-before-consultation':
+      'The meeting cannot be before the day on which the consultation began. Its minutes say that the draft was open for comment first.',
+    'date-before-notice':
+      'The meeting cannot be before the date of its notice. Check both dates. The notice’s is among the meeting details in Files.',
+    'date-out-of-order':
+      'The meeting cannot be before this plan’s previous vote, or after its next vote or the start of its public notice.',
     'record-again':
       'A correction cannot make a failed vote pass. Check the text, then use “Put to vote” again.',
     'key-lost':

@@ -40,6 +40,9 @@ export const RefusalCode = z.enum([
   'year-closed', // the year-end summary has been adopted
   'plan-void', // a correction made the adoption void
   'date-invalid', // outside the limits of shared/record/dates.ts, or out of order
+  'date-before-consultation', // a meeting cannot precede the consultation on its draft
+  'date-before-notice', // nor its own notice
+  'date-out-of-order', // nor an earlier vote, and it cannot follow a later vote or the public notice
   'record-again', // a correction cannot turn a failed round into an adoption
   'key-lost', // the plan was recovered from devices, without the key that sealed it
   'clock-wrong', // the server's clock disagrees with the record or the devices

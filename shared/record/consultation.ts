@@ -1,7 +1,6 @@
 import { z } from 'zod'
-import { daysInMonth, isoDate } from '#shared/plan/calendar/days.ts'
+import { dayAt, isoDate } from '#shared/plan/calendar/days.ts'
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
-import { parseDate } from '#shared/plan/calendar/spans.ts'
 import { EventId, type UserId } from '#shared/plan/ids.ts'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
@@ -66,15 +65,20 @@ export type Consultation = {
   noComment: ReadonlySet<UserId>
   /** Readers (会员) who followed a consultation's link. See `roleIn`. */
   joined: ReadonlySet<UserId>
-  /** The day on which it was ended, if that was before its deadline. */
+  /** Its first day, and how many rounds came before it. */
+  began: { day: string; rounds: number } | null
+  /** The day on which it was ended. */
   endedOn: string | null
+  /** The first meeting after it began. One that is recorded afterwards may have been held before it was ended. */
+  heldOn: { round: EventId; date: string } | null
   /** By thread. An accepted suggestion counts as an answer. */
   answers: ReadonlyMap<EventId, Answer>
 }
 
 /** The last day on which comments were, or will be, taken. */
-export const closingDate = ({ deadline, endedOn }: Consultation): string | null =>
-  endedOn ?? deadline?.date ?? null
+export const closingDate = ({ deadline, endedOn, heldOn }: Consultation): string | null =>
+  deadline &&
+  [endedOn, heldOn?.date].reduce<string>((last, day) => (day && day < last ? day : last), deadline.date)
 
 /** Whether the plan is in a consultation or has been through one. Its comments then need a decision. */
 export const wasConsulted = ({ readers }: Consultation): boolean => readers.size > 0
@@ -83,26 +87,25 @@ export const wasConsulted = ({ readers }: Consultation): boolean => readers.size
 export const roleIn = ({ joined }: Consultation, user: UserId, role: Role): Role =>
   role === 'reader' && joined.has(user) ? 'delegate' : role
 
-/** `heldOn` is the date of a meeting that was recorded afterwards. */
-function endedEarlyOn(deadline: Deadline | null, at: number | null, heldOn?: string): string | null {
-  if (deadline === null || at === null) return null
-  // Counted back from the deadline, which is a midnight in the chair's time zone.
-  let { month, day: dayOfMonth } = parseDate(deadline.date)
-  dayOfMonth -= Math.max(0, Math.ceil((deadline.closesAt - at) / DAY_MS) - 1)
-  while (dayOfMonth < 1 && month > 0) dayOfMonth += daysInMonth((month -= 1))
-  const day = isoDate({ month, day: dayOfMonth })
-  const last = heldOn !== undefined && heldOn < day ? heldOn : day
-  return last < deadline.date ? last : null
+/** The time zone in which a day begins last, in milliseconds behind UTC. */
+const LATEST_ZONE_MS = DAY_MS / 2
+
+/** The chair's date at a time. The deadline, which is a midnight there, tells her time zone. */
+function dayOf(at: number, deadline: Deadline | null): string {
+  const offset = deadline === null ? -LATEST_ZONE_MS : Date.parse(deadline.date) + DAY_MS - deadline.closesAt
+  return isoDate(dayAt(at + offset))
 }
 
 const omitted = ({ omitsReplies }: { omitsReplies?: true | undefined }) => omitsReplies && { omitsReplies }
 
-const restarted = (announcedAt: number | null) => ({
+const restarted = (at: number | null, deadline: Deadline | null, rounds: number) => ({
   deadline: null,
-  announcedAt,
+  announcedAt: at,
+  began: at === null ? null : { day: dayOf(at, deadline), rounds },
   readers: new Set(),
   noComment: new Set(),
   endedOn: null,
+  heldOn: null,
 })
 
 /** After the deadline, only writers start new threads. */
@@ -122,7 +125,9 @@ export const consultation: Subject<Consultation, typeof ConsultationEvent> = {
     readers: new Set(),
     noComment: new Set(),
     joined: new Set(),
+    began: null,
     endedOn: null,
+    heldOn: null,
     answers: new Map(),
   },
   kinds: {
@@ -151,27 +156,32 @@ export const consultation: Subject<Consultation, typeof ConsultationEvent> = {
       erasable: { text: ['text'] },
     },
   },
-  reduce(state, { author, at, body }) {
+  reduce(state, { id, author, at, body }) {
     const own = state.consultation
+    const end = (): void => {
+      // The reducer of rounds runs later, so the stage is still the old one.
+      if (state.stage === 'consultation' || body?.kind === 'stage')
+        own.endedOn = at === null ? null : dayOf(at, own.deadline)
+    }
     switch (body?.kind) {
       case 'stage':
-        if (body.stage === 'consultation') Object.assign(own, restarted(at))
-        else own.endedOn = endedEarlyOn(own.deadline, at)
+        if (body.stage === 'consultation') Object.assign(own, restarted(at, null, state.rounds.length))
+        else end()
         break
-      // The reducer of rounds runs later, so the stage is still the old one.
       case 'round-opened':
+        end()
+        break
       case 'meeting-recorded':
-        if (state.stage === 'consultation')
-          own.endedOn = endedEarlyOn(own.deadline, at, 'tally' in body ? body.tally.date : undefined)
+        end()
+        own.heldOn ??= { round: id, date: body.tally.date }
         break
-      case 'meeting-corrected': {
-        const round = state.rounds.find(({ id }) => id === body.round)
-        const endedBy = (date?: string): string | null => endedEarlyOn(own.deadline, round?.at ?? null, date)
-        const wasHeld = round?.tally?.id === body.round
-        if (wasHeld && body.changes.date && own.endedOn === endedBy(round.tally?.date))
-          own.endedOn = endedBy(body.changes.date)
+      case 'tally-entered':
+        if ((own.heldOn?.round ?? body.round) === body.round)
+          own.heldOn = { round: body.round, date: body.tally.date }
         break
-      }
+      case 'meeting-corrected':
+        if (own.heldOn?.round === body.round) own.heldOn.date = body.changes.date ?? own.heldOn.date
+        break
       case 'consultation-joined':
         own.joined.add(author)
         break
@@ -184,18 +194,21 @@ export const consultation: Subject<Consultation, typeof ConsultationEvent> = {
       case 'consultation-opened':
         if (state.stage === 'draft') {
           state.stage = 'consultation'
-          Object.assign(own, restarted(at))
+          Object.assign(own, restarted(at, body.deadline, state.rounds.length))
         }
         if (own.deadline?.closesAt !== body.deadline.closesAt) own.announcedAt = at
         own.deadline = body.deadline
         break
       case 'comments-answered':
-        for (const id of body.threads) {
-          const thread = state.threads.byId.get(id)
-          if (thread === undefined) continue
-          thread.resolved = true
-          own.answers.set(id, { decision: body.decision, text: body.text, author, at, ...omitted(body) })
-        }
+        for (const thread of body.threads)
+          if (state.threads.byId.has(thread))
+            own.answers.set(thread, {
+              decision: body.decision,
+              text: body.text,
+              author,
+              at,
+              ...omitted(body),
+            })
         break
       case 'suggestion-accepted':
         if (own.answers.get(body.thread)?.decision !== 'accepted')

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { EventId, UserId } from '#shared/plan/ids.ts'
 import type { Subject } from './subject.ts'
+import { ThreadOutcome } from './threadOutcomes.ts'
 
 /** Erases the body of an event. The chain still verifies, over the body's salted hash. */
 export const Erase = z.object({
@@ -14,6 +15,8 @@ export const Erase = z.object({
   internal: z.literal(true).optional(),
   /** Set by the server for a comment that guests did not get, so that they get none of its replies. */
   guests: z.literal(false).optional(),
+  /** Set by the server for a remark of an answered thread, so that the papers keep the thread's row. */
+  keeps: z.object({ thread: EventId, outcome: ThreadOutcome }).optional(),
 })
 
 export const hasKind = (body: unknown, kind: string): boolean =>

@@ -10,6 +10,7 @@ import {
 } from './adoption/events.ts'
 import { currentRound, type Round } from './adoption/rounds.ts'
 import type { Rule } from './adoption/rule.ts'
+import { meetingDateFault } from './meetingDates.ts'
 import { mayWrite } from './permissions.ts'
 import type { PlanState, Subject } from './subject.ts'
 
@@ -48,7 +49,8 @@ export const meeting: Subject<Partial<MeetingDetails>, typeof MeetingPlanned> = 
   initial: {},
   kinds: {
     'meeting-planned': {
-      decide: (_state, { role }) => (mayWrite(role, 'draft') ? null : 'not-allowed'),
+      decide: (state, { role, at, body }) =>
+        mayWrite(role, 'draft') ? meetingDateFault(state, body, at) : 'not-allowed',
       erasable: { text: ['details.contact'], versionOf: () => 'meeting contact' },
     },
   },

@@ -17,9 +17,9 @@ export const mayComment = (role: Role, stage: Stage): boolean =>
 export const defaultAudience = (role: Role, stage: Stage): ThreadAudience =>
   stage === 'consultation' ? 'everyone' : mayWrite(role, 'draft') ? 'writers' : 'members'
 
-/** Resolve or reopen a thread: writers and its author, while comments are open. */
-export const mayResolve = (role: Role, stage: Stage, isAuthor = false): boolean =>
-  mayWrite(role, stage) || (isAuthor && mayComment(role, stage))
+/** Resolve or reopen a thread, while comments are open: writers, and its author until it has been answered. */
+export const mayResolve = (role: Role, stage: Stage, isOwnUnanswered = false): boolean =>
+  mayWrite(role, stage) || (isOwnUnanswered && mayComment(role, stage))
 
 /** Create a plan, or import one: chair and members. */
 export const mayCreatePlan = (role: Role): boolean => role === 'chair' || role === 'member'

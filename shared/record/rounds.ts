@@ -3,6 +3,7 @@ import { decideAdoption } from './adoption/decide.ts'
 import { AdoptionEvent } from './adoption/events.ts'
 import { applyEvent, type Rounds, stageAfter } from './adoption/rounds.ts'
 import { unanswered } from './consultation/progress.ts'
+import { meetingDateFault } from './meetingDates.ts'
 import type { KindRules, Proposal, Subject, PlanState } from './subject.ts'
 import { listThreads } from './threads.ts'
 
@@ -13,7 +14,7 @@ export function freezeBlocker(state: PlanState): RefusalCode | null {
 }
 
 const decide = (state: PlanState, { author, role, at, body }: Proposal<AdoptionEvent>): Rejection | null =>
-  decideAdoption(state.rounds, { user: author, role, at }, body)
+  decideAdoption(state.rounds, { user: author, role, at }, body) ?? meetingDateFault(state, body, at)
 
 const opening: KindRules<AdoptionEvent> = {
   decide: (state, event) => decide(state, event) ?? freezeBlocker(state),

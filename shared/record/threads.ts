@@ -12,6 +12,13 @@ import { shownWording } from '#shared/text/suggestion.ts'
 import { checkDeadline, OmitsReplies } from './consultation.ts'
 import { mayComment, mayResolve, mayWrite } from './permissions.ts'
 import { type BodyOf, checkPermission, type PlanState, type Proposal, type Subject } from './subject.ts'
+import {
+  isOwnUnanswered,
+  keptByErasure,
+  outcomeOfResolving,
+  settle,
+  type ThreadOutcome,
+} from './threadOutcomes.ts'
 import { seesThread } from './visibility.ts'
 
 export const CommentText = z.string().trim().min(1).max(MAX_COMMENT_LENGTH)
@@ -97,8 +104,19 @@ const ThreadEvent = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('reply'), thread: EventId, text: CommentText, mentions, word, internal }),
   z.object({ kind: z.literal('comment-edited'), event: EventId, text: CommentText, mentions, internal }),
   z.object({ kind: z.literal('suggestion-accepted'), thread: EventId, omitsReplies: OmitsReplies }),
-  z.object({ kind: z.literal('resolve'), thread: EventId }),
-  z.object({ kind: z.literal('reopen'), thread: EventId }),
+  z.object({
+    kind: z.literal('resolve'),
+    thread: EventId,
+    declines: z
+      .literal(true)
+      .optional()
+      .describe('Set by the server when the chair or a member resolves a suggestion, which declines it.'),
+  }),
+  z.object({
+    kind: z.literal('reopen'),
+    thread: EventId,
+    tookBack: z.literal(true).optional().describe('The caller took the accepted wording out of the text.'),
+  }),
 ])
 
 /** A suggestion replaces words within one paragraph. */
@@ -128,6 +146,10 @@ export type Thread = Remark & {
   fromDraft?: z.infer<typeof FromDraft>
   /** The first acceptance of the suggestion. Reopening clears it. */
   accepted?: { author: UserId; at: number | null }
+  /** The suggestion was written into the text, and has not been taken back. */
+  applied?: true
+  /** Absent while it is open, and if its author merely withdrew it. */
+  outcome?: ThreadOutcome
   /** Only the chair and members get it, and it is in no paper or count. */
   internal?: true
   /** When its author opened it to everybody. */
@@ -175,9 +197,10 @@ export type Threads = {
   editsOf: ReadonlyMap<EventId, readonly EventId[]>
 }
 
-const isVisible = (thread: Thread): boolean => thread.text !== null || thread.replies.length > 0
+const isVisible = (thread: Thread): boolean =>
+  thread.text !== null || thread.replies.length > 0 || (thread.resolved && thread.outcome !== undefined)
 
-/** Oldest first. An erased comment is listed only while it has replies. */
+/** Oldest first. An erased comment is listed only while it has replies or an answer. */
 export const listThreads = ({ byId }: Threads): Thread[] => [...byId.values()].filter(isVisible)
 
 export function findThread({ byId }: Threads, id: EventId): Thread | null {
@@ -201,7 +224,7 @@ const decideOnThread =
     if (!seesThread(state, { user: author, role, guest }, body.thread)) return 'not-found'
     const thread = findThread(state.threads, body.thread)
     if (thread === null) return state.entries.get(body.thread)?.kind === null ? 'closed' : 'not-found'
-    return checkPermission(state.stage, (stage) => may(role, stage, thread.author === author))
+    return checkPermission(state.stage, (stage) => may(role, stage, isOwnUnanswered(thread, author)))
   }
 
 /** The thread that holds a comment or reply. */
@@ -254,6 +277,7 @@ function erase(state: Draft<Threads>, { event: id, internal }: BodyOf<'erase'>):
   delete thread.patch
   delete thread.fromDraft
   delete thread.word
+  delete thread.outcome
 }
 
 export const threads: Subject<Threads, typeof ThreadEvent> = {
@@ -276,7 +300,10 @@ export const threads: Subject<Threads, typeof ThreadEvent> = {
     'comment-edited': { decide: decideEdit, erasable: 'by-server' },
     'suggestion-accepted': { decide: decideAcceptance, waitsForText: true },
     resolve: { decide: decideOnThread(mayResolve) },
-    reopen: { decide: decideOnThread(mayResolve) },
+    // A reopened thread holds up the vote like a new one.
+    reopen: {
+      decide: (state, event) => decideOnThread(mayResolve)(state, event) ?? checkDeadline(state, event),
+    },
   },
   reduce(state, { id, author, at, body }) {
     const { byId, threadOfReply, editsOf } = state.threads
@@ -321,19 +348,38 @@ export const threads: Subject<Threads, typeof ThreadEvent> = {
         const thread = byId.get(body.thread)
         if (thread === undefined) break
         thread.accepted ??= { author, at }
-        thread.resolved = true
+        thread.applied = true
+        settle(thread, 'answered')
         break
       }
-      case 'resolve':
+      case 'comments-answered':
+        for (const thread of body.threads.flatMap((one) => byId.get(one) ?? [])) settle(thread, 'answered')
+        break
+      case 'resolve': {
+        const thread = byId.get(body.thread)
+        if (thread !== undefined && thread.outcome === undefined)
+          settle(thread, outcomeOfResolving(thread, author, body.declines))
+        break
+      }
       case 'reopen': {
         const thread = byId.get(body.thread)
         if (thread === undefined) break
-        thread.resolved = body.kind === 'resolve'
-        if (!thread.resolved) delete thread.accepted
+        thread.resolved = false
+        delete thread.accepted
+        delete thread.outcome
+        if (body.tookBack) delete thread.applied
         break
       }
-      case 'erase':
+      case 'erase': {
+        // An unsent erasure lacks the server's fields.
+        const keeps =
+          at === null
+            ? keptByErasure(threadOfRemark(state.threads, body.event), state.rounds.length > 0)
+            : body.keeps
         erase(state.threads, body)
+        const kept = keeps && byId.get(keeps.thread)
+        if (kept) kept.outcome = keeps.outcome
+      }
     }
   },
 }

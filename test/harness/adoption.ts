@@ -1,4 +1,5 @@
 /** Takes a plan to the ballot or to adoption through the API, as a client does. */
+import { readRecordState } from '../../server/store/record/recordState.ts'
 import { randomId } from '../../server/store/secrets.ts'
 import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import type { AdoptionEventOf, Tally, VoteChoice } from '#shared/record/adoption/events.ts'
@@ -37,13 +38,19 @@ async function motion(chair: User, plan: PlanId) {
   return { fingerprint, meeting: '工会委员会第三次会议', rule: PRESETS.committee.rule }
 }
 
+/** `UNANIMOUS`, but in the in-process app not before the plan's consultation began. */
+async function tallyFor(chair: User, plan: PlanId): Promise<Tally> {
+  const began = 'server' in chair ? null : (await readRecordState(chair.app.store, plan)).consultation.began
+  return began !== null && began.day > UNANIMOUS.date ? { ...UNANIMOUS, date: began.day } : UNANIMOUS
+}
+
 /** The short path's event: five of five agreed to the plan's current text. */
 export const meetingEvent = async (chair: User, plan: PlanId): Promise<Meeting> => ({
   kind: 'meeting-recorded',
   ...(await motion(chair, plan)),
   eligible: 5,
   roster: [],
-  tally: UNANIMOUS,
+  tally: await tallyFor(chair, plan),
 })
 
 async function open(chair: User, plan: PlanId, body: Meeting | Opening): Promise<Ballot> {

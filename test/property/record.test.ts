@@ -6,6 +6,8 @@ import { decide } from '#shared/record/decide.ts'
 import { PlanEventBody, StampedPlanEvent } from '#shared/record/events.ts'
 import { canonical, firstBroken, stamp, type Stamped, verify } from '#shared/record/journal.ts'
 import { INITIAL_STATE, reduce, replay } from '#shared/record/reduce.ts'
+import { keptByErasure } from '#shared/record/threadOutcomes.ts'
+import { threadOfRemark } from '#shared/record/threads.ts'
 import { sampled } from '../harness/cases.ts'
 import { threadsOf } from '../harness/record.ts'
 
@@ -54,7 +56,10 @@ class Journal {
   private state = INITIAL_STATE
 
   add(attempted: Attempt): boolean {
-    const body = bodyOf(attempted, this.events.length)
+    const proposed = bodyOf(attempted, this.events.length)
+    const keeps =
+      proposed.kind === 'erase' && keptByErasure(threadOfRemark(this.state.threads, proposed.event), false)
+    const body = keeps ? { ...proposed, keeps } : proposed
     const author = user(attempted.author)
     const proposal = { author, role: 'member', at: 0, body } as const
     const refusal = decide(this.state, proposal)

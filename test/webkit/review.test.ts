@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { BlockId } from '#shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { REVIEW } from '../fixtures/review.ts'
-import { adopt, post } from '../harness/adoption.ts'
+import { adopt, post, UNANIMOUS } from '../harness/adoption.ts'
 import { startOffice } from '../harness/office.ts'
 import { foundCommittee } from '../harness/relayProcess.ts'
 import { hasWebKit, INSECURE_HOST, startWebKit } from './driver.ts'
@@ -63,7 +63,9 @@ test.skipIf(!hasWebKit)(
     await window.shows('.comment-stepper', '都处理完了')
     const record = async () => (await chair.request('GET', `/plans/${plan}/events`)).text()
     await expect.poll(async () => (await record()).match(/comments-answered/gu)?.length).toBe(12)
-    await adopt(chair, plan)
+    await adopt(chair, plan, {
+      tally: { ...UNANIMOUS, date: new Date(Date.now() + 14 * 3_600_000).toISOString().slice(0, 10) },
+    })
     await window.shows('.plan-stage', '通过')
     await window.quit()
   },

@@ -3,6 +3,7 @@ import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { MAX_VOTERS } from '#shared/record/adoption/rule.ts'
 import { plannedMeetingDates } from '#shared/record/dates.ts'
 import { meetingOf } from '#shared/record/meeting.ts'
+import { ApiError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { today } from '../../lib/dates.ts'
@@ -10,7 +11,13 @@ import { DateField } from '../../ui/DateField.tsx'
 import { FormDialog } from '../../ui/Dialog.tsx'
 import { NumberField } from '../../ui/Field.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
-import { type Changes, plannedDetails, rememberDetails, wordsOfDetails } from './details/changes.ts'
+import {
+  type Changes,
+  dateFaultOf,
+  plannedDetails,
+  rememberDetails,
+  wordsOfDetails,
+} from './details/changes.ts'
 import { BodyField, MeetingDateField, NameField, PaperFields, QuorumField } from './details/fields.tsx'
 import { useEarlierMeeting } from './details/useEarlierMeeting.ts'
 import { usePaperLang } from './details/usePaperLang.ts'
@@ -43,7 +50,10 @@ export default function MeetingDetailsDialog({ session, onClose }: PlanProps & {
     onChange: (changes: Changes) => kept.set({ ...edits, ...changes }),
   }
   const run = async (): Promise<void> => {
-    rememberDetails(journal, round === null ? props.details : edits)
+    const wanted = round === null ? props.details : edits
+    const fault = dateFaultOf(journal, wanted)
+    if (fault !== null) throw new ApiError(fault)
+    rememberDetails(journal, wanted)
     close()
   }
   return (

@@ -2,6 +2,7 @@ import { codeOf } from '#shared/plan/refusals.ts'
 import { decideAdoption } from '#shared/record/adoption/decide.ts'
 import { AdoptionEvent, opensRound } from '#shared/record/adoption/events.ts'
 import type { PlanEventBody } from '#shared/record/events.ts'
+import { meetingDateFault } from '#shared/record/meetingDates.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { exceededLimit } from '#shared/wire/exceededLimit.ts'
 import { ApiError } from '../../api/errors.ts'
@@ -23,11 +24,10 @@ export async function sendStep(me: Me, session: PlanSession, event: AdoptionEven
   const { journal, facts } = session
   const { data: body, error } = AdoptionEvent.safeParse(event)
   if (body === undefined) throw new ApiError('malformed', undefined, exceededLimit(error.issues))
-  const invalid = decideAdoption(
-    journal.state.get().rounds,
-    { user: me.user.id, role: me.role, at: null },
-    body,
-  )
+  const state = journal.state.get()
+  const invalid =
+    decideAdoption(state.rounds, { user: me.user.id, role: me.role, at: null }, body) ??
+    meetingDateFault(state, body, Date.now())
   if (invalid !== null) throw new ApiError(codeOf(invalid))
   // A newer server may read the same text differently, and would answer that it has changed.
   if (opensRound(body) && isOutdated(session.access.get())) throw new ApiError('old-schema')

@@ -1,7 +1,7 @@
 import { memo, useRef, useState, useSyncExternalStore } from 'react'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import type { Decision } from '#shared/record/consultation.ts'
-import { isOpinion } from '#shared/record/consultation/progress.ts'
+import { isOpinion } from '#shared/record/threadOutcomes.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import { quoteOf, type Remark, suggestedText, type Thread } from '#shared/record/threads.ts'
@@ -163,7 +163,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
             {words.editText}
           </Button>
         )}
-        {rights.resolve(thread.author) && (thread.resolved || !needsAnswer) && (
+        {rights.resolve(thread) && (thread.resolved || !needsAnswer) && (
           <Button
             variant="quiet"
             small
@@ -256,7 +256,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
           <span className="panel-chip">
             {thread.accepted
               ? words.acceptedBy(names.get(thread.accepted.author) ?? words.unknown)
-              : needsAnswer
+              : needsAnswer && thread.outcome !== 'declined'
                 ? report.resolved
                 : isSuggestion
                   ? words.declined

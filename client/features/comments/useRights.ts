@@ -3,6 +3,8 @@ import type { UserId } from '#shared/plan/ids.ts'
 import { wasConsulted } from '#shared/record/consultation.ts'
 import { mayComment, mayResolve } from '#shared/record/permissions.ts'
 import { type Role, Stage } from '#shared/record/roles.ts'
+import { isOwnUnanswered } from '#shared/record/threadOutcomes.ts'
+import type { Thread } from '#shared/record/threads.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useRefused } from '../../sync/session/useRefused.ts'
 import { useMe } from '../../ui/useMe.ts'
@@ -17,7 +19,7 @@ export type Rights = {
   comment: boolean
   /** May change the text. */
   edit: boolean
-  resolve: (author: UserId) => boolean
+  resolve: (thread: Thread) => boolean
   owns: (author: UserId) => boolean
 }
 
@@ -39,7 +41,7 @@ export function useRights(session: PlanSession, editable: boolean): Rights {
       isConsulted,
       comment: !isGone && mayComment(role, stage),
       edit: editable,
-      resolve: (author) => !isGone && mayResolve(role, stage, author === user),
+      resolve: (thread) => !isGone && mayResolve(role, stage, isOwnUnanswered(thread, user)),
       owns: (author) => !isGone && author === user,
     }),
     [role, stage, isGone, isConsulted, user, editable],

@@ -13,6 +13,8 @@ import { changeAt, filesAt } from '#shared/record/fieldPaths.ts'
 import { canonical } from '#shared/record/journal.ts'
 import { remainderIn } from '#shared/record/remainders.ts'
 import type { BodyOf } from '#shared/record/subjects.ts'
+import { keptByErasure } from '#shared/record/threadOutcomes.ts'
+import { threadOfRemark } from '#shared/record/threads.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { type JournalRow, planScope } from '../../store/record/journal.ts'
 import type { EffectContext, EventHooks, HookContext } from '../plans/hookTypes.ts'
@@ -94,6 +96,7 @@ export const erasureHooks: EventHooks = {
         author: author === caller.user ? undefined : author,
         internal: state.threads.byId.get(event)?.internal,
         guests: kind === 'comment' && state.threadAudiences.early.has(event) ? false : undefined,
+        keeps: keptByErasure(threadOfRemark(state.threads, event), state.rounds.length > 0),
       }
     },
     async effect(body, { store, plan, state, append }) {

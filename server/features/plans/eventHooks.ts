@@ -1,4 +1,6 @@
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
+import { mayWrite } from '#shared/record/permissions.ts'
+import { isSuggestion } from '#shared/record/threadOutcomes.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { correctionHooks } from '../adoption/correctionHooks.ts'
 import { adoptionHooks } from '../adoption/hooks.ts'
@@ -17,6 +19,13 @@ export const eventHooks: EventHooks = {
       // The day that is shown must be the one that ends then, in some time zone.
       if (Math.abs(closesAt - Date.parse(date)) > 2 * DAY_MS) throw new ApiError('date-invalid')
       return body
+    },
+  },
+  resolve: {
+    async prepare({ kind, thread: id }, { state, caller }) {
+      const thread = state.threads.byId.get(id)
+      const declines = thread !== undefined && isSuggestion(thread) && mayWrite(caller.role, state.stage)
+      return { kind, thread: id, ...(declines && { declines }) }
     },
   },
   'conflict-opened': {

@@ -6,7 +6,7 @@ import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { blockText, walk } from '#shared/reading/render/walk.ts'
 import { type Answer, closingDate, type Consultation, type Decision } from '#shared/record/consultation.ts'
 import { withoutMentions } from '#shared/record/consultation/mentions.ts'
-import { isOpinion } from '#shared/record/consultation/progress.ts'
+import { isOpinion } from '#shared/record/threadOutcomes.ts'
 import { moveLabel, REPORT_WORDS, type ReportWords } from '#shared/record/consultation/words.ts'
 import { quoteOf, type Remark, suggestedText, type Thread } from '#shared/record/threads.ts'
 import { placedMonths } from '#shared/text/merge/applying/patchText.ts'
@@ -168,9 +168,8 @@ export function buildReport(
     // A wording may quote only a figure, which says nothing without its entry.
     const entry = values === null || quote.includes(values.entry) ? '' : values.entry
     const answer = consultation?.answers.get(thread.id)
-    const outcome = answer
-      ? words.decisions[answer.decision]
-      : words[thread.resolved ? 'resolved' : 'unanswered']
+    const decision = answer?.decision ?? (thread.outcome === 'declined' ? 'rejected' : null)
+    const outcome = decision ? words.decisions[decision] : words[thread.resolved ? 'resolved' : 'unanswered']
     const author = thread.text === null ? '' : nameOf(thread)
     const text = threadText({ ...thread, text: thread.text && clean(thread.text) }, document.lang, values)
     const reason = reasonOf(thread, answer, clean, (reply, said) => words.reply(nameOf(reply), said))
@@ -181,7 +180,7 @@ export function buildReport(
         quote,
         author,
         text,
-        decision: answer?.decision ?? null,
+        decision,
         outcome,
         reason,
       },

@@ -6,7 +6,7 @@ import { type FormerName, nameDuring } from '#shared/record/adoption/formerNames
 import { freeze } from '#shared/record/adoption/freeze.ts'
 import { currentRound, type Round } from '#shared/record/adoption/rounds.ts'
 import { wasConsulted } from '#shared/record/consultation.ts'
-import { isOpinion } from '#shared/record/consultation/progress.ts'
+import { isOpinion } from '#shared/record/threadOutcomes.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { type Meeting, meetingOf } from '#shared/record/meeting.ts'
 import { buildReport, type Discussion, type Report } from '../export/discussion.ts'

@@ -10,9 +10,6 @@ export const withoutInternal = (threads: readonly Thread[]): Thread[] =>
 export const unanswered = (threads: readonly Thread[]): Thread[] =>
   withoutInternal(threads).filter(({ resolved }) => !resolved)
 
-/** The committee's own remarks, polishing or redrafting need no answer, and are in no report. */
-export const isOpinion = ({ word, internal }: Thread): boolean => word?.origin === undefined && !internal
-
 /** Each person's number of comments and replies. */
 function countRemarks(threads: readonly Thread[]): Map<UserId, number> {
   const counts = new Map<UserId, number>()

@@ -95,7 +95,7 @@ test('the freeze waits for answers; reopening withdraws one, and erasing does no
   ]
   await post(delegate, plan, { kind: 'erase', event: erased })
   await post(member, plan, answer([first, second, erased], 'rejected', '经费不足'))
-  await post(delegate, plan, { kind: 'reopen', thread: second })
+  await post(chair, plan, { kind: 'reopen', thread: second })
   expect((await readRecordState(app.store, plan)).consultation.answers.has(second)).toBe(false)
   await expectRefusal('comments-unanswered', () => adopt(chair, plan))
   await post(chair, plan, { kind: 'resolve', thread: second })

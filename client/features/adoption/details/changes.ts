@@ -1,10 +1,12 @@
 import type { Plan } from '#shared/plan/plan.ts'
+import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { bodyInName, isAssociation, ruleFor, usualBody } from '#shared/record/adoption/bodies.ts'
 import { type MeetingBody, MeetingDetails } from '#shared/record/adoption/events.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
 import { isWithin, plannedMeetingDates } from '#shared/record/dates.ts'
 import { canonical } from '#shared/record/journal.ts'
 import { detailsOfTerms, methodOf, NO_DETAILS } from '#shared/record/meeting.ts'
+import { meetingDateFault } from '#shared/record/meetingDates.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { today } from '../../../lib/dates.ts'
 import { joinWords } from '../../../lib/joinWords.ts'
@@ -71,11 +73,21 @@ export function changedDetails(stored: Changes, wanted: Changes): Changes {
 export const wordsOfDetails = (details: Changes): string =>
   joinWords(...TYPED.map((key) => details[key]), ...(details.observers ?? []))
 
+/** Why the record would refuse the dates among these details, or null. */
+export function dateFaultOf(journal: Journal, wanted: Changes): RefusalCode | null {
+  const state = journal.state.get()
+  const details = changedDetails(state.meeting, wanted)
+  return meetingDateFault(state, { kind: 'meeting-planned', details }, Date.now())
+}
+
 /** Puts the details into the record. Works offline. */
 export function rememberDetails(journal: Journal, wanted: Changes): void {
-  // A form that is closed on a half-typed date keeps its other details.
+  // A form that is closed on a half-typed or impossible date keeps its other details.
   const isPossible = !wanted.date || isWithin(wanted.date, plannedMeetingDates(today()).possible)
   const { date: _date, ...undated } = wanted
-  const details = changedDetails(journal.state.get().meeting, isPossible ? wanted : undated)
+  const details = changedDetails(
+    journal.state.get().meeting,
+    isPossible && !dateFaultOf(journal, wanted) ? wanted : undated,
+  )
   if (Object.keys(details).length > 0) journal.propose({ kind: 'meeting-planned', details })
 }

@@ -1,12 +1,13 @@
 import { useEffect, useEffectEvent, useRef, useState, useSyncExternalStore } from 'react'
 import { type MeetingMethod, opensRound } from '#shared/record/adoption/events.ts'
+import { ApiError } from '../../../api/errors.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
 import { joinWords } from '../../../lib/joinWords.ts'
 import type { Journal } from '../../../sync/record/journal.ts'
 import { useDraft } from '../../../ui/useDraft.ts'
 import { useMe } from '../../../ui/useMe.ts'
-import { rememberDetails, wordsOfDetails } from '../details/changes.ts'
+import { dateFaultOf, rememberDetails, wordsOfDetails } from '../details/changes.ts'
 import { usePaperLang } from '../details/usePaperLang.ts'
 import { detailWords } from '../messages/details.ts'
 import { wordsOfTally } from '../tallyDraft.ts'
@@ -74,6 +75,9 @@ export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isI
       typed.set({ ...edits, ...fields })
     },
     async finish(send) {
+      // An online vote's form shows no date.
+      const fault = draft.method === 'named' ? null : dateFaultOf(journal, draft)
+      if (fault !== null) throw new ApiError(fault)
       setFrozen(record)
       // Restored edits would otherwise leave the form when the record takes them.
       typed.set(edits)
