@@ -71,6 +71,20 @@ test('[soak] in WeChat, a delegate gets their files by link', async () => {
   await expectAccessible(plan)
 })
 
+test('in WeChat, the link waits until it has her last edit', async () => {
+  const plan = await mount(PLAN)
+  const { materials } = plan
+  await plan.stub('navigator', 'userAgent', 'Mozilla/5.0 Chrome/120.0 MicroMessenger/8.0')
+  const send = plan.tab.holdOutgoing()
+  await plan.append('新建兴趣小组', '另设合唱队。')
+  await materials.open()
+  await materials.button('下载计划正文', { exact: true }).click()
+  await materials.status.text('就会出现下载链接').waitFor()
+  expect(await materials.root.getByRole('link', { name: '点此下载' }).count()).toBe(0)
+  send()
+  expect(await wordText(await materials.downloadByLink())).toContain('另设合唱队')
+})
+
 test('the binder is saved with its photos upright', async () => {
   const plan = await mount(PLAN)
   const [id, chair] = [PlanId.parse(plan.id), await backend().user('chair')]

@@ -46,7 +46,7 @@ export const exportWords = messages({
     download: '点此下载',
     linkHint: '如果无法下载，请把链接复制到浏览器打开。链接 10 分钟内有效，拿到它的人都能下载。',
     link: '下载链接',
-    unsynced: '还有修改没同步到服务器，现在通过链接下载的文件不含这些修改。',
+    unsynced: '您的修改同步到服务器后，这里就会出现下载链接。',
     tooManyRows: (max: number) =>
       `Word 和 Excel 文件最多 ${max} 行，这份超出了。请改为导出 CSV 或网页，计划没有改动。`,
     failed: '导出失败，计划没有改动。请重试，或换一种格式。',
@@ -64,7 +64,7 @@ export const exportWords = messages({
     year: '看不出計畫的起訖時間。它從西元哪一年開始？',
     download: '按此下載',
     linkHint: '如果無法下載，請把連結複製到瀏覽器開啟。連結 10 分鐘內有效，取得它的人都能下載。',
-    unsynced: '還有修改尚未同步到伺服器，現在透過連結下載的檔案不含這些修改。',
+    unsynced: '您的修改同步到伺服器後，這裡就會出現下載連結。',
     failed: '匯出失敗，計畫沒有變動。請重試，或換一種格式。',
   },
   en: {
@@ -113,8 +113,7 @@ export const exportWords = messages({
     linkHint:
       'If nothing downloads, copy the link into a browser. Anyone with the link can use it for 10 minutes.',
     link: 'Download link',
-    unsynced:
-      'Some changes have not reached the server yet. A file downloaded by link now will not have them.',
+    unsynced: 'The link appears here once your changes have reached the server.',
     tooManyRows: (max) =>
       `A Word or Excel file takes at most ${max} rows. Export CSV or a web page instead; the plan is unchanged.`,
     failed: 'The export failed; the plan is unchanged. Try again or choose another format.',

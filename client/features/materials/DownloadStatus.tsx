@@ -65,9 +65,11 @@ function ExportResult({ result: { file, link, linkError }, session, onLink }: Pr
       <ErrorNote error={linkError} />
       {link === undefined ? (
         <Button onClick={onLink}>{words.useLink}</Button>
+      ) : pendingPlaces > 0 ? (
+        // The server writes the link's file, and would leave these changes out.
+        <p>{words.unsynced}</p>
       ) : (
         <>
-          {pendingPlaces > 0 && <p className="warning-note">{words.unsynced}</p>}
           <a className="primary" href={link}>
             {words.download}
           </a>
