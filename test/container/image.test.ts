@@ -19,8 +19,8 @@ import { Image } from './image.ts'
 
 const canBuild = process.getuid?.() === 0 && hasProgram('buildah') && hasProgram('debootstrap')
 
-/** Takes a tar of a data folder. A backup has the edits in the write-ahead log, is verified, and overwrites nothing. */
-const TAKE_DATA = 'mkdir /tmp/old && tar -xC /tmp/old && gongni backup gongni.sqlite --data /tmp/old'
+/** Takes a tar of a data folder. */
+const TAKE_DATA = 'mkdir /tmp/old && tar -xC /tmp/old && gongni arrive /tmp/old'
 
 const tokenIn = (link: string): string => link.split('#')[1] ?? ''
 
@@ -118,7 +118,6 @@ describe.runIf(canBuild)('the image (needs root, buildah and debootstrap)', () =
 
     const server = await Container.create(image, { GONGNI_URL: url })
     await server.exec(['sh', '-c', TAKE_DATA], folder)
-    expect(readdirSync(server.data)).toEqual(['gongni.sqlite'])
     expect(statSync(databaseFile(server.data))).toMatchObject({ uid: 1000, gid: 1000 })
     await server.recreate()
     await server.start()
@@ -132,7 +131,7 @@ describe.runIf(canBuild)('the image (needs root, buildah and debootstrap)', () =
     await client.until(() => client.acked === client.sent)
     await server.stop('SIGTERM')
 
-    await expect(server.exec(['sh', '-c', TAKE_DATA], folder)).rejects.toThrow('已经存在')
+    expect(await server.exec(['sh', '-c', TAKE_DATA], folder)).toContain('保持不变')
     await server.start()
     expect(await textFor(arrived, plan)).toContain('搬家之后写的')
   })

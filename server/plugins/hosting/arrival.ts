@@ -1,11 +1,10 @@
-/** `--from`: the data of a committee that moves here. */
+/** The data of a committee that moves here. */
 import { resolve } from 'node:path'
 import { CliError } from '../../cli/command.ts'
 import { prepareArrival } from '../../features/move/arrival.ts'
 import type { Config } from '../../lib/config.ts'
 import { errorMessage } from '../../lib/errors.ts'
 import { tr } from '../../lib/locale.ts'
-import { SETTINGS } from './places.ts'
 
 export type Arrival = Awaited<ReturnType<typeof prepareArrival>>
 
@@ -18,8 +17,8 @@ export async function checkArrival(
   if (databaseUrl !== null)
     throw new CliError(
       tr(
-        `--from 只能把数据放进 SQLite，而 ${SETTINGS} 里设了 DATABASE_URL（PostgreSQL）。请先去掉那一行再安装，之后可以用 gongni move 把数据迁移到 PostgreSQL。`,
-        `--from puts the data into SQLite, but ${SETTINGS} sets DATABASE_URL (PostgreSQL). Remove that line and install. Afterwards, gongni move can take the data to PostgreSQL.`,
+        '搬来的数据只能放进 SQLite，而设置里有 DATABASE_URL（PostgreSQL）。请先去掉那一行再试，之后可以用 gongni move 把数据迁移到 PostgreSQL。',
+        'The data arrives in SQLite, but the settings have DATABASE_URL (PostgreSQL). Remove that line and try again. Afterwards, gongni move can take the data to PostgreSQL.',
       ),
     )
   return prepareArrival({ from: resolve(folder), data, url }).catch((cause: unknown) => {

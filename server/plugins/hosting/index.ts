@@ -15,5 +15,13 @@ export const hosting: ServerPlugin = {
       ),
       load: async () => (await import('./command.ts')).install,
     },
+    arrive: {
+      usage: ['FOLDER [--data DIR]'],
+      summary: tr(
+        '接收正在搬家的委员会的数据文件夹，用于容器；请先停止服务器',
+        'Take the data folder of a committee that is moving here, as into a container; stop the server first',
+      ),
+      load: async () => (await import('./arriveCommand.ts')).arrive,
+    },
   }),
 }

@@ -73,7 +73,7 @@ describe.skipIf(!canInstall)('gongni install --from', () => {
     await server.expectNoChange(0, `Copy the data from ${copy}`, ...install('--from', copy, '--dry-run'))
     mkdirSync(dirname(SETTINGS))
     writeFileSync(SETTINGS, 'DATABASE_URL=postgres://gongni@127.0.0.1/gongni\n')
-    await expectRefusal('sets DATABASE_URL', copy)
+    await expectRefusal('have DATABASE_URL', copy)
   })
 
   test('it fills an empty installation, and never replaces what was written there', async () => {
