@@ -46,7 +46,7 @@ test.runIf(hasOpenssl)(
       { httpOnly: true, secure: true, sameSite: 'Lax' },
     ])
 
-    await desk.share.revoke('委员')
+    await desk.share.revoke('委员', [])
     await phone.page.context().clearCookies()
     await phone.goto(link)
     await phone.shows('链接已被撤销，请向主席要一个新链接')

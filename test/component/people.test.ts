@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { MemberRow } from '#shared/wire/api.ts'
+import { InviteMade, MemberRow } from '#shared/wire/api.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { Visitor } from '../harness/testApp.ts'
 import { hasFocus, isReachable } from '../pages/controls.ts'
@@ -17,13 +17,29 @@ test('an invitation link shows its role, is cleared when the role changes, and i
   await share.shows('这个链接让人以“委员”的身份加入（可以编辑）')
   await share.setRole('代表 · 可以提意见，不能改正文')
   await expect.poll(() => share.linkField.count()).toBe(0)
-  await share.setMaxUses('1 人')
+  await share.setMaxUses(2)
   await share.createLink()
   await share.shows('这个链接让人以“代表”的身份加入（可以提意见，不能改正文）')
   await expect
-    .poll(() => share.item('已加入 0 人，最多 1 人').root.innerText())
+    .poll(() => share.item('已加入 0 人，最多 2 人').root.innerText())
     .toMatch(/代表 · 可以提意见，不能改正文\s+王敏，\d+月\d+日 · .* \d+月\d+日 到期/u)
-  await share.revoke('已加入 0 人，最多 1 人')
+  await share.revoke('已加入 0 人，最多 2 人')
+})
+
+test('[H5] revoking a link removes those whom the chair ticks, and the others stay listed', async () => {
+  const { token } = InviteMade.parse(
+    await asChair('POST', '/invites', { role: 'reader', days: 7, plan: null, allPlans: true }),
+  )
+  for (const name of ['孙悦', '陌生人'])
+    await new Visitor(backend().app).send('POST', '/join', { token, name })
+  const { share } = await mount(PLAN)
+  await share.open()
+  await share.revoke('由此加入：孙悦、陌生人', ['陌生人'])
+  await expect.poll(() => share.item('已撤销').root.innerText()).toMatch(/由此加入：孙悦\n/u)
+  const names = MemberRow.array()
+    .parse(await asChair('GET', '/members'))
+    .map(({ name }) => name)
+  expect(names.toSorted()).toEqual(['孙悦', '王敏'])
 })
 
 test('[soak] the share dialog fits a phone in English', async () => {

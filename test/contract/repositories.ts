@@ -103,13 +103,15 @@ export function repositoryContract(open: OpenWorld): void {
         id: invite.id,
         allPlans: true,
         consultation: false,
+        isFull: false,
+        maxUses: 1,
         committee,
         role: 'member',
         plan: null,
       })
       expect(await invites.find(token, invite.expires)).toBe('expired')
       await invites.countUse(invite.id)
-      expect(await invites.find(token, NOW)).toBe('full')
+      expect(await invites.find(token, NOW)).toMatchObject({ isFull: true })
       for (const result of [true, false]) expect(await invites.revoke(committee, invite.id, NOW)).toBe(result)
       expect(await invites.find(token, NOW)).toBe('revoked')
     })

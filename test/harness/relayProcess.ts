@@ -167,8 +167,10 @@ export class Person {
     })
   }
 
+  /** A link for a group. Without a plan it opens all plans. */
   async invite(role: string, plan: PlanId | null = null): Promise<InviteMade> {
-    return InviteMade.parse(await (await this.request('POST', '/invites', { role, days: 7, plan })).json())
+    const body = { role, days: 7, plan, maxUses: 30, allPlans: plan === null }
+    return InviteMade.parse(await (await this.request('POST', '/invites', body)).json())
   }
 
   /** Invites a new person with this role and lets them join. */

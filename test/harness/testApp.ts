@@ -199,13 +199,15 @@ export class TestApp {
     return chair
   }
 
+  /** A link for a group. Without a plan it opens all plans. */
   async invite(
     chair: Visitor,
     role: 'member' | 'delegate' | 'reader',
     plan: PlanId | null = null,
     days = 7,
   ): Promise<InviteMade> {
-    return (await chair.send('POST', '/invites', { role, days, plan })).as(InviteMade)
+    const body = { role, days, plan, maxUses: 30, allPlans: plan === null }
+    return (await chair.send('POST', '/invites', body)).as(InviteMade)
   }
 
   /** Invites a new person and lets them join. */

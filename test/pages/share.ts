@@ -20,9 +20,8 @@ export class ShareDialog extends Dialog {
     return choose(this.field('对方的身份'), label)
   }
 
-  async setMaxUses(label: string): Promise<void> {
-    if (!(await this.field('最多几人').isVisible())) await this.root.locator('.share-form summary').click()
-    await choose(this.field('最多几人'), label)
+  setMaxUses(count: number): Promise<void> {
+    return this.field('最多几人').fill(String(count))
   }
 
   async createLink(): Promise<string> {
@@ -37,10 +36,16 @@ export class ShareDialog extends Dialog {
     await this.button('已复制').waitFor()
   }
 
-  /** Revokes the listed link with this text, and waits until it is gone. */
-  async revoke(text: string): Promise<void> {
+  /** Revokes the listed link with this text. If anybody joined by it, `remove` names those to remove. */
+  async revoke(text: string, remove?: readonly string[]): Promise<void> {
     const button = this.item(text).button(/^撤销/u)
     await button.click()
+    if (remove !== undefined) {
+      const confirmation = this.page.getByRole('alertdialog')
+      for (const name of remove) await confirmation.getByRole('checkbox', { name }).check()
+      await confirmation.getByRole('button', { name: /^撤销/u }).click()
+      await confirmation.waitFor({ state: 'detached' })
+    }
     await button.waitFor({ state: 'detached' })
   }
 

@@ -47,13 +47,14 @@ function RequestRow({ request, standing, isBusy, onChoose, onDecide }: RowProps)
   const me = useMe()
   const words = useMessages(requestWords)
   const common = useMessages(commonWords)
-  const { name, code, device, plan, invited, claim, signsInAs, standings } = request
+  const { name, code, device, plan, invited, isLinkFull, claim, signsInAs, standings } = request
   const isOwn = signsInAs !== null && (me.role !== 'chair' || name === me.user.name)
   const warning = [
     claim === 'voter' && !isOwn && words.voter,
     claim === 'roster' && words.roster,
     signsInAs !== null && (isOwn ? words.own : words.member(common.role[signsInAs])),
-    claim !== 'none' && !isOwn && words.checkCode,
+    isLinkFull === true && signsInAs === null && words.linkFull,
+    (claim !== 'none' || isLinkFull === true) && !isOwn && words.checkCode,
   ].filter((sentence) => sentence !== false)
   const origin = [
     invited ? words.invited : words.uninvited,

@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react'
 import { Redirect } from 'wouter'
 import { PlanId } from '#shared/plan/ids.ts'
 import { Role } from '#shared/record/roles.ts'
-import type { InvitePeek, Me } from '#shared/wire/api.ts'
-import { joinApi } from '#shared/wire/routes/join.ts'
+import type { Me } from '#shared/wire/api.ts'
+import { type InvitePreview, joinApi } from '#shared/wire/routes/join.ts'
 import { call } from '../../api/call.ts'
 import { ApiError, NetworkError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -83,7 +83,7 @@ async function leaveForMove(refusal: ApiError): Promise<null> {
 }
 
 /** Null if the page has moved on to the plan. */
-async function openInvitation(token: string): Promise<InvitePeek | null> {
+async function openInvitation(token: string): Promise<InvitePreview | null> {
   const plan = planInAddress()
   const isSignedIn = (await savedMe()) !== null
   const used = isSignedIn ? usedInvitation(token) : null
@@ -92,7 +92,9 @@ async function openInvitation(token: string): Promise<InvitePeek | null> {
     // Away from the office, a request to its address can hang.
     const peek = await (used === null ? asked : withTimeout(asked, null))
     if (peek === null) throw new NetworkError('no response')
-    if (!peek.consultation || peek.here === null) return peek
+    // Somebody who joined by a link for one person comes back by it, and goes straight in.
+    const goesIn = peek.consultation === true || (peek.isFull === true && used !== null)
+    if (!goesIn || peek.here === null) return peek
     await call(joinApi.accept, { body: { token } })
     enterBy(token, peek.plan?.id)
   } catch (cause) {
@@ -110,7 +112,7 @@ async function openInvitation(token: string): Promise<InvitePeek | null> {
 function Invitation({ token, onEntered }: EntryProps) {
   const words = useMessages(entryWords)
   const common = useMessages(commonWords)
-  const [peek, setPeek] = useState<InvitePeek | null>(null)
+  const [peek, setPeek] = useState<InvitePreview | null>(null)
   const [failed, setFailed] = useState<unknown>(null)
   const [asking, setAsking] = useState<{ name?: string } | null>(null)
   useEffect(() => {
@@ -137,10 +139,11 @@ function Invitation({ token, onEntered }: EntryProps) {
       />
     )
   }
-  const title = peek.plan && (peek.plan.title ?? common.untitled)
+  const title = peek.plan && !peek.isFull ? (peek.plan.title ?? common.untitled) : null
+  const intro = peek.consultation ? words.consults(title ?? '') : words.joinIntro(common.role[peek.role])
   return (
     <EntryLayout help="inviting" title={peek.committee}>
-      <p>{peek.consultation ? words.consults(title ?? '') : words.joinIntro(common.role[peek.role])}</p>
+      {!peek.isFull ? <p>{intro}</p> : peek.here === null && <p>{words.full}</p>}
       {title !== null && !peek.consultation && <p className="soft">{words.opens(title)}</p>}
       {peek.here === null ? (
         <JoinForm token={token} onEntered={enter} onAsk={(name) => setAsking({ name })} />
@@ -150,6 +153,7 @@ function Invitation({ token, onEntered }: EntryProps) {
           here={peek.here}
           offered={peek.role}
           goIn={goIn}
+          onAsk={(name) => setAsking({ name })}
           onSignedOut={() => setPeek({ ...peek, here: null })}
         />
       )}
@@ -157,9 +161,12 @@ function Invitation({ token, onEntered }: EntryProps) {
   )
 }
 
+const needsApproval = (cause: unknown): boolean =>
+  cause instanceof ApiError && cause.code === 'approval-required'
+
 type JoinFormProps = EntryProps & { onAsk: (name: string) => void }
 
-/** A typed name, which may be on the roster. One that needs approval leads on to a request. */
+/** A typed name, which may be on the roster. One that needs approval, as any does by a full link, leads on to a request. */
 function JoinForm({ token, onEntered, onAsk }: JoinFormProps) {
   const words = useMessages(entryWords)
   const [name, setName] = useState('')
@@ -167,7 +174,7 @@ function JoinForm({ token, onEntered, onAsk }: JoinFormProps) {
     try {
       await onEntered(await call(joinApi.accept, { body: { token, name, claimAsGuest: true } }))
     } catch (cause) {
-      if (!(cause instanceof ApiError && cause.code === 'approval-required')) throw cause
+      if (!needsApproval(cause)) throw cause
       onAsk(name)
     }
   })
@@ -189,20 +196,26 @@ function JoinForm({ token, onEntered, onAsk }: JoinFormProps) {
 
 type SignedInProps = {
   token: string
-  here: NonNullable<InvitePeek['here']>
+  here: NonNullable<InvitePreview['here']>
   offered: Role
   goIn: () => void
+  onAsk: (name: string) => void
   onSignedOut: () => void
 }
 
 /** Somebody of the committee opens a link of it: they go in as who they are, or make room for another person. */
-function SignedIn({ token, here, offered, goIn, onSignedOut }: SignedInProps) {
+function SignedIn({ token, here, offered, goIn, onAsk, onSignedOut }: SignedInProps) {
   const words = useMessages(entryWords)
   const common = useMessages(commonWords)
   const [leaving, setLeaving] = useState(false)
   const { submit, busy, error } = useSending(async () => {
-    await call(joinApi.accept, { body: { token } })
-    goIn()
+    try {
+      await call(joinApi.accept, { body: { token } })
+      goIn()
+    } catch (cause) {
+      if (!needsApproval(cause)) throw cause
+      onAsk(here.name)
+    }
   })
   const offersMore = Role.options.indexOf(offered) < Role.options.indexOf(here.role)
   return (

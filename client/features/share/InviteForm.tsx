@@ -1,9 +1,10 @@
 import { useState } from 'react'
 import { isOfficeLink } from '#shared/documents/papers/officeLink.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
+import { MAX_INVITE_USES } from '#shared/plan/limits.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'
 import type { InviteMade } from '#shared/wire/api.ts'
-import { inviteApi } from '#shared/wire/routes/invites.ts'
+import { defaultMaxUses, inviteApi } from '#shared/wire/routes/invites.ts'
 import { call } from '../../api/call.ts'
 import { accessWords } from './messages/access.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -15,10 +16,10 @@ import { LinkCard } from '../../ui/LinkCard.tsx'
 import type { Change } from '../../ui/change.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { Button } from '../../ui/Button.tsx'
+import { NumberField } from '../../ui/Field.tsx'
 import { optionsOf, SelectField } from '../../ui/Select.tsx'
 
 const DAYS = [1, 7, 30, 90] as const
-const PEOPLE = [1, 30, 200, 1000, 5000] as const
 const OFFERED = ['member', 'delegate', 'reader'] as const
 
 type InviteFormProps = {
@@ -37,7 +38,7 @@ export function InviteForm({ plan, title, change, onError }: InviteFormProps) {
   const [choice, setChoice] = useState<{ role: (typeof OFFERED)[number]; days: number; maxUses: number }>({
     role: 'member',
     days: 7,
-    maxUses: 30,
+    maxUses: defaultMaxUses('member'),
   })
   const [made, setMade] = useState<InviteMade | null>(null)
   const choose = (chosen: Partial<typeof choice>): void => {
@@ -52,50 +53,56 @@ export function InviteForm({ plan, title, change, onError }: InviteFormProps) {
   const invitation =
     title === null ? access.inviteToJoin(me.user.name) : access.inviteTo(me.user.name, action, title)
   const isOffice = isOfficeLink(me.url)
-  const terms = access.terms(common.role[choice.role], words.people(choice.maxUses), words.days(choice.days))
+  const terms = access.terms(
+    common.role[choice.role],
+    words.people(choice.maxUses || 1),
+    words.days(choice.days),
+  )
   const messageOf = ({ invite, link }: InviteMade): string =>
     access.message(me.committee.name, invitation, dayOf(invite.expires), link) +
     (me.shareable && !isOfficeLink(link) ? `\n${access.keepPrivate}` : '')
-  const numbers = (
-    key: 'days' | 'maxUses',
-    label: string,
-    options: readonly number[],
-    text: (n: number) => string,
-  ) => (
-    <SelectField
-      label={label}
-      options={optionsOf(options, text)}
-      value={choice[key]}
-      onChange={(value) => choose({ [key]: value })}
-    />
-  )
   return (
     <section>
       <h2>{words.inviteTitle}</h2>
-      <div className="stack share-form">
+      <form
+        className="stack share-form"
+        onSubmit={(event) => {
+          event.preventDefault()
+          make()
+        }}
+      >
         <SelectField
           label={words.shareRole}
           options={optionsOf(OFFERED, (role) => `${common.role[role]} · ${words.may[role]}`)}
           value={choice.role}
-          onChange={(role) => choose({ role })}
+          onChange={(role) => choose({ role, maxUses: defaultMaxUses(role) })}
         />
         <p aria-live="polite">{seesAllPlans(choice.role) ? access.opensAll : limitedScope}</p>
-        <details className="small">
-          <summary>{`${words.shareDays} ${words.days(choice.days)} · ${words.people(choice.maxUses)}`}</summary>
-          <div className="columns">
-            {numbers('days', words.shareDays, DAYS, words.days)}
-            {numbers('maxUses', words.sharePeople, PEOPLE, words.people)}
-          </div>
-        </details>
+        <div className="columns">
+          <NumberField
+            label={words.sharePeople}
+            required
+            min={1}
+            max={MAX_INVITE_USES}
+            value={choice.maxUses}
+            onChange={(maxUses) => choose({ maxUses })}
+          />
+          <SelectField
+            label={words.shareDays}
+            options={optionsOf(DAYS, words.days)}
+            value={choice.days}
+            onChange={(days) => choose({ days })}
+          />
+        </div>
         <p className="note tone-info" aria-live="polite">
           {isOffice && access.officeReach}
           {me.shareable && !isOffice && access.publicReach}
           {terms} {isOffice && <FromHomeLink />}
         </p>
-        <Button variant={made === null ? 'primary' : 'secondary'} onClick={make}>
+        <Button type="submit" variant={made === null ? 'primary' : 'secondary'}>
           {words.make}
         </Button>
-      </div>
+      </form>
       {made !== null && (
         <LinkCard
           key={made.link}

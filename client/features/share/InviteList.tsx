@@ -10,6 +10,8 @@ import { dayOf } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from './messages/people.ts'
 import type { Change } from '../../ui/change.ts'
+import { useMe } from '../../ui/useMe.ts'
+import { RevokeDialog } from './RevokeDialog.tsx'
 import { Button } from '../../ui/Button.tsx'
 
 export const opensAllPlans = ({ role, allPlans }: InviteRow): boolean => allPlans || seesAllPlans(role)
@@ -43,16 +45,29 @@ type InviteListProps = {
   onError: (error: unknown) => void
 }
 
-/** The links given out and not revoked: for which role, by whom, until when, and who joined. */
+/** The links given out: for which role, by whom, until when, and who joined. */
 export function InviteList({ invites, titleOf, change, onError }: InviteListProps) {
   const words = useMessages(peopleWords)
   const access = useMessages(accessWords)
   const common = useMessages(commonWords)
   const heading = useRef<HTMLHeadingElement>(null)
   const [now] = useState(Date.now)
+  const me = useMe()
+  const [revoking, setRevoking] = useState<ListedInvite | null>(null)
   if (invites.length === 0) return null
-  const stateOf = ({ expires, uses, maxUses }: InviteRow): string =>
-    uses >= maxUses ? words.usedUp : expires <= now ? words.expired : words.expires(dayOf(expires))
+  const othersOf = ({ joined = [] }: ListedInvite): typeof joined =>
+    joined.filter(({ id }) => id !== me.user.id)
+  const revoke = (invite: ListedInvite): void => {
+    if (othersOf(invite).length > 0) return setRevoking(invite)
+    // The button goes with its line.
+    heading.current?.focus()
+    change(call(inviteApi.revoke, { params: { invite: invite.id } })).catch(onError)
+  }
+  const stateOf = ({ expires, uses, maxUses, revokedAt }: ListedInvite): string => {
+    if (revokedAt !== undefined) return words.revoked
+    if (expires <= now) return words.expired
+    return uses >= maxUses ? words.usedUp : words.expires(dayOf(expires))
+  }
   return (
     <section>
       <h2 ref={heading} tabIndex={-1}>
@@ -84,21 +99,34 @@ export function InviteList({ invites, titleOf, change, onError }: InviteListProp
                 </span>
                 <Joined invite={invite} />
               </div>
-              <Button
-                className="push"
-                aria-label={words.revokeLink(role, made)}
-                onClick={() => {
-                  // The button goes with its line.
-                  heading.current?.focus()
-                  change(call(inviteApi.revoke, { params: { invite: invite.id } })).catch(onError)
-                }}
-              >
-                {words.revoke}
-              </Button>
+              {invite.revokedAt === undefined ? (
+                <Button
+                  className="push"
+                  aria-label={words.revokeLink(role, made)}
+                  onClick={() => revoke(invite)}
+                >
+                  {words.revoke}
+                </Button>
+              ) : (
+                othersOf(invite).length > 0 && (
+                  <Button className="push" variant="quiet" onClick={() => setRevoking(invite)}>
+                    {words.removeJoined}
+                  </Button>
+                )
+              )}
             </li>
           )
         })}
       </ul>
+      {revoking !== null && (
+        <RevokeDialog
+          invite={revoking}
+          people={othersOf(revoking)}
+          change={change}
+          focusAfter={heading}
+          onClose={() => setRevoking(null)}
+        />
+      )}
     </section>
   )
 }

@@ -114,7 +114,11 @@ export const adoptionHooks: EventHooks = {
   },
   'vote-cast': {
     async prepare(body, context) {
-      if (!(await isMember(context, body.voter))) throw new ApiError('not-on-roster')
+      const { store, caller } = context
+      const voter = await store.members.find(caller.committee, body.voter)
+      if (voter === null) throw new ApiError('not-on-roster')
+      // A guest under a roster name has only claimed it (RULES H10).
+      if (voter.id === caller.user && voter.guest && voter.listed) throw new ApiError('approval-required')
       return body
     },
   },

@@ -3,6 +3,7 @@ import type { CommitteeId, UserId } from '#shared/plan/ids.ts'
 import { JOIN_REQUEST_MS } from '#shared/plan/limits.ts'
 import type { Voter } from '#shared/record/adoption/events.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
+import { isBelow } from '#shared/record/roles.ts'
 import type { InviteRow, MemberRow } from '#shared/wire/api.ts'
 import { type JoinRequestRow, type RequestDecision, Standing } from '#shared/wire/routes/joinRequests.ts'
 import { ApiError, malformed } from '../../lib/apiError.ts'
@@ -16,6 +17,7 @@ import { findByName } from './names.ts'
 
 /** A request, and what approving it would mean now. */
 type Assessed = Pick<JoinRequestRow, 'claim' | 'signsInAs' | 'standings'> & {
+  isLinkFull: boolean
   request: JoinRequest
   namesake: MemberRow | undefined
   /** Unless it was revoked since. */
@@ -33,7 +35,13 @@ async function openRolls(store: Store, committee: CommitteeId): Promise<Voter[]>
 function standingsOf({ plan }: JoinRequest, listed?: MemberRow, invite?: InviteRow): Standing[] {
   const offered = Standing.options.filter((one) => one !== 'guest' || (plan !== null && !listed))
   const invited = invite?.consultation ? undefined : invite?.role
-  const preferred = invited ?? (listed && (listed.role === 'member' ? 'member' : 'delegate'))
+  // A lower link does not take away the role that the roster gives.
+  const preferred =
+    invited === undefined
+      ? listed && (listed.role === 'member' ? 'member' : 'delegate')
+      : listed && isBelow(invited, listed.role)
+        ? listed.role
+        : invited
   return offered.toSorted((a, b) => Number(b === preferred) - Number(a === preferred))
 }
 
@@ -54,7 +62,8 @@ export async function requestsFor(store: Store, by: Session, at: number): Promis
     const known = signsInAs !== null ? 'member' : namesake ? 'roster' : 'none'
     const claim = findByName(voters, request.name) ? 'voter' : known
     const standings = signsInAs === null ? standingsOf(request, namesake, invite) : []
-    return [{ request, namesake, invite, claim, signsInAs, standings }]
+    const isLinkFull = invite !== undefined && invite.uses >= invite.maxUses
+    return [{ request, namesake, invite, isLinkFull, claim, signsInAs, standings }]
   })
 }
 
@@ -65,13 +74,14 @@ async function approve(
   chosen: Standing | undefined,
   at: number,
 ): Promise<UserId> {
-  const { request, namesake, invite, signsInAs, standings } = assessed
+  const { request, namesake, invite, isLinkFull, signsInAs, standings } = assessed
   // Approving one's own device must not share a plan that only the chair could.
-  const plan = mayInvite(by.role) || invite !== undefined ? request.plan : null
+  const plan = mayInvite(by.role) || (invite !== undefined && !isLinkFull) ? request.plan : null
   if (namesake !== undefined && signsInAs !== null) {
     const { id: user } = namesake
     if (plan !== null && !(await store.permissions.sees(plan, user))) {
       await store.shares.add(plan, [user])
+      if (invite !== undefined) await store.invites.countUse(invite.id)
       await store.journal.audit(by, at, { kind: 'access', plan, users: [user], granted: true })
     }
     return user

@@ -3,7 +3,7 @@ import { roleIn } from '#shared/record/consultation.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import type { Role } from '#shared/record/roles.ts'
 import type { InviteRow, MemberRow } from '#shared/wire/api.ts'
-import type { InviteBody } from '#shared/wire/routes/invites.ts'
+import { defaultMaxUses, type InviteBody } from '#shared/wire/routes/invites.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { Invite } from '../../store/people/invites.ts'
 import type { Session } from '../../store/people/sessions.ts'
@@ -12,6 +12,7 @@ import type { Store } from '../../store/store.ts'
 import { appendEvent } from '../plans/events.ts'
 import type { EventServices } from '../plans/hookTypes.ts'
 import { actAs, anyRole, requireLink, type Services } from './authorize.ts'
+import { mayClaim } from './claims.ts'
 import { findByName, isSameName } from './names.ts'
 
 /**
@@ -33,8 +34,8 @@ export function createInvite(
   return actAs(services, by, mayInvite, async (caller, at) => {
     if (body.plan !== null && (await plans.find(body.plan))?.committee !== caller.committee)
       throw new ApiError('not-found')
-    const allPlans = body.allPlans ?? body.plan === null
-    const created = await invites.create(caller, { ...body, allPlans }, at)
+    const { allPlans = false, maxUses = defaultMaxUses(body.role) } = body
+    const created = await invites.create(caller, { ...body, allPlans, maxUses }, at)
     const { id, expires } = created.invite
     await journal.audit(caller, at, { kind: 'invited', invite: id, role: body.role, expires })
     return created
@@ -49,10 +50,9 @@ async function revoke(store: Store, by: Author, invite: InviteId, at: number): P
 export const revokeInvite = (services: Services, by: Session, invite: InviteId): Promise<void> =>
   actAs(services, by, mayInvite, (caller, at) => revoke(services.store, caller, invite, at))
 
-/** Revokes every invitation with uses left, in the caller's transaction. One that seems expired may not be (RULES O6). */
+/** Revokes every invitation, in the caller's transaction. One that seems expired may not be (RULES O6). */
 export async function revokeOpenInvites(store: Store, by: Author, at: number): Promise<void> {
-  for (const { id, uses, maxUses } of await store.invites.list(by.committee))
-    if (uses < maxUses) await revoke(store, by, id, at)
+  for (const { id } of await store.invites.list(by.committee)) await revoke(store, by, id, at)
 }
 
 export const FIRST_CHAIR_DAYS = 7
@@ -75,17 +75,16 @@ export function inviteFirstChair(store: Store, committee: CommitteeId, at: numbe
 }
 
 /** The existing member that a newcomer becomes, or the name for a new one. Current members' names are unique. */
-async function identify(
-  { members }: Store,
-  { committee, consultation }: Invite,
-  who: Newcomer,
-): Promise<MemberRow | string> {
+async function identify(store: Store, link: Invite, who: Newcomer): Promise<MemberRow | string> {
+  const { members } = store
+  const { committee, consultation } = link
   const people = await members.listWithGuests(committee)
   const match = 'claim' in who ? people.find(({ id }) => id === who.claim) : findByName(people, who.name)
-  // A roster name may vote, and a consultation's link goes to a whole group chat.
-  const asGuest = 'name' in who && who.claimAsGuest === true
-  if (match?.joinedAt === null && consultation && !asGuest) throw new ApiError('approval-required')
-  if (match?.joinedAt === null) return match
+  if (match?.joinedAt === null) {
+    const takesTerms = !consultation || ('name' in who && who.claimAsGuest === true)
+    if (takesTerms && (await mayClaim(store, link, match.id))) return match
+    throw new ApiError('approval-required')
+  }
   if (match !== undefined || 'claim' in who) throw new ApiError('name-taken')
   const removed = await members.listRemoved(committee)
   return removed.find(({ id, name }) => id === who.former && isSameName(name, who.name)) ?? who.name
@@ -136,6 +135,7 @@ export async function acceptInvite({ store, now }: Services, token: string, who:
     async () => {
       const at = now()
       const link = requireLink(await store.invites.find(token, at))
+      if (link.isFull) throw new ApiError('approval-required')
       const terms = { ...link, invite: link.id, guest: link.consultation }
       const user = await admit(store, committee, await identify(store, link, who), terms, at)
       return store.sessions.create(user, committee, at)
@@ -144,16 +144,24 @@ export async function acceptInvite({ store, now }: Services, token: string, who:
   )
 }
 
+/** A guest under a roster name has only claimed it, so the link must be enough for that claim too. */
+async function promotesGuest(store: Store, link: Invite, user: UserId): Promise<boolean> {
+  if (link.consultation || link.isFull) return false
+  const guest = await store.members.find(link.committee, user)
+  return guest?.listed !== true || mayClaim(store, link, user, true)
+}
+
 /**
  * Somebody who already belongs gains the link's plan, and by a consultation's link the right to comment on it. Only
  * gaining the plan counts as a use. A guest joins by an ordinary invitation as a newcomer would, and keeps their user id.
+ * A full link gives nothing.
  */
 export function acceptInviteAsMember(services: EventServices, by: Session, token: string): Promise<void> {
   const { store, relay, plugins } = services
   return actAs(services, by, anyRole, async (caller, at) => {
     const link = requireLink(await store.invites.find(token, at))
     const { id, plan, committee, role } = link
-    if (!link.consultation && caller.guest) {
+    if (caller.guest && (await promotesGuest(store, link, caller.user))) {
       await store.members.setRole(committee, caller.user, role)
       await store.shares.setAllPlans(committee, caller.user, link.allPlans)
       if (plan !== null) await store.shares.add(plan, [caller.user])
@@ -169,9 +177,11 @@ export function acceptInviteAsMember(services: EventServices, by: Session, token
     }
     if (plan === null || (await store.plans.find(plan))?.committee !== caller.committee) return
     if (!(await store.permissions.sees(plan, caller.user))) {
+      if (link.isFull) throw new ApiError('approval-required')
       await store.invites.countUse(id)
       await store.journal.audit(caller, at, { kind: 'access', plan, users: [caller.user], granted: true })
     }
+    if (link.isFull) return
     // Also for those who see all plans, so that they keep this one when their access is narrowed.
     await store.shares.add(plan, [caller.user])
     if (!link.consultation) return

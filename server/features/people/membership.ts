@@ -1,16 +1,15 @@
 import type { CommitteeId, UserId } from '#shared/plan/ids.ts'
-import { CommitteeEventBody } from '#shared/record/events.ts'
 import { mayChangeRole, mayInvite } from '#shared/record/permissions.ts'
 import { isBelow, type Role } from '#shared/record/roles.ts'
 import type { MemberRow } from '#shared/wire/api.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { Session } from '../../store/people/sessions.ts'
-import { committeeScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 import { recordDeparture } from '../adoption/departures.ts'
 import type { EventServices } from '../plans/hookTypes.ts'
 import { revokeTokensOf } from './apiTokens.ts'
 import { actAs, type Services } from './authorize.ts'
+import { rosterRoles } from './claims.ts'
 import { revokeOpenInvites } from './invitations.ts'
 import { isSameName } from './names.ts'
 
@@ -133,15 +132,11 @@ export const addToRoster = (
 export const confirmClaims = (services: Services, by: Session, users: readonly UserId[]): Promise<void> =>
   actAs(services, by, mayChangeRole, async (caller) => {
     const { store } = services
-    const roles = new Map<UserId, Role>()
-    for (const { body } of await store.journal.all(committeeScope(caller.committee), ['role'])) {
-      const event = CommitteeEventBody.safeParse(body).data
-      if (event?.kind === 'role') roles.set(event.user, event.role)
-    }
+    const roleOf = await rosterRoles(store, caller.committee)
     for (const user of users) {
       const { listed, guest } = await requireMember(store, caller, user)
       if (listed && guest)
-        await changeRole(services, caller, user, roles.get(user) === 'member' ? 'member' : 'delegate')
+        await changeRole(services, caller, user, roleOf(user) === 'member' ? 'member' : 'delegate')
     }
   })
 
@@ -160,7 +155,8 @@ export function undoClaim(
     // Undoing one's own claim could leave no chair (RULES H4).
     if (user === caller.user || !listed || joinedAt === null) throw new ApiError('not-allowed')
     const ended = await deactivate(services, caller, user, at)
-    const [entry = null] = await addUnclaimed(store, caller, [name], at)
+    const role = (await rosterRoles(store, caller.committee))(user)
+    const [entry = null] = await addUnclaimed(store, caller, [name], at, role === 'chair' ? 'member' : role)
     return { entry, ended }
   })
 }

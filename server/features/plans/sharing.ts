@@ -15,7 +15,7 @@ import { requirePlan } from './access.ts'
 export const participantsOf = ({ roster, tellers }: RoundTerms): UserId[] =>
   [...roster, ...tellers].flatMap(({ id }) => id ?? [])
 
-async function openRoundParticipants(store: Store, plan: PlanId): Promise<Set<UserId>> {
+export async function openRoundParticipants(store: Store, plan: PlanId): Promise<Set<UserId>> {
   const round = (await readRecordState(store, plan)).rounds.at(-1)
   return new Set(round?.status === 'open' ? participantsOf(round) : [])
 }

@@ -31,9 +31,10 @@ export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
       committee: await store.committees.nameOf(invite.committee),
       role: invite.role,
       consultation: invite.consultation || undefined,
-      plan: plan === null ? null : { id: plan.id, title: await titleOf(deps, plan) },
-      // A consultation's link goes to a whole group chat, and claims no name.
-      roster: (invite.consultation ? [] : await store.members.list(invite.committee))
+      plan: plan === null ? null : { id: plan.id, title: invite.isFull ? null : await titleOf(deps, plan) },
+      isFull: invite.isFull || undefined,
+      // Such a link may be in anybody's hands.
+      roster: (invite.consultation || invite.isFull ? [] : await store.members.list(invite.committee))
         .filter((member) => member.joinedAt === null)
         .map(({ id, name }) => ({ id, name })),
       here: here && { id: here.user, name: here.name, role: here.role },

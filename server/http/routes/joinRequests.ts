@@ -51,7 +51,11 @@ export function joinRequestRoutes(deps: Deps, guesses: FailedAttemptLimiter): Ho
 
   handle(joinRequestApi.list, async ({ by }) => {
     const rows: JoinRequestRow[] = []
-    for (const { request, invite, claim, signsInAs, standings } of await requestsFor(store, by, now())) {
+    for (const { request, invite, isLinkFull, claim, signsInAs, standings } of await requestsFor(
+      store,
+      by,
+      now(),
+    )) {
       const { id, name, code, device, created_at: at } = request
       const record = request.plan && (await store.plans.find(request.plan))
       const plan =
@@ -66,6 +70,7 @@ export function joinRequestRoutes(deps: Deps, guesses: FailedAttemptLimiter): Ho
         at,
         plan,
         invited: invite !== undefined,
+        ...(isLinkFull && { isLinkFull }),
         claim,
         signsInAs,
         standings,

@@ -12,10 +12,12 @@ type NewInvite = Pick<InviteRow, 'role' | 'plan' | 'allPlans' | 'maxUses'> & { d
 /** A consultation's link. Its secret is derived from its id, so that it can be shown again. */
 type ConsultationLink = { id: InviteId; token: string; plan: PlanId; expires: number; maxUses: number }
 
-/** An invitation that can still be used. */
-export type Invite = Pick<InviteRow, 'id' | 'role' | 'plan' | 'allPlans'> & {
+/** An invitation that is neither expired nor revoked. */
+export type Invite = Pick<InviteRow, 'id' | 'role' | 'plan' | 'allPlans' | 'maxUses'> & {
   committee: CommitteeId
   consultation: boolean
+  /** It admits nobody else at once. Its holders can ask the chair. */
+  isFull: boolean
 }
 
 type LinkTerms = { revoked_at: number | null; expires: number; uses: number; max_uses: number }
@@ -105,20 +107,24 @@ export class Invites extends Repository {
 
   /** Invitations that were not revoked, newest first. */
   async list(committee: CommitteeId): Promise<InviteRow[]> {
+    return (await this.listWithRevoked(committee)).filter(({ revokedAt }) => revokedAt === undefined)
+  }
+
+  async listWithRevoked(committee: CommitteeId): Promise<(InviteRow & { revokedAt?: number })[]> {
     const rows = await this.query
       .selectFrom('invites as i')
       .innerJoin('users as u', 'u.id', 'i.created_by')
       .select(['i.id', 'role', 'plan', 'u.name as createdBy', 'i.created_at as createdAt'])
-      .select(['expires', 'uses', 'max_uses as maxUses', 'all_plans', 'consultation'])
+      .select(['expires', 'uses', 'max_uses as maxUses', 'all_plans', 'consultation', 'revoked_at'])
       .where('committee', '=', committee)
-      .where('revoked_at', 'is', null)
       .orderBy('i.created_at', 'desc')
       .orderBy('i.id')
       .execute()
-    return rows.map(({ all_plans, consultation, ...row }) => ({
+    return rows.map(({ all_plans, consultation, revoked_at, ...row }) => ({
       ...row,
       allPlans: all_plans === 1,
       ...(consultation === 1 && { consultation: true as const }),
+      ...(revoked_at !== null && { revokedAt: revoked_at }),
     }))
   }
 
@@ -131,14 +137,16 @@ export class Invites extends Repository {
       .executeTakeFirst()
     if (row === undefined) return null
     const reason = linkEndReason(row, at)
-    if (reason !== null) return reason
+    if (reason !== null && reason !== 'full') return reason
     return {
       id: row.id,
       committee: row.committee,
       role: Role.parse(row.role),
       plan: row.plan,
       allPlans: row.all_plans === 1,
+      maxUses: row.max_uses,
       consultation: row.consultation === 1,
+      isFull: reason === 'full',
     }
   }
 

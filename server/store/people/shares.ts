@@ -31,6 +31,11 @@ export class Shares extends Repository {
     return rows.map(({ user }) => user)
   }
 
+  async plansOf(user: UserId): Promise<PlanId[]> {
+    const rows = await this.query.selectFrom('plan_shares').select('plan').where('user', '=', user).execute()
+    return rows.map(({ plan }) => plan)
+  }
+
   async setAllPlans(committee: CommitteeId, user: UserId, allPlans: boolean): Promise<void> {
     await this.query
       .updateTable('members')

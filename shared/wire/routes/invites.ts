@@ -3,24 +3,32 @@ import { InviteId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { MAX_INVITE_USES } from '#shared/plan/limits.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { Role } from '#shared/record/roles.ts'
+import { seesAllPlans } from '#shared/record/visibility.ts'
 import { InviteMade, InviteRow } from '../api.ts'
 import { Empty, PlanParams } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
+
+/** A member sees every plan, so her link is for one person. The others are for a group. */
+export const defaultMaxUses = (role: Role): number => (seesAllPlans(role) ? 1 : 30)
 
 export const InviteBody = z.object({
   role: Role.exclude(['chair']),
   /** Days until it expires. */
   days: z.int().min(1).max(90),
-  /** How many people can join with it. */
-  maxUses: z.int().min(1).max(MAX_INVITE_USES).default(30),
+  maxUses: z
+    .int()
+    .min(1)
+    .max(MAX_INVITE_USES)
+    .optional()
+    .describe(
+      'How many people it admits at once: by default 1 member, or 30 delegates or readers. Others must ask the chair.',
+    ),
   /** Shares this plan and opens it after joining; null opens home. */
   plan: PlanId.nullable(),
   allPlans: z
     .boolean()
     .optional()
-    .describe(
-      'Shares all plans with newcomers. By default, only if `plan` is null; the app always sends false.',
-    ),
+    .describe('Shares all plans with the delegates or readers who join. Members always see all plans.'),
 })
 export type InviteBody = z.infer<typeof InviteBody>
 
@@ -29,6 +37,7 @@ export const ListedInvite = InviteRow.extend({
     .array(z.object({ id: UserId, name: z.string() }))
     .optional()
     .describe('The current members and guests who joined by it, first to last. Absent when there are none.'),
+  revokedAt: z.number().optional(),
 })
 export type ListedInvite = z.infer<typeof ListedInvite>
 
@@ -36,7 +45,7 @@ export const inviteApi = {
   list: {
     method: 'GET',
     path: '/invites',
-    summary: 'List invitations, except revoked ones',
+    summary: 'List invitations; a revoked one stays while anybody who joined by it does',
     auth: 'session',
     role: mayInvite,
     response: z.array(ListedInvite),

@@ -15,6 +15,14 @@ const JoinBody = z.object({
   claimAsGuest: z.boolean().optional(),
 })
 
+export const InvitePreview = InvitePeek.extend({
+  isFull: z
+    .literal(true)
+    .optional()
+    .describe('It admits nobody else at once, and shows no title. Its holder can ask the chair.'),
+})
+export type InvitePreview = z.infer<typeof InvitePreview>
+
 export const joinApi = {
   peek: {
     method: 'POST',
@@ -23,12 +31,13 @@ export const joinApi = {
     auth: 'public',
     body: TokenBody,
     maxBodyBytes: MAX_ANONYMOUS_BODY_BYTES,
-    response: InvitePeek,
+    response: InvitePreview,
   },
   accept: {
     method: 'POST',
     path: '/join',
-    summary: 'Accept an invitation; 200 if already signed in',
+    summary:
+      'Accept an invitation; 200 if already signed in, and `approval-required` if the chair must be asked',
     auth: 'public',
     body: JoinBody,
     maxBodyBytes: MAX_ANONYMOUS_BODY_BYTES,

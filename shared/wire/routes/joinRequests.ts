@@ -9,7 +9,7 @@ import type { RouteGroup } from '../route.ts'
 /** The first of `invite`, `plan` and `committee` that is given chooses the committee. */
 export const AskBody = z.object({
   name: Name,
-  /** The secret of the invitation that refused the name. */
+  /** The secret of the invitation that is full, or that refused the name. */
   invite: LinkToken.optional(),
   plan: PlanId.optional(),
   /** The committee's name, on a server with several. */
@@ -35,6 +35,8 @@ export const JoinRequestRow = z.object({
   plan: z.object({ id: PlanId, title: z.string().nullable() }).nullable(),
   /** Whether it came with a working invitation. */
   invited: z.boolean(),
+  /** That invitation has admitted as many people as the chair allowed. */
+  isLinkFull: z.literal(true).optional(),
   claim: Claim,
   /** The role of the member as whom the device would be signed in; null for a newcomer. */
   signsInAs: Role.nullable(),

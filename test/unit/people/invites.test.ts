@@ -45,7 +45,7 @@ describe('an invitation', () => {
     expect(rows.map((row) => row.id)).toEqual([expired.invite.id])
   })
 
-  it('[H5] is refused once maxUses is reached', async () => {
+  it('[H5] admits nobody at once after maxUses', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     const body = { role: 'member', days: 7, plan: null }
@@ -54,16 +54,16 @@ describe('an invitation', () => {
     const { token } = (await chair.send('POST', '/invites', { ...body, maxUses: 2 })).as(InviteMade)
     for (const name of ['李文', '陈静'])
       expect((await new Visitor(app).send('POST', '/join', { token, name })).status).toBe(201)
-    for (const path of ['/invites/peek', '/join'])
-      expect((await new Visitor(app).send('POST', path, { token, name: '赵强' })).said).toBe(
-        '404 link-invalid',
+    for (const name of ['赵强', '李文'])
+      expect((await new Visitor(app).send('POST', '/join', { token, name })).said).toBe(
+        '403 approval-required',
       )
     expect((await chair.send('GET', '/invites')).as(InviteRow.array())).toMatchObject([
       { createdBy: '王敏', createdAt: app.clock, uses: 2, maxUses: 2 },
     ])
   })
 
-  it('[H2] tells 30 latecomers at one address that it is full, without rate-limiting them', async () => {
+  it('[H2] tells 30 latecomers at one address to ask the chair, without rate-limiting them', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     const made = await chair.send('POST', '/invites', { role: 'delegate', days: 7, plan: null, maxUses: 30 })
@@ -74,7 +74,7 @@ describe('an invitation', () => {
       ),
     )
     expect(answers.filter(({ status }) => status !== 201).map(({ body }) => body)).toEqual(
-      Array.from({ length: 30 }, () => ({ refusal: 'link-invalid', reason: 'full' })),
+      Array.from({ length: 30 }, () => ({ refusal: 'approval-required' })),
     )
     const { link } = (await chair.send('POST', '/me/logins')).as(LoginMade)
     expect((await new Visitor(app).send('POST', '/login', { token: link.split('#')[1] })).status).toBe(201)

@@ -1,25 +1,11 @@
 import { expect, test } from 'vitest'
 import { createCommittee } from '../../../server/features/people/founding.ts'
 import { JOIN_REQUEST_MS, MAX_JOIN_REQUESTS_PER_MINUTE, MAX_WAITING_REQUESTS } from '#shared/plan/limits.ts'
-import { joinRequestApi, type JoinRequestRow } from '#shared/wire/routes/joinRequests.ts'
 import { identify, openBallot } from '../../harness/adoption.ts'
-import { newId, type TestApp, Visitor } from '../../harness/testApp.ts'
+import { newId, Visitor } from '../../harness/testApp.ts'
 import { committee } from '../adoption/committee.ts'
 import { consult, plansOf } from './guests.ts'
-
-async function ask(app: TestApp, body: object) {
-  const visitor = new Visitor(app)
-  const { token, code } = (await visitor.send('POST', '/join-requests', body)).as(joinRequestApi.ask.response)
-  const poll = async (as = visitor) =>
-    (await as.send('POST', '/join-requests/poll', { token })).as(joinRequestApi.poll.response).status
-  return { visitor, token, code, poll }
-}
-
-const waitingFor = async (visitor: Visitor): Promise<JoinRequestRow[]> =>
-  (await visitor.send('GET', '/join-requests')).as(joinRequestApi.list.response)
-
-const decide = async (by: Visitor, row: JoinRequestRow | undefined, changes: object = {}): Promise<string> =>
-  (await by.send('PATCH', `/join-requests/${row?.id}`, { ...row, approve: true, ...changes })).said
+import { ask, decide, waitingFor } from './requests.ts'
 
 test('[H11] a request grants nothing until the chair approves, and then signs one browser in', async () => {
   const { app, chair, member, plan } = await committee()

@@ -32,6 +32,17 @@ test('each invitation lists who joined by it, guests too, also after it has expi
   ])
 })
 
+test('[H5] the lists stay when a removal revokes the links, and a link goes with its last person', async () => {
+  const app = new TestApp()
+  const chair = await app.chair()
+  const stayer = await join(app, (await app.invite(chair, 'reader')).token, '陈静')
+  const leaver = await join(app, (await app.invite(chair, 'member')).token, '李文')
+  await chair.send('DELETE', `/members/${leaver}`)
+  expect((await chair.send('GET', '/invites')).body).toMatchObject([
+    { revokedAt: app.clock, joined: [{ id: stayer, name: '陈静' }] },
+  ])
+})
+
 test('[J10] a used-up invitation shows a corrected name, and nobody who was removed or anonymised', async () => {
   const app = new TestApp()
   const chair = await app.chair()

@@ -25,13 +25,13 @@ describe('the roster', () => {
     const app = new TestApp()
     const chair = await app.chair()
     const [sun, zhou] = await list(chair, '孙悦', '周平')
-    const { token } = await app.invite(chair, 'delegate')
+    const { token } = await app.invite(chair, 'member')
     const visitor = new Visitor(app)
     const roster = async () => (await visitor.send('POST', '/invites/peek', { token })).as(InvitePeek).roster
     expect((await roster()).map(({ name }) => name).toSorted()).toEqual(['周平', '孙悦'])
     expect((await visitor.send('POST', '/join', { token, user: sun?.id })).as(Me)).toMatchObject({
       user: { id: sun?.id, name: '孙悦' },
-      role: 'delegate',
+      role: 'member',
     })
     expect(await roster()).toEqual([{ id: zhou?.id, name: '周平' }])
     const rows = (await chair.send('GET', '/members')).as(MemberRow.array())

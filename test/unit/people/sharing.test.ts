@@ -4,7 +4,7 @@ import { acceptInvite } from '../../../server/features/people/invitations.ts'
 import { hashSecret } from '../../../server/store/secrets.ts'
 import { databaseFile, SqliteConnection } from '../../../server/store/sqlite/connection.ts'
 import { CommitteeId, PlanId } from '#shared/plan/ids.ts'
-import { InviteMade, InviteRow, MemberRow, PlanRow } from '#shared/wire/api.ts'
+import { InviteMade, InviteRow, PlanRow } from '#shared/wire/api.ts'
 import { AudienceRow } from '#shared/wire/routes/access.ts'
 import { ROUTE_TABLE } from '#shared/wire/routeTable.ts'
 import { adopt, identify, openBallot, vote, withdraw } from '../../harness/adoption.ts'
@@ -93,21 +93,6 @@ test('a removed and re-invited member sees only the new link’s plan', async ()
   await join(hidden)
   expect((await identify(guest)).id).toBe(id)
   expect(await plansOf(guest)).toEqual(new Set([hidden]))
-})
-
-test('a plan shared with an unclaimed name is there once it is claimed', async () => {
-  const { app, chair, hidden, share } = await setup()
-  const listed = (await chair.send('POST', '/roster', { names: ['杨帆'] })).as(MemberRow.array())
-  await share(
-    hidden,
-    true,
-    listed.map(({ id }) => id),
-  )
-  const terms = { role: 'reader', days: 1, plan: null, allPlans: false }
-  const { token } = (await chair.send('POST', '/invites', terms)).as(InviteMade)
-  const newcomer = new Visitor(app)
-  await newcomer.send('POST', '/join', { token, name: '杨帆' })
-  expect(await plansOf(newcomer)).toEqual(new Set([hidden]))
 })
 
 test.each(['voter', 'teller'])(

@@ -159,12 +159,12 @@ describe('a name', () => {
       app.db.run("INSERT INTO members (committee, user, role) VALUES (?, ?, 'reader')", committee.id, id)
       return { id, name }
     })
-    const { token } = await app.invite(chair, 'delegate')
+    const { token } = await app.invite(chair, 'member')
     const peek = (await new Visitor(app).send('POST', '/invites/peek', { token })).as(InvitePeek)
     expect(peek.roster).toEqual(unclaimed)
     const [zhao, chen] = unclaimed
     const byId = await new Visitor(app).send('POST', '/join', { token, user: chen?.id })
-    expect(byId.as(Me)).toMatchObject({ user: chen, role: 'delegate' })
+    expect(byId.as(Me)).toMatchObject({ user: chen, role: 'member' })
     const byName = await new Visitor(app).send('POST', '/join', { token, name: '赵强' })
     expect(byName.as(Me).user).toEqual(zhao)
     for (const body of [
@@ -224,7 +224,7 @@ describe('opening an invitation', () => {
       for (const visitor of [member, new Visitor(app)])
         for (const name of ['李文', '别的名字'])
           expect((await visitor.send('POST', '/join', { token, name })).said).toBe('404 link-invalid')
-    expect((await chair.send('GET', '/invites')).body).toEqual([])
+    expect(await app.store.invites.list((await chair.me()).committee.id)).toEqual([])
     const { committee } = await chair.me()
     const events = StampedCommitteeEvent.array().parse(
       await app.store.journal.all(`committee:${committee.id}`),

@@ -7,7 +7,7 @@ export const accessWords = messages({
     scopeOf: (name: string) => `${name}可查看的计划`,
     allPlans: '全部计划',
     sharedPlans: '分享的和已通过的',
-    opensAll: '用这个链接加入的人能看到委员会的全部计划，包括其他草稿。',
+    opensAll: '用这个链接加入的人能看到委员会的全部计划，包括其他草稿、修改历史和内部意见。',
     opensPlan: '用这个链接加入的人只能看到这份计划和已通过的计划，看不到其他草稿。',
     opensAdopted: '用这个链接加入的人只能看到已通过的计划，以及之后分享给他们的计划。',
     planAndAdopted: (title: string) => `《${title}》和已通过的计划`,
@@ -20,10 +20,10 @@ export const accessWords = messages({
     message: (committee: string, invitation: string, day: string, link: string) =>
       `【${committee}】${invitation}\n点开链接，填上姓名即可，不用注册（${day}到期）：\n${link}`,
     officeReach: '只有连着单位网络的人能用这个链接，而且运行共拟的电脑要开着。',
-    publicReach: '拿到这个链接的任何人，在任何地方都能用它加入。',
+    publicReach: '这个链接在任何地方都能打开。',
     terms: (role: string, people: string, days: string) =>
-      `对方填上姓名就成为${role}，不需要您批准。最多 ${people}，${days}内有效。`,
-    keepPrivate: '拿到链接的人都能加入，请勿转发给无关的人。',
+      `最先打开的 ${people}填上姓名就成为${role}，再来的人要等您同意。${days}内有效。`,
+    keepPrivate: '请勿转发给无关的人。',
     joined: (names: readonly string[]) => `由此加入：${names.join('、')}`,
     showJoined: (count: number) => `查看这 ${count} 人`,
     otherUses: (count: number) => `有 ${count} 人已被移除，或原本就是成员。`,
@@ -56,7 +56,8 @@ export const accessWords = messages({
     scopeOf: (name: string) => `Plans that ${name} can see`,
     allPlans: 'All plans',
     sharedPlans: 'Shared and adopted',
-    opensAll: 'People who join with this link see all of the committee’s plans, including other drafts.',
+    opensAll:
+      'People who join with this link see all of the committee’s plans, with other drafts, their history and internal comments.',
     opensPlan: 'People who join with this link see only this plan and adopted plans, not other drafts.',
     opensAdopted:
       'People who join with this link see only adopted plans and those you share with them later.',
@@ -71,10 +72,10 @@ export const accessWords = messages({
       `${committee}: ${invitation}\nOpen the link and give your name; no sign-up needed (expires ${day}):\n${link}`,
     officeReach:
       'Only people on the office network can use this link, and only while Gongni’s computer is on. ',
-    publicReach: 'Anybody who gets this link can use it, from anywhere. ',
+    publicReach: 'This link opens from anywhere. ',
     terms: (role: string, people: string, days: string) =>
-      `They give a name and join as a ${role.toLowerCase()}, without your approval. It admits at most ${people}, for ${days}.`,
-    keepPrivate: 'Anybody who has this link can join, so do not pass it on to outsiders.',
+      `It admits ${people} as a ${role.toLowerCase()} at once, and anybody else waits for your approval. It lasts ${days}.`,
+    keepPrivate: 'Do not pass this link on to outsiders.',
     joined: (names: readonly string[]) => `Joined by it: ${names.join(', ')}`,
     showJoined: (count: number) => `Show the ${count} people`,
     otherUses: (count: number) => `Removed since, or in the committee already: ${count}`,
