@@ -15,7 +15,9 @@ async function inviteAt(url: string) {
 
 test('at an office address, an invitation says so and links to the page on reaching it from home', async () => {
   const { screen, message, terms } = await inviteAt('http://192.168.1.20:8440')
-  expect(terms).toMatch(/^只有连着单位网络的人.*电脑要开着.*成为委员，不需要您批准。最多 30 人，7 天内有效/u)
+  expect(terms).toMatch(
+    /^只有连着单位网络的人.*电脑要开着.*1 人填上姓名就成为委员，再来的人要等您同意。7 天内有效/u,
+  )
   expect(message).toMatch(/Wi-Fi.*$/u)
   expect(message).not.toContain('转发')
   expect(await screen.page.getByRole('link', { name: '在家也能用' }).getAttribute('href')).toBe(
@@ -27,7 +29,7 @@ test('at an office address, an invitation says so and links to the page on reach
 test('at a public address, it says that anybody can use it, and the chair sees who did', async () => {
   await backend().user('member')
   const { screen, message, terms } = await inviteAt('http://plan.example.org')
-  expect(terms).toMatch(/^拿到这个链接的任何人，在任何地方/u)
+  expect(terms).toMatch(/^这个链接在任何地方/u)
   expect(message).toContain('请勿转发')
   expect(terms + message).not.toMatch(/Wi-Fi|网络|在家/u)
   await screen.text('由此加入：李老师').waitFor()
