@@ -52,6 +52,7 @@ export type Tables = {
     at: number
     returned_at: Generated<number | null>
     return_comment: Generated<string | null>
+    included_work: Generated<string>
   }
   federation_deadlines: { federation: CommitteeId; year: number; category: Category; date: string }
   plan_shares: { plan: PlanId; user: UserId }
@@ -65,7 +66,14 @@ export type Tables = {
     expires: number
   }
   start_links: { hash: string; created_at: number; used_at: number | null }
-  login_links: { hash: string; user: UserId; committee: CommitteeId; created_by: UserId; expires: number }
+  login_links: {
+    hash: string
+    user: UserId
+    committee: CommitteeId
+    created_by: UserId
+    expires: number
+    session: string | null
+  }
   invites: {
     id: InviteId
     hash: string

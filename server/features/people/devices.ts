@@ -44,8 +44,8 @@ export function signOutDevice(services: Services, by: Session, user: UserId, dev
     if (!devices.some(({ id }) => id === device)) throw new ApiError('not-found')
     await store.sessions.end(device)
     // A lost device may have created a login link or a calendar subscription, or approved another device.
-    await store.loginLinks.removeAll(user)
-    await store.joinRequests.cancelApprovals(user)
+    await store.loginLinks.removeMadeIn(device)
+    await store.joinRequests.cancelApprovalsBy(user)
     await store.calendarFeeds.removeAll(user)
     await store.journal.audit(caller, at, { kind: 'device-signed-out', user })
   })

@@ -19,13 +19,13 @@ export type LoginLink = { token: string; expires: number }
 /** Creates and audits a login link for `user`, in the caller's transaction (RULES H6). */
 export async function issueLoginLink(
   store: Store,
-  by: LoginTarget,
+  by: LoginTarget & { session?: string },
   user: UserId,
   lifetime: number,
   at: number,
 ): Promise<LoginLink> {
   const expires = at + lifetime
-  const token = await store.loginLinks.create({ user, committee: by.committee }, by.user, expires)
+  const token = await store.loginLinks.create({ user, committee: by.committee }, by.user, expires, by.session)
   await store.journal.audit(by, at, { kind: 'login-link', user, expires })
   return { token, expires }
 }
@@ -47,11 +47,12 @@ export function createRecoveryLink(
     const member = await store.members.find(caller.committee, user)
     // An unclaimed name needs an invitation, which sets the role.
     if (member === null || member.joinedAt === null) throw new ApiError('not-found')
-    const link = await issueLoginLink(store, caller, user, RECOVERY_LINK_MS, at)
     if (endOthers) {
+      await store.loginLinks.removeAll(user)
       await store.calendarFeeds.removeAll(user)
       await store.joinRequests.cancelApprovals(user)
     }
+    const link = await issueLoginLink(store, caller, user, RECOVERY_LINK_MS, at)
     return { link, ended: endOthers ? await store.sessions.endAll(user) : [] }
   })
 }

@@ -71,6 +71,15 @@ export class JoinRequests extends Repository {
       .execute()
   }
 
+  /** The same for those that the user gave. */
+  async cancelApprovalsBy(user: UserId): Promise<void> {
+    await this.query
+      .updateTable('join_requests')
+      .set({ member: null })
+      .where('decided_by', '=', user)
+      .execute()
+  }
+
   private unexpired(at: number) {
     return this.query.selectFrom('join_requests').selectAll().where('expires', '>', at)
   }

@@ -8,13 +8,18 @@ export type UsableLink = LoginTarget & { use: () => Promise<void> }
 
 /** One-time links that sign a member in on another device (RULES H1, H6). */
 export class LoginLinks extends Repository {
-  /** Replaces the member's link and returns the new secret. */
-  async create({ user, committee }: LoginTarget, by: UserId, expires: number): Promise<string> {
+  /** Replaces the member's link and returns the new secret. `session` made it, unless the operator did. */
+  async create(
+    { user, committee }: LoginTarget,
+    by: UserId,
+    expires: number,
+    session: string | null = null,
+  ): Promise<string> {
     const token = randomId()
     await this.query.deleteFrom('login_links').where('user', '=', user).execute()
     await this.query
       .insertInto('login_links')
-      .values({ hash: hashSecret(token), user, committee, created_by: by, expires })
+      .values({ hash: hashSecret(token), user, committee, created_by: by, expires, session })
       .execute()
     return token
   }
@@ -36,6 +41,10 @@ export class LoginLinks extends Repository {
 
   async remove(token: string): Promise<void> {
     await this.query.deleteFrom('login_links').where('hash', '=', hashSecret(token)).execute()
+  }
+
+  async removeMadeIn(session: string): Promise<void> {
+    await this.query.deleteFrom('login_links').where('session', '=', session).execute()
   }
 
   /** Deletes the links made for or by this user. */

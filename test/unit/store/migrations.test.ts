@@ -100,3 +100,19 @@ test('[O5] concurrent processes migrate old data safely', async () => {
   const results = await Promise.all(Array.from({ length: 4 }, () => gongni('verify-log', '--data', folder)))
   expect(results.map(({ code, err }) => [code, err])).toEqual(results.map(() => [0, '']))
 })
+
+test('[H5] a stored member’s link admits one person in all, and other links keep their limits', () => {
+  const folder = folderOf(22)
+  const sqlite = new DatabaseSync(databaseFile(folder))
+  sqlite.exec('DELETE FROM invites')
+  const insert = sqlite.prepare(`
+    INSERT INTO invites (id, hash, committee, role, created_by, created_at, expires, uses, max_uses)
+    SELECT ?1, ?1, committee, ?2, user, 0, 0, ?3, 30 FROM members LIMIT 1`)
+  insert.run('a', 'member', 0)
+  insert.run('b', 'member', 4)
+  insert.run('c', 'reader', 4)
+  sqlite.close()
+  const db = new SqliteConnection(folder)
+  expect(db.all('SELECT max_uses FROM invites ORDER BY id').map((row) => row['max_uses'])).toEqual([1, 4, 30])
+  db.close()
+})
