@@ -1,5 +1,6 @@
 import * as Y from 'yjs'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import type { View } from '#shared/text/digest.ts'
 import { type JobOwner, workerModule } from '../lib/workers/jobs.ts'
 import { type StoredText, type TextStore, updatesOf } from '../store/text/textStore.ts'
 import type * as ReplicaJobs from './replica/replicaJobs.ts'
@@ -112,14 +113,23 @@ export class PlanText {
   }
 
   /** What the first state vectors lack; at least one is served. */
-  diff(vectors: readonly Uint8Array[], user: UserId): Promise<Uint8Array[]> {
+  diff(vectors: readonly Uint8Array[], user: UserId, view: View = 'whole'): Promise<Uint8Array[]> {
     return this.withReplica(user, (owner, source) =>
-      runJob('diff', owner, async () => ({ source: await source(), vectors })),
+      runJob('diff', owner, async () => ({ source: await source(), vectors, view })),
     )
   }
 
-  digest(user: UserId): Promise<Uint8Array> {
-    return this.withReplica(user, (owner, source) => runJob('digest', owner, source))
+  /** What those who may not read History get in place of the latest updates. */
+  presentChange(updates: readonly Uint8Array[], user: UserId): Promise<Uint8Array> {
+    return this.withReplica(user, (owner, source) =>
+      runJob('presentChange', owner, async () => ({ source: await source(), updates })),
+    )
+  }
+
+  digest(user: UserId, view: View = 'whole'): Promise<Uint8Array> {
+    return this.withReplica(user, (owner, source) =>
+      runJob('digest', owner, async () => ({ source: await source(), view })),
+    )
   }
 
   /** Stops collecting updates for a replica that was not used since the last call. */

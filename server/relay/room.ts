@@ -29,6 +29,7 @@ import {
 import { Inbox } from './inbox.ts'
 import type { PlanText } from './planText.ts'
 import { mergeTail } from './sync/fullSync.ts'
+import { ReaderFeed } from './sync/readerFeed.ts'
 
 /**
  * One open plan: its text, connections and pending frames. GroupCommit does the log I/O.
@@ -51,6 +52,7 @@ export class Room {
   private remote: LogEntry[] = []
   private readonly states = new Map<Connection, ConnectionState>()
   private readonly batcher = new BroadcastBatcher(this.states)
+  private readonly readers = new ReaderFeed()
   private batch: Batch | null = null
   /** Connections over their disk quota. They are asked to resync once it has refilled. */
   private readonly deferred = new Set<ConnectionState>()
@@ -99,7 +101,7 @@ export class Room {
     this.states.delete(connection)
     this.deferred.delete(state)
     this.inbox.syncs.leave(state)
-    this.inbox.digests.leave(connection)
+    this.inbox.digests.leave(state)
     const removal = this.awareness.leave(connection)
     if (removal !== null) for (const other of this.connections()) other.send(removal)
   }
@@ -120,7 +122,7 @@ export class Room {
         connection.send(this.awareness.query(connection) ?? KEEPALIVE)
         return true
       case MESSAGE.digest:
-        if (isSupportedDigestRequest(decoder)) this.inbox.digests.request(connection)
+        if (isSupportedDigestRequest(decoder)) this.inbox.digests.request(state)
         this.schedule()
         return connection.schema !== null
       case MESSAGE.basis:
@@ -157,7 +159,7 @@ export class Room {
     text.applyRemote(updates)
     text.committed(seq)
     this.guard?.add(fresh.map(remoteWrite), seq)
-    this.broadcast([...mergeTail(updates)], null)
+    this.broadcast([...mergeTail(updates)], null, !fresh.some(({ exclusive }) => exclusive))
   }
 
   /** Starts or continues a batch (`Batch.validate`). */
@@ -184,7 +186,8 @@ export class Room {
     this.text.committed(seq)
     this.guard?.committed(batch.rows, seq)
     if (batch.rows.length > 0) {
-      this.broadcast(broadcastUpdates(batch.rows), soleWriter(batch.rows))
+      const isLive = batch.rows.every(({ frames }) => frames.every((frame) => frame.isLive))
+      this.broadcast(broadcastUpdates(batch.rows), soleWriter(batch.rows), isLive)
       this.onCommit?.()
     }
     for (const { kind, item } of batch.validated)
@@ -192,21 +195,23 @@ export class Room {
     sendReplies(batch.validated, this.text, this.metrics)
     // What arrived while the room was suspended needs another batch.
     if (inbox.isBlocked()) this.schedule()
-    return inbox.digests.isDue() || inbox.syncs.isDue() ? this.respond() : null
+    return this.readers.isDue() || inbox.digests.isDue() || inbox.syncs.isDue() ? this.respond() : null
   }
 
-  /** Digests go first, because a sync response ends an HTTP exchange. */
+  /** Digests follow the updates that they cover, and a sync response ends an HTTP exchange. */
   private async respond(): Promise<void> {
+    await this.readers.respond(this.text)
     await this.inbox.digests.respond(this.text)
     await this.inbox.syncs.respond(this.text)
   }
 
-  private broadcast(merged: readonly Uint8Array[], writer: Connection | null): void {
+  private broadcast(merged: readonly Uint8Array[], writer: Connection | null, isLive: boolean): void {
+    const held = this.readers.hold(merged, isLive, this.states.values())
     const updates = merged.map((update) => syncFrame(SYNC.update, update))
     const positioned = this.guard === null ? updates : [...updates, positionFrame(this.text.seq)]
-    for (const { connection, basis } of this.states.values())
-      if (connection !== writer)
-        for (const frame of basis === null ? updates : positioned) connection.send(frame)
+    for (const [connection, state] of this.states)
+      if (connection !== writer && !held.has(state))
+        for (const frame of state.basis === null ? updates : positioned) connection.send(frame)
     // The writer may have disconnected during the commit.
     const isHere = writer !== null && this.states.has(writer)
     this.metrics?.sent(updates.length * (this.states.size - (isHere ? 1 : 0)))

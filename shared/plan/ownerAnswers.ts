@@ -3,7 +3,8 @@
  * and the name, so they hold when the other words change.
  */
 import { memoizeWeak } from './memoize.ts'
-import { decodeName, encodeName, type Verdicts } from './verdicts.ts'
+import { decodeName, encodeName } from './nameKeys.ts'
+import type { Verdicts } from './verdicts.ts'
 
 export type OwnerAnswer = {
   block: string

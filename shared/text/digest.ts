@@ -1,6 +1,7 @@
 import { toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 import { BODY, FRONT } from './roots.ts'
+import { writersEntriesOf } from './writersEntries.ts'
 import { firstItem } from './yjsInternals.ts'
 
 /** Goes up when `contentOf` gives another string for the same text: then an older page compares nothing. */
@@ -11,21 +12,26 @@ export const COMPARED = 4_000_000
 /** Values lie in each other so deep at most; what is deeper does not count. */
 const VALUE_DEPTH = 50
 
+/** How much of a document somebody gets: all of it, or without what only writers may read (RULES W20). */
+export type View = 'whole' | 'present'
+
 /**
  * What a document says, told apart from how it came to say it (RULES W17): its elements, attributes, words and
  * marks in the order of the text, and the data outside the body. Documents with equal text give equal strings
  * whatever their updates were and however they are stored; documents with equal state vectors need not.
  * Takes time in proportion to the document, whatever somebody has put there (RULES P7).
  */
-export function contentOf(doc: Y.Doc, maxLength = COMPARED): string {
+export function contentOf(doc: Y.Doc, maxLength = COMPARED, view: View = 'whole'): string {
   const content = new Content(maxLength)
-  content.pairs([...doc.getMap(FRONT).entries()])
+  const isLeftOut = view === 'whole' ? () => false : writersEntriesOf(doc)
+  content.pairs([...doc.getMap(FRONT).entries()].filter(([key]) => !isLeftOut(key)))
   content.children(doc.getXmlFragment(BODY))
   return content.toString()
 }
 
 /** The content's hash; the hash function is the caller's. */
-export const digestOf = <T>(doc: Y.Doc, hash: (content: string) => T): T => hash(contentOf(doc))
+export const digestOf = <T>(doc: Y.Doc, hash: (content: string) => T, view: View = 'whole'): T =>
+  hash(contentOf(doc, COMPARED, view))
 
 type Marks = Map<string, string>
 

@@ -35,3 +35,41 @@ export const containerItem = (type: Y.XmlElement | Y.XmlText): Y.Item | null => 
 
 /** The head of a text's linked list of items, which includes deleted ones. */
 export const firstItem = (text: Y.XmlText): Y.Item | null => text._start
+
+/** Every item under the chosen keys of a map, overwritten and deleted ones included. */
+export function mapItems(map: Y.Map<unknown>, isChosen: (key: string) => boolean): Y.Item[] {
+  const items: Y.Item[] = []
+  for (const [key, last] of map._map)
+    if (isChosen(key)) for (let item: Y.Item | null = last; item !== null; item = item.left) items.push(item)
+  return items
+}
+
+/** A link's target where a link begins, null where one ends, and undefined for any other item. */
+const linkAt = ({ content, deleted }: Y.Item): unknown =>
+  !deleted && content instanceof Y.ContentFormat && content.key === 'link' ? content.value : undefined
+
+function isEmptyLink(struct: Y.Item | Y.GC): struct is Y.Item {
+  if (!(struct instanceof Y.Item) || (linkAt(struct) ?? null) === null) return false
+  for (let next = struct.right; next !== null && linkAt(next) === undefined; next = next.right)
+    if (!next.deleted && next.countable) return false
+  return true
+}
+
+/** The marks that begin a link whose words are all deleted. Yjs leaves them after concurrent edits. */
+export const emptyLinks = (doc: Y.Doc): Y.Item[] =>
+  [...doc.store.clients.values()].flatMap((structs) => structs.filter(isEmptyLink))
+
+/** Runs `encode` while these items are blank: a map's entry has another key and no value, and a mark is its own end. */
+export function withBlankItems<T>(items: readonly Y.Item[], keyOf: (id: Y.ID) => string, encode: () => T): T {
+  const originals = items.map((item) => ({ item, parentSub: item.parentSub, content: item.content }))
+  try {
+    for (const { item, parentSub, content } of originals) {
+      if (parentSub !== null) item.parentSub = keyOf(item.id)
+      if (content instanceof Y.ContentFormat) item.content = Object.assign(content.copy(), { value: null })
+      else if (!item.deleted) item.content = new Y.ContentAny(Array.from({ length: item.length }, () => ''))
+    }
+    return encode()
+  } finally {
+    for (const { item, ...fields } of originals) Object.assign(item, fields)
+  }
+}

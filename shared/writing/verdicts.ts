@@ -1,13 +1,12 @@
 /** The verdicts that a change stores beside its steps. */
 import { FIELD_NAMES, withoutLabelled } from '#shared/plan/fields.ts'
 import { renamedKey } from '#shared/plan/renames.ts'
+import { givenName, nameKey } from '#shared/plan/nameKeys.ts'
 import {
   asReadKey,
   droppedKey,
   enteredKey,
-  givenName,
   judgedBlocks,
-  nameKey,
   verdictKey,
   type Verdicts,
 } from '#shared/plan/verdicts.ts'

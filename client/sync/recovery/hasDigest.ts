@@ -6,5 +6,8 @@ import { digestOf } from '#shared/text/digest.ts'
 /** Web Crypto is unavailable on plain http. */
 const hash = (content: string): Uint8Array => sha256(new TextEncoder().encode(content))
 
+/** The relay digests the view that the user may have. A new writer's copy has blank entries, and so matches neither. */
 export const hasDigest = (doc: Y.Doc, digest: Uint8Array): boolean =>
-  digestOf(doc, hash).every((byte, index) => byte === digest[index])
+  (['whole', 'present'] as const).some((view) =>
+    digestOf(doc, hash, view).every((byte, index) => byte === digest[index]),
+  )

@@ -1,6 +1,8 @@
 import { MAX_FRAME_BYTES, MAX_READER_FRAME_BYTES } from '#shared/plan/limits.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
+import { maySeeHistory } from '#shared/record/permissions.ts'
 import type { Role, Stage } from '#shared/record/roles.ts'
+import type { View } from '#shared/text/digest.ts'
 import { SCHEMA_VERSION, TEXT_SCHEMA } from '#shared/text/schema.ts'
 import { type Basis, accessFrame } from '#shared/wire/messages.ts'
 import type { TokenBucket } from '../../ops/limits/tokenBucket.ts'
@@ -29,6 +31,9 @@ export type ConnectionState = {
 } & Quotas
 
 export type Quotas = { disk: TokenBucket; download: TokenBucket }
+
+export const viewOf = ({ access }: ConnectionState): View =>
+  maySeeHistory(access.role) ? 'whole' : 'present'
 
 export const createConnectionState = (
   connection: Connection,

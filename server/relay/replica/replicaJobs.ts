@@ -2,8 +2,9 @@
 import { createHash } from 'node:crypto'
 import * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { digestOf } from '#shared/text/digest.ts'
+import { digestOf, type View } from '#shared/text/digest.ts'
 import { type Candidate, type IndexData, TextIndex, type Verdict } from '../validate/textIndex.ts'
+import * as present from './presentState.ts'
 import { Replica } from './replica.ts'
 import { ReplicaCache } from './replicaCache.ts'
 
@@ -54,12 +55,20 @@ export function validate(job: {
 }
 
 /** Returns what the first state vectors lack. */
-export const diff = (job: { source: Source; vectors: readonly Uint8Array[] }): Uint8Array[] | null =>
-  withReplica(job.source, (replica) =>
-    Array.from(timeSlice(job.vectors), (vector) => Y.encodeStateAsUpdate(replica.current(), vector)),
-  )
+export const diff = (job: {
+  source: Source
+  vectors: readonly Uint8Array[]
+  view: View
+}): Uint8Array[] | null =>
+  withReplica(job.source, (replica) => {
+    const encode = job.view === 'whole' ? Y.encodeStateAsUpdate : present.presentState
+    return Array.from(timeSlice(job.vectors), (vector) => encode(replica.current(), vector))
+  })
+
+export const presentChange = (job: { source: Source; updates: readonly Uint8Array[] }): Uint8Array | null =>
+  withReplica(job.source, (replica) => present.presentChange(replica.current(), job.updates))
 
 const sha256 = (content: string): Uint8Array => createHash('sha256').update(content).digest()
 
-export const digest = (source: Source): Uint8Array | null =>
-  withReplica(source, (replica) => digestOf(replica.current(), sha256))
+export const digest = (job: { source: Source; view: View }): Uint8Array | null =>
+  withReplica(job.source, (replica) => digestOf(replica.current(), sha256, job.view))

@@ -1,26 +1,27 @@
+import type { View } from '#shared/text/digest.ts'
 import { digestFrame } from '#shared/wire/messages.ts'
-import type { Connection } from '../connection/connection.ts'
+import { type ConnectionState, viewOf } from '../connection/connectionState.ts'
 import type { PlanText } from '../planText.ts'
 
 /** Pending digest requests of one plan (RULES W17). The digest is cached by log position. */
 export class DigestRequests {
-  private readonly waiting = new Set<Connection>()
-  private readonly inBatch = new Set<Connection>()
-  private cached: { seq: number; frame: Uint8Array } | null = null
+  private readonly waiting = new Set<ConnectionState>()
+  private readonly inBatch = new Set<ConnectionState>()
+  private readonly cached = new Map<View, { seq: number; frame: Uint8Array }>()
 
-  request(connection: Connection): void {
-    this.waiting.add(connection)
+  request(state: ConnectionState): void {
+    this.waiting.add(state)
   }
 
-  leave(connection: Connection): void {
-    this.waiting.delete(connection)
-    this.inBatch.delete(connection)
+  leave(state: ConnectionState): void {
+    this.waiting.delete(state)
+    this.inBatch.delete(state)
   }
 
   /** Moves pending requests into the batch. Later ones wait for the next batch. */
   beginBatch(): void {
     if (this.waiting.size === 0) return
-    for (const connection of this.waiting) this.inBatch.add(connection)
+    for (const state of this.waiting) this.inBatch.add(state)
     this.waiting.clear()
   }
 
@@ -30,11 +31,18 @@ export class DigestRequests {
 
   /** Call after the batch is committed and broadcast. */
   async respond(text: PlanText): Promise<void> {
-    const [first] = this.inBatch
-    if (first === undefined) return
-    if (this.cached?.seq !== text.seq)
-      this.cached = { seq: text.seq, frame: digestFrame(await text.digest(first.person.user.id)) }
-    for (const connection of this.inBatch) connection.send(this.cached.frame)
+    for (const state of this.inBatch) {
+      const view = viewOf(state)
+      let cached = this.cached.get(view)
+      if (cached?.seq !== text.seq) {
+        cached = {
+          seq: text.seq,
+          frame: digestFrame(await text.digest(state.connection.person.user.id, view)),
+        }
+        this.cached.set(view, cached)
+      }
+      state.connection.send(cached.frame)
+    }
     this.inBatch.clear()
   }
 }

@@ -1,5 +1,6 @@
+import type { View } from '#shared/text/digest.ts'
 import { SYNC, syncedFrame, syncFrame } from '#shared/wire/messages.ts'
-import type { ConnectionState } from '../connection/connectionState.ts'
+import { type ConnectionState, viewOf } from '../connection/connectionState.ts'
 import type { PlanText } from '../planText.ts'
 import { fullSyncFrames } from './fullSync.ts'
 
@@ -15,6 +16,8 @@ const isEmpty = (vector: Uint8Array): boolean => vector.byteLength === 1 && vect
 export class SyncRequests {
   private readonly waiting = new Map<ConnectionState, Uint8Array>()
   private readonly inBatch = new Map<ConnectionState, Uint8Array>()
+  /** The last first sync of somebody who may not read History. A consultation's guests arrive together. */
+  private present: { seq: number; frame: Uint8Array } | null = null
 
   /** Whether a request is waiting for a batch, deferred ones included. */
   hasPending(): boolean {
@@ -46,24 +49,37 @@ export class SyncRequests {
   /** Call after the batch is committed. Runs one job at most, so that edits get a turn; the rest stays due. */
   async respond(text: PlanText): Promise<void> {
     await this.sendStored(text)
-    const requests = [...this.inBatch]
-    const user = requests[0]?.[0].connection.person.user.id
-    if (user === undefined) return
-    const diffs = await text.diff([...this.inBatch.values()], user)
-    for (const [index, [state]] of requests.entries()) {
+    if (this.present?.seq !== text.seq) this.present = null
+    else for (const state of this.firstSyncs('present')) this.send(state, [this.present.frame], text)
+    const [first] = this.inBatch.keys()
+    if (first === undefined) return
+    const view = viewOf(first)
+    const requests = [...this.inBatch].filter(([state]) => viewOf(state) === view)
+    const vectors = requests.map(([, vector]) => vector)
+    const diffs = await text.diff(vectors, first.connection.person.user.id, view)
+    for (const [index, [state, vector]] of requests.entries()) {
       const diff = diffs[index]
-      if (diff !== undefined) this.send(state, [syncFrame(SYNC.step2, diff)], text)
+      if (diff === undefined) return
+      const frame = syncFrame(SYNC.step2, diff)
+      if (view === 'present' && isEmpty(vector)) this.present = { seq: text.seq, frame }
+      this.send(state, [frame], text)
     }
   }
 
-  /** A first sync gets the stored bytes, which needs no replica. */
+  private firstSyncs(view: View): ConnectionState[] {
+    return [...this.inBatch].flatMap(([state, vector]) =>
+      isEmpty(vector) && viewOf(state) === view ? state : [],
+    )
+  }
+
+  /** A writer's first sync gets the stored bytes, which needs no replica. They hold deleted words (RULES W20). */
   private async sendStored(text: PlanText): Promise<void> {
-    const requests = [...this.inBatch].filter(([, vector]) => isEmpty(vector))
+    const requests = this.firstSyncs('whole')
     if (requests.length === 0) return
     const stored = await text.stored()
     if (stored.tail.length > MAX_TAIL_ROWS) return
     const frames = fullSyncFrames(stored)
-    for (const [state] of requests) this.send(state, frames, text)
+    for (const state of requests) this.send(state, frames, text)
   }
 
   private send(state: ConnectionState, frames: readonly Uint8Array[], text: PlanText): void {

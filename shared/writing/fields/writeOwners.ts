@@ -2,7 +2,7 @@
 import { isGiven, lastTurns, type OwnerAnswer, subjectOf } from '#shared/plan/ownerAnswers.ts'
 import { answerFor, rowOfAnswer } from '#shared/reading/reader/entries.ts'
 import { namesIn } from '#shared/reading/reader/values.ts'
-import { givenName } from '#shared/plan/verdicts.ts'
+import { givenName } from '#shared/plan/nameKeys.ts'
 import { entriesOf, type Entry, placedOf, readingOf, withEdits } from './entry.ts'
 import { editsOfRepeat, type Wanted } from './ownWords.ts'
 import { changedOthers } from './readBack.ts'

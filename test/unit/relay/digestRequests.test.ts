@@ -13,7 +13,10 @@ test('[W17] a digest is computed once per log position', async () => {
   const digests = new DigestRequests()
   const send = vi.fn<() => void>()
   const batch = (): Promise<void> => {
-    for (const letter of 'abc') digests.request({ ...writerState(letter).connection, send })
+    for (const letter of 'abc') {
+      const state = writerState(letter)
+      digests.request({ ...state, connection: { ...state.connection, send } })
+    }
     digests.beginBatch()
     return digests.respond(text)
   }

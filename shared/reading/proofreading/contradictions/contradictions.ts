@@ -8,7 +8,8 @@ import { planRange } from '#shared/plan/calendar/spans.ts'
 import type { Finding } from '#shared/plan/check.ts'
 import { type FieldName, fieldsIn, isBlank, tailsIn, withoutBracketedFields } from '#shared/plan/fields.ts'
 import { hashOf } from '#shared/plan/hash.ts'
-import { judgedBlocks, namesOf, verdictKey } from '#shared/plan/verdicts.ts'
+import { namesOf } from '#shared/plan/nameKeys.ts'
+import { judgedBlocks, verdictKey } from '#shared/plan/verdicts.ts'
 import {
   doubtedField,
   FIELDS_OF,

@@ -2,7 +2,7 @@
 import { fieldsIn } from '#shared/plan/fields.ts'
 import { memoizeRecent } from '#shared/plan/memoize.ts'
 import { isGiven, type OwnerAnswer } from '#shared/plan/ownerAnswers.ts'
-import { givenName } from '#shared/plan/verdicts.ts'
+import { givenName } from '#shared/plan/nameKeys.ts'
 import { isInWord } from '../phrases/knownNames.ts'
 import { areGuessedOwners } from './guesses.ts'
 import type { Placed, Readings } from './placed.ts'
