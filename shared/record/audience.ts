@@ -1,5 +1,7 @@
-import type { FileHash } from '#shared/plan/files/file.ts'
-import type { UserId } from '#shared/plan/ids.ts'
+import type { Attachment, FileHash } from '#shared/plan/files/file.ts'
+import type { EventId, UserId } from '#shared/plan/ids.ts'
+import { rulesOf } from './decide.ts'
+import { changeAt, filesAt } from './fieldPaths.ts'
 import type { ReportContent } from './progress/events.ts'
 import type { Report } from './progress/state.ts'
 import type { Role } from './roles.ts'
@@ -25,9 +27,28 @@ export function withAudience(
   return { ...content, audience: (mayChoose ? content.audience : undefined) ?? current }
 }
 
-/** Whether only the chair and members may read this file: it is an attachment that no report shares now (RULES J9). */
-export const isRestricted = ({ erasures, progress }: PlanState, hash: FileHash): boolean =>
-  erasures.attached.has(hash) &&
-  ![...progress.reports.values()].some(
+/** Whether a current report shares this file. Other attachments are for the chair and members (RULES J9). */
+export const isSharedFile = ({ progress }: PlanState, hash: FileHash): boolean =>
+  [...progress.reports.values()].some(
     (report) => isShared(report) && report.files?.some((file) => file.hash === hash),
   )
+
+/** An event's body without the names of the files that its report does not share now; the same object if there are none. */
+export function withoutPrivateNames<Body extends { kind: string; report?: unknown }>(
+  { progress }: PlanState,
+  id: EventId,
+  body: Body,
+): Body {
+  const erasable = rulesOf(body.kind)?.erasable
+  const path = typeof erasable === 'object' ? erasable.files : undefined
+  if (path === undefined) return body
+  const report = progress.reports.get(typeof body.report === 'string' ? body.report : id)
+  const shared = report && isShared(report) ? (report.files ?? []) : []
+  const isPrivate = ({ hash, name }: Attachment): boolean =>
+    !shared.some((file) => file.hash === hash && file.name === name)
+  const files = filesAt(body, path)
+  if (!files.some(isPrivate)) return body
+  return changeAt(body, path, () =>
+    files.map((file) => (isPrivate(file) ? { ...file, name: '' } : file)),
+  ) as Body
+}

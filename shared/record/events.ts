@@ -109,7 +109,7 @@ export type StampedCommitteeEvent = z.infer<typeof StampedCommitteeEvent>
 export const RawEvent = stamped(z.unknown()).extend({
   /** The body and salt are left out for this reader, and kept for these. Not covered by the hash. */
   withheld: Circle.optional(),
-  /** What a guest reduces in the body's place. Not covered by the hash. */
+  /** What this reader reduces in the body's place. Not covered by the hash. */
   standIn: z.unknown().optional(),
 })
 export type RawEvent = z.infer<typeof RawEvent>

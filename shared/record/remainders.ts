@@ -9,8 +9,10 @@ export const Remainder = z.object({
 })
 export type Remainder = z.infer<typeof Remainder>
 
-export const remainderIn = ({ body }: { body: unknown }): Remainder | undefined =>
-  hasKind(body, 'remainder') ? Remainder.safeParse(body).data : undefined
+export const remainderIn = (event: { body: unknown; standIn?: unknown }): Remainder | undefined => {
+  const body = event.body ?? event.standIn
+  return hasKind(body, 'remainder') ? Remainder.safeParse(body).data : undefined
+}
 
 /** Puts each remainder in its original's place. `events` are a whole journal, in order. */
 export function withRemainders<Event extends { id: string; body: unknown }>(

@@ -1,6 +1,7 @@
 /** What the server leaves out of a plan's record for one reader (RULES J11, J12). */
 import type { EventId, UserId } from '#shared/plan/ids.ts'
 import { countOf } from './adoption/rounds.ts'
+import { withoutPrivateNames } from './audience.ts'
 import { PlanEventBody, type RawEvent } from './events.ts'
 import type { Circle } from './roles.ts'
 import { type PlanState, subjects } from './subjects.ts'
@@ -12,6 +13,11 @@ const YEAR_KINDS = new Set(
   [subjects.progress, subjects.scores, subjects.summaryAnswers]
     .flatMap(({ kinds }) => Object.keys(kinds))
     .filter((kind) => kind !== 'year-started' && kind !== 'year-closed'),
+)
+
+/** A conflict holds the words that lost, and those that both edits replaced. */
+const CONFLICT_KINDS = new Set(
+  [subjects.conflicts, subjects.decidedConflicts].flatMap(({ kinds }) => Object.keys(kinds)),
 )
 
 function threadsOf(state: PlanState, id: EventId, body: PlanEventBody): EventId[] {
@@ -34,6 +40,7 @@ function keptFor(state: PlanState, reader: Reader, id: EventId, body: PlanEventB
     })
     return circles.find(Boolean) ?? null
   }
+  if (CONFLICT_KINDS.has(body.kind)) return 'writers'
   const threads = threadsOf(state, id, body)
   // One answer to several threads is read with any of them.
   if (threads.length > 0 && !threads.some((thread) => seesThread(state, reader, thread)))
@@ -61,12 +68,27 @@ function standInFor(
   return { kind: 'tally-entered', round: round.id, fingerprint: round.fingerprint, tally }
 }
 
+/** The body without the names of private files; null if it has none. */
+function namelessFor(state: PlanState, id: EventId, body: PlanEventBody): PlanEventBody | null {
+  if (body.kind !== 'remainder') {
+    const nameless = withoutPrivateNames(state, id, body)
+    return nameless === body ? null : nameless
+  }
+  const events = body.events.map((part) => ({
+    ...part,
+    body: withoutPrivateNames(state, part.id, part.body),
+  }))
+  return events.some((part, index) => part.body !== body.events[index]?.body) ? { ...body, events } : null
+}
+
 /** The event as this reader gets it; the same object if nothing is left out. `state` must include the event. */
 export function eventFor(state: PlanState, reader: Reader, event: RawEvent): RawEvent {
   if (event.body === null || isInCircle(reader, 'writers')) return event
   // The server's own journal: each body was validated when it was appended.
   const body = event.body as PlanEventBody
   const withheld = keptFor(state, reader, event.id, body)
+  const nameless = withheld === null ? namelessFor(state, event.id, body) : null
+  if (nameless !== null) return { ...event, body: null, salt: null, withheld: 'writers', standIn: nameless }
   const standIn = standInFor(state, reader, event.id, body)
   const shown = withheld === null ? event : { ...event, body: null, salt: null, withheld }
   return standIn === null ? shown : { ...shown, standIn }

@@ -292,7 +292,8 @@ describeEngines((databaseUrl) => {
 
     const events = await app.store.journal.all(planScope(plan))
     expect(replay(knownEvents(events)).progress).toEqual((await state()).progress)
-    expect(await versionOf(chair, plan)).toBe(2)
+    // The bundle withholds the report that names a private file.
+    expect(await versionOf(chair, plan)).toBe(3)
     expect(await verify(planScope(plan), events, sha256, true)).not.toBeNull()
   })
 

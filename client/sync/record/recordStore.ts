@@ -128,7 +128,7 @@ export class RecordStore {
         if (erased === undefined) continue
         await dropDraftsOf(tx, erased)
         const target = await resultOf(store.index('id').get(erased) as IDBRequest<RawEvent | undefined>)
-        if (target !== undefined) store.put({ ...target, body: null, salt: null })
+        if (target !== undefined) store.put({ ...target, body: null, salt: null, standIn: undefined })
       }
       return true
     })

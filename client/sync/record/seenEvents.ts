@@ -1,5 +1,6 @@
 import type { PlanId } from '#shared/plan/ids.ts'
 import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
+import { isShared } from '#shared/record/audience.ts'
 import { erasureIn } from '#shared/record/entries.ts'
 import { knownEvents, RawEvent, type StampedPlanEvent } from '#shared/record/events.ts'
 import { firstBroken, GENESIS } from '#shared/record/journal.ts'
@@ -51,6 +52,8 @@ export class SeenEvents {
   private audience = ''
   /** After a recovery, a remainder may announce that missing bodies have been found. */
   private remainders = 0
+  /** How often the audience of files has changed, which their names follow. */
+  private sharings = 0
 
   constructor(plan: PlanId) {
     this.plan = plan
@@ -97,11 +100,11 @@ export class SeenEvents {
   }
 
   /**
-   * Fetches the journal again if this copy was made for another audience: a thread was opened to everybody, or the
-   * reader's role has changed (RULES J11). Rejects like `call`.
+   * Fetches the journal again if this copy was made for another audience: a thread or a file was opened to everybody,
+   * or the reader's role has changed (RULES J11). Rejects like `call`.
    */
   async matchAudience(reader: Reader | null): Promise<Applied> {
-    const audience = `${reader?.role} ${reader?.guest} ${this.opened.size} ${this.remainders}`
+    const audience = `${reader?.role} ${reader?.guest} ${this.opened.size} ${this.remainders} ${this.sharings}`
     const events = audience !== this.audience && this.isStale(reader) ? await this.fetchAfter(0) : null
     this.audience = audience
     if (events === null) return { events: [], replace: false }
@@ -118,8 +121,12 @@ export class SeenEvents {
     const missing = events.filter(({ id, body, withheld }) => withheld ?? (body === null && !erased.has(id)))
     const isDue = ({ id, withheld: circle = 'writers' }: RawEvent): boolean =>
       this.opened.has(id) || (reader === null ? circle === 'members' : isInCircle(reader, circle))
+    const lacksName = [...this.state.progress.reports.values()].some(
+      (report) => isShared(report) && report.files?.some(({ name }) => name === ''),
+    )
     return (
       missing.some(isDue) ||
+      (lacksName && missing.length > 0) ||
       (reader !== null &&
         listThreads(this.state.threads).some(({ id }) => !seesThread(this.state, reader, id)))
     )
@@ -173,9 +180,11 @@ export class SeenEvents {
       this.hashes[event.seq - 1] = event.hash
       this.byId.set(event.id, event)
       const erased = this.byId.get(erasureIn(event)?.event ?? '')
-      if (erased !== undefined) this.byId.set(erased.id, { ...erased, body: null, salt: null })
+      if (erased !== undefined)
+        this.byId.set(erased.id, { ...erased, body: null, salt: null, standIn: undefined })
     }
     for (const { body } of known) if (body?.kind === 'thread-opened') this.opened.add(body.thread)
+    this.sharings += known.filter(({ body }) => body?.kind === 'files-shared').length
     if (mustReplay) this.remainders += 1
     this.state = mustReplay ? replay(this.known()) : reduce(this.state, known)
     if (known.length < events.length) this.outdated.set(true)

@@ -1,9 +1,6 @@
 import type { FileHash } from '#shared/plan/files/file.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { isRestricted } from '#shared/record/audience.ts'
 import { wasFileErased } from '#shared/record/erasures.ts'
-import type { Role } from '#shared/record/roles.ts'
-import { seesAllPlans } from '#shared/record/visibility.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import type { Store } from '../../store/store.ts'
@@ -11,14 +8,8 @@ import { loadFrozen } from '../adoption/frozenPlan.ts'
 import { adoptedVersions } from '../adoption/versions.ts'
 import type { EventContext } from '../plans/hookTypes.ts'
 
-const isInFrozenText = async (store: Store, plan: PlanId, hash: FileHash): Promise<boolean> =>
+export const isInFrozenText = async (store: Store, plan: PlanId, hash: FileHash): Promise<boolean> =>
   (await loadFrozen(store, plan))?.canonical.includes(hash) ?? false
-
-/** For somebody who sees the plan (RULES J9). An attachment that is also an image of the text is as open as the text. */
-export const mayReadFile = async (store: Store, role: Role, plan: PlanId, hash: FileHash): Promise<boolean> =>
-  seesAllPlans(role) ||
-  !isRestricted(await readRecordState(store, plan), hash) ||
-  isInFrozenText(store, plan, hash)
 
 /** Refuses a text whose images the plan lacks. A summary's may have been erased from the year's reports. */
 export async function requireImages(store: Store, plan: PlanId, images: readonly FileHash[]): Promise<void> {

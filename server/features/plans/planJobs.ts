@@ -40,6 +40,8 @@ export function copy(text: EncodedText): { state: Uint8Array; files: FileHash[] 
   return { state, files: filesInUpdate(state) }
 }
 
+export const images = (text: EncodedText): FileHash[] => copy(text).files
+
 export function summary(text: EncodedText): PlanSummary {
   const { front, blocks } = blocksOfDoc(decode(text))
   return {

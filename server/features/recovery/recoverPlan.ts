@@ -132,7 +132,9 @@ function findCut(
   copies: readonly Copy[],
   context: Context,
 ): Cut | null {
-  const hidden = events.findIndex(({ body, standIn }) => body === null && standIn !== undefined)
+  const hidden = events.findIndex(
+    ({ body, standIn, withheld }) => body === null && standIn !== undefined && withheld !== 'writers',
+  )
   if (hidden >= 0) return { index: hidden, kind: 'guest-record' }
   const indexOf = (round: Round | undefined): number => events.findIndex(({ id }) => id === round?.id)
   const rounds = roundsOf(knownEvents(events))

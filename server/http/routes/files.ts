@@ -10,7 +10,7 @@ import {
 import { type PreparedFile, prepareFile } from '#shared/plan/files/prepareFile.ts'
 import { fileApi } from '#shared/wire/routes/files.ts'
 import type { Deps } from '../../features/deps.ts'
-import { mayReadFile } from '../../features/erasure/files.ts'
+import { FileAccess } from '../../features/plans/fileAccess.ts'
 import { addFile, linkFile } from '../../features/plans/files.ts'
 import { ApiError, malformed } from '../../lib/apiError.ts'
 import { withReadQuota } from '../../ops/limits/readQuota.ts'
@@ -59,13 +59,14 @@ export function fileRoutes(deps: Deps): Hono {
     return { linked: await linkFile(deps, by, plan.id, params().hash) }
   })
 
+  const access = new FileAccess(deps.store)
   handle(fileApi.get, async ({ c, by, plan, params, query }) => {
     const { name } = query()
     acquireResponseSlot(deps, c, by.user, by.session, plan.id)
     const { hash } = params()
-    if (!(await mayReadFile(deps.store, by.role, plan.id, hash))) throw new ApiError('not-allowed')
     const file = await deps.store.files.find(plan.id, hash)
     if (file === null) throw new ApiError('not-found')
+    if (!(await access.mayRead(by, plan, hash))) throw new ApiError('not-allowed')
     if (name !== undefined || !isImageType(file.type))
       c.header('content-disposition', attachment(downloadName(name ?? '', file.type), file.type))
     return c.body(file.bytes, 200, { 'content-type': FILE_MEDIA_TYPES[file.type] })

@@ -91,7 +91,8 @@ export function planRoutes(deps: Deps): Hono {
     if (seq < plan.seq && !maySeeHistory(by.role)) throw new ApiError('not-allowed')
     const typed = await typedPlan(deps, plan.id, seq, by.user)
     // Events have no log position, so only the current text is marked.
-    const conflicts = seq === plan.seq ? [...(await readRecordState(store, plan.id)).conflicts.values()] : []
+    const isMarked = seq === plan.seq && maySeeHistory(by.role)
+    const conflicts = isMarked ? [...(await readRecordState(store, plan.id)).conflicts.values()] : []
     return { id: plan.id, seq, plan: withConflicts(typed, conflicts) }
   })
 

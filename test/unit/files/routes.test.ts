@@ -14,10 +14,10 @@ const upload = (user: Visitor, plan: PlanId, body: Buffer<ArrayBuffer>) =>
 const { hash } = prepareFile(PDF)
 
 test('the server removes a location that the sender left in', async () => {
-  const { member, reader, plan } = await new TestApp().committee()
+  const { member, chair, plan } = await new TestApp().committee()
   const clean = prepareFile(geotagged('jpg', 6))
   expect(await (await upload(member, plan, geotagged('jpg', 6))).json()).toEqual(FileInfo.parse(clean))
-  const response = await send(reader, `${plan}/files/${clean.hash}`)
+  const response = await send(chair, `${plan}/files/${clean.hash}`)
   expect(response.headers.get('content-type')).toBe('image/jpeg')
   expect(await response.bytes()).toEqual(clean.bytes)
 })
@@ -39,9 +39,10 @@ test('a file is readable only through a plan that has it and that the caller see
   expect((await link(guest)).status).toBe(403)
   expect([await read(plan), await read(shared)]).toEqual([404, 404])
   expect((await link(chair)).body).toEqual({ linked: true })
-  expect([await read(plan), await read(shared)]).toEqual([404, 200])
+  // Neither the text nor a shared report has it.
+  expect([await read(plan), await read(shared)]).toEqual([404, 403])
   await app.store.files.removeAll(plan)
-  expect(await read(shared)).toBe(200)
+  expect((await send(chair, `${shared}/files/${hash}`)).status).toBe(200)
 })
 
 test('uploads are limited by role, type, size and disk quota; documents are downloads', async () => {
@@ -51,7 +52,7 @@ test('uploads are limited by role, type, size and disk quota; documents are down
   expect((await upload(chair, plan, Buffer.from('<html>'))).status).toBe(400)
   expect((await upload(chair, plan, Buffer.concat([PDF], MAX_FILE_BYTES + 1))).status).toBe(413)
   expect((await upload(chair, plan, PDF)).status).toBe(201)
-  const { headers } = await send(reader, `${plan}/files/${hash}?name=list.html`)
+  const { headers } = await send(chair, `${plan}/files/${hash}?name=list.html`)
   expect(headers.get('content-disposition')).toMatch(/^attachment;.*list\.pdf$/)
   app.relay.diskQuota.forUser((await chair.me()).user.id, '').consume(255 * 1024 * 1024)
   expect((await upload(chair, plan, Buffer.concat([PDF], MAX_FILE_BYTES))).status).toBe(201)

@@ -121,13 +121,8 @@ export function AttachmentList({ files, attachments, audience }: ListProps) {
       <summary>{terms.noted(terms.column.files, String(attachments.length))}</summary>
       <div className="row">
         {isOpen &&
-          attachments.map((file) =>
-            mayOpen ? (
-              <StoredFile key={file.hash} files={files} file={file} />
-            ) : (
-              <span key={file.hash}>{file.name}</span>
-            ),
-          )}
+          mayOpen &&
+          attachments.map((file) => <StoredFile key={file.hash} files={files} file={file} />)}
       </div>
       {audience === 'writers' && <p className="hint">{restricted}</p>}
       {mayOpen && isInAppBrowser() && <p className="hint">{words.openInBrowser}</p>}
