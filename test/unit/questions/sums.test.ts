@@ -142,6 +142,28 @@ test.each(['', '\n合计：900元', '\n小计：900元'])(
   },
 )
 
+const REPEATED =
+  '棋赛（经费：9500元）\n6月：春游（经费：20000元）\n## 经费预算\n1、棋赛：9500元\n2、春游：20000元\n3、慰问：12000元\n4、办公：8000元'
+const withTicks = (text: ReadText, ticked: RegExp): ReadText =>
+  written(text, ...withoutRepeats(costsIn(text).filter(({ title }) => ticked.test(title))))
+
+test.each([
+  ['合计', /棋赛|春游/u],
+  ['小计', /棋赛|春游/u],
+  ['合计', /./u],
+])('[R14] an outdated %s is compared with all of its lines, also those that repeat %s', (label, ticked) => {
+  const text = withTicks(inMay(`${REPEATED}\n${label}：48000元`), ticked)
+  expect(openQuestions(text)).toMatchObject([{ kind: 'wrong-total', parts: { value: 49_500 } }])
+  const after = answered(text, 'correctTotal')
+  expect([linesIn(after).at(-1), openQuestions(after)]).toEqual([`${label}：49500元`, []])
+})
+
+test('[R14] a line that a member called the subtotal of others is no part of an outdated total', () => {
+  const lines = '1、慰问：3000元\n2、办公：2000元\n3、日常费：5000元\n4、培训：700元\n合计：9000元'
+  const text = withTicks(inMay(`棋赛（经费：600元）\n## 经费预算\n${lines}`), /日常/u)
+  expect(openQuestions(text)).toMatchObject([{ kind: 'wrong-total', parts: { value: 5700 } }])
+})
+
 test('[R14] a total that its parts do not give is corrected or kept', () => {
   const text = inBudget(`${COSTS.zh}\n小计800元`)
   expect(openQuestions(text)).toMatchObject([{ kind: 'wrong-total', parts: { value: 900 }, row: null }])

@@ -141,6 +141,33 @@ const isCounted = ({ role }: Account): boolean => role === 'counted'
 /** A cost that a member said repeats a row's budget is still a part of its list's total. */
 const isListed = (one: Account): boolean =>
   isCounted(one) || (one.role === 'subtotal' && one.isDecided && one.found.shape === 'plain')
+
+/** Whether the lines just above or below a sum add up to it. A single line does only if it is of another level. */
+function addsUpNeighbours(one: Account, scope: readonly Account[]): boolean {
+  const at = scope.indexOf(one)
+  const sides = [scope.slice(Math.max(0, at - MAX_GROUP), at).reverse(), scope.slice(at + 1, at + MAX_GROUP)]
+  return sides.some((side) => {
+    let total = 0
+    return side.filter(isListed).some((next, index) => {
+      total = sum([total, valueOf(next)])
+      return total === valueOf(one) && (index > 0 || next.found.style !== one.found.style)
+    })
+  })
+}
+
+/** Finds the lines that a wrong total should add up. One answer stands for a repeat and for a subtotal, which is no such line. */
+function lineFinder(scope: readonly Account[], all: readonly Account[]): (one: Account) => boolean {
+  const budgets = all.filter((one) => isCounted(one) && one.entries.length > 0)
+  const isRepeat = memoizeWeak(
+    (one: Account): boolean =>
+      budgets.length > 0 &&
+      (!addsUpNeighbours(one, scope) ||
+        (budgets.some((budget) => valueOf(budget) === valueOf(one)) &&
+          scope.every((other) => !isListed(other) || other.found.style === one.found.style))),
+  )
+  return (one) => isCounted(one) || (isListed(one) && isRepeat(one))
+}
+
 const isDismissed = ({ role, isDecided }: Account): boolean => role === 'leftOut' && isDecided
 const mayCount = (one: Account): boolean =>
   isCounted(one) ||
@@ -160,6 +187,7 @@ const MAX_TOTALS = 60
  */
 export function checkTotals(scope: readonly Account[], all: readonly Account[]): void {
   const totals = [...scope.entries()].filter(([, one]) => isTotal(one))
+  const isLine = lineFinder(scope, all)
   for (const [at, [index, account]] of totals.entries()) {
     // A stated budget need not equal its costs, and a member's word needs no check.
     const isChecked = account.role === 'subtotal' && !account.isDecided
@@ -173,7 +201,7 @@ export function checkTotals(scope: readonly Account[], all: readonly Account[]):
     const completed = partsOf(scope, index, mayCount).find(
       (parts) => parts.length > 1 && totalOf(parts) === valueOf(account),
     )
-    const [likeliest] = readings
+    const [likeliest] = partsOf(scope, index, isLine)
     if (completed) for (const part of completed) part.role = 'counted'
     else if (!isChecked) continue
     else if (likeliest)
@@ -311,11 +339,21 @@ export function promoteGrandTotal(accounts: readonly Account[]): void {
   for (const one of totals)
     if (valueOf(one) === valueOf(grand)) one.role = one === grand ? 'stated' : 'subtotal'
   // It may agree with only some of the costs.
-  const alike = costs.filter(({ amount }) => currencyKey(amount.unit) === currencyKey(grand.amount.unit))
+  const inCurrency = ({ amount }: Account): boolean =>
+    currencyKey(amount.unit) === currencyKey(grand.amount.unit)
+  const scope = accounts.filter(({ line }) => line.scope === grand.line.scope)
+  const isLine = lineFinder(scope, accounts)
+  const lines = accounts
+    .filter(
+      (one) =>
+        one.entries.length === 0 && (isCounted(one) || (one.line.scope === grand.line.scope && isLine(one))),
+    )
+    .filter(inCurrency)
   const listed = accounts.filter((one) => isListed(one) && one.entries.length === 0)
-  if (alike.length > 0 && ![alike, listed, accounts.filter(isCounted)].some((parts) => agrees(grand, parts)))
+  const readings = [costs.filter(inCurrency), lines, listed, accounts.filter(isCounted)]
+  if (lines.length > 0 && !readings.some((parts) => agrees(grand, parts)))
     grand.parts = add(
-      alike.map(({ amount }) => amount),
+      lines.map(({ amount }) => amount),
       grand.amount.unit,
     )
 }
