@@ -21,8 +21,10 @@ export type Criterion = z.infer<typeof Criterion>
 
 export type { DateSpan }
 
-/** Rises when the same text gives other rows or budgets. See "Closed years" in docs/develop/formats.md. */
-export const READING = 11
+/** Rises when the same text and reports give other rows or totals. See "Closed years" in docs/develop/formats.md. */
+export const READING = 12
+/** A year that was closed with an earlier reading adds the figures of work that was reported twice. */
+export const HELD_REPEATS = 12
 /** That of release 0.3. Years that it and 0.2 closed are still read this way. */
 export const RELEASED_READING = 5
 

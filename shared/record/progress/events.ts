@@ -33,6 +33,10 @@ export type Rating = z.infer<typeof Rating>
 export const Audience = z.enum(['writers', 'everyone'])
 export type Audience = z.infer<typeof Audience>
 
+/** Whether a second report that some work is done tells of the same work, or of more. */
+export const Overlap = z.enum(['same', 'more'])
+export type Overlap = z.infer<typeof Overlap>
+
 const Figure = z.number().min(0).max(MAX_FIGURE)
 
 export const ReportContent = z.object({
@@ -66,6 +70,9 @@ export const ReportContent = z.object({
   outOf: z.int().min(1).max(MAX_FIGURE).optional(),
   rating: Rating.optional(),
   spent: Figure.optional(),
+  overlap: Overlap.optional().describe(
+    'If another report says that this work is done, the figures that both give are added only with `more`. Without the field, the screen asks.',
+  ),
   files: z.array(Attachment).max(MAX_ATTACHMENTS).optional(),
   /** The server fills it in if there are files. See shared/record/audience.ts. */
   audience: Audience.optional(),

@@ -12,6 +12,8 @@ export type Report = ReportContent & {
   batch?: EventId
   correctedBy?: UserId
   withdrawn?: true
+  /** Set only by `rollUp`, on a copy that lacks the figures which this earlier report gives too. */
+  repeats?: EventId
 }
 
 /** `reviewer` is set if the reviewing body entered `review` itself. */

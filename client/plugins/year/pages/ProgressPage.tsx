@@ -10,6 +10,7 @@ import { BudgetChoice } from '../progress/page/BudgetChoice.tsx'
 import { Cards, type Part } from '../progress/page/Cards.tsx'
 import { Ledger } from '../progress/page/Ledger.tsx'
 import { isYearEnding } from '../progress/report/newReport.ts'
+import { RepeatQuestions } from '../progress/report/RepeatNote.tsx'
 import { ReportDialog } from '../progress/report/ReportDialog.tsx'
 import { ReportList } from '../progress/report/ReportList.tsx'
 import { findRow, type Target, type ViewProps } from '../progress/report/target.ts'
@@ -62,6 +63,7 @@ function Overview({ view, link, lacksText }: ViewProps & Shell & { link: URLSear
       <Cards progress={progress} current={part} onChoose={setPart} />
       <OutdatedNote journal={view.journal} />
       <SyncNotes view={view} />
+      {part !== 'reports' && <RepeatQuestions view={view} repeats={progress.repeats} />}
       {progress.reports.some(({ invented }) => invented) && (
         <p className="note tone-neutral">{words.invented}</p>
       )}

@@ -1,9 +1,10 @@
 import { useEffect, useState } from 'react'
 import { createPortal } from 'react-dom'
 import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
-import { mayReport } from '#shared/record/progress.ts'
+import { mayCorrect, mayReport } from '#shared/record/progress.ts'
 import { plannedDate } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import { dueFor } from '#shared/plugins/year/progress/due.ts'
+import { isUnanswered } from '#shared/plugins/year/progress/repeats.ts'
 import { isCounted, type Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import { awaitsReport, type Work } from '#shared/plugins/year/progress/rows.ts'
 import { progressApi } from '#shared/plugins/year/routes/progress.ts'
@@ -22,6 +23,7 @@ import type { Slots } from '../../types.ts'
 import { DueRow } from './DueRow.tsx'
 import { Bar } from './page/Bar.tsx'
 import { isYearEnding } from './report/newReport.ts'
+import { RepeatQuestions } from './report/RepeatNote.tsx'
 import { ReportDialog } from './report/ReportDialog.tsx'
 import type { Target } from './report/target.ts'
 import { SyncNotes } from './SyncNotes.tsx'
@@ -90,6 +92,10 @@ function PlanDueWork({ plan, cards, current }: DueWorkProps & { plan: PlanId }) 
   )
   const reported =
     sent && progress.rows.find(({ reports }) => reports.some(({ id, batch }) => (batch ?? id) === sent))
+  const repeats = progress.repeats.filter(
+    (one) => isUnanswered(one) && mayCorrect(me.user.id, me.role, one.report),
+  )
+  const hasTasks = due.length > 0 || reported || repeats.length > 0
   const tick = (work: Work): void =>
     setSent(
       journal.propose({
@@ -98,8 +104,9 @@ function PlanDueWork({ plan, cards, current }: DueWorkProps & { plan: PlanId }) 
       }),
     )
   return (
-    <div className={(due.length > 0 || reported) && stage !== 'closed' ? 'due-work has-tasks' : 'due-work'}>
+    <div className={hasTasks && stage !== 'closed' ? 'due-work has-tasks' : 'due-work'}>
       <SyncNotes view={view} />
+      <RepeatQuestions view={view} repeats={repeats} />
       {mayReport(me.role, stage) && (
         <>
           {cards &&

@@ -30,6 +30,10 @@ export const progressWords = messages({
     another: '另记一条',
     addsUp: (count: number) => `已记${count}人参加，这里填的人数会再加上去。`,
     spentBefore: (amount: string) => `已记支出${amount}，这里填的金额会再加上去。`,
+    repeated: (title: string, first: string, second: string) =>
+      `“${title}”两次填报为已完成：${first}，${second}。后一条的这些数字暂未计入。是同一件事吗？`,
+    sameAs: (first: string) => `与${first}填报的是同一件事，不重复计入。`,
+    overlap: { same: '是同一件事', more: '是另外做的，计入' },
     participants: '参加人数',
     people: (count: number) => `${count}人参加`,
     honour: '获得的荣誉',
@@ -159,6 +163,10 @@ export const progressWords = messages({
     another: 'Add another',
     addsUp: (count) => `${count} participants are recorded already. A number here is added to them.`,
     spentBefore: (amount) => `Spending of ${amount} is recorded already. A sum here is added to it.`,
+    repeated: (title, first, second) =>
+      `“${title}” was reported as done twice: by ${first}, and by ${second}. The second figures are not added yet. Is it the same work?`,
+    sameAs: (first) => `This is the work that ${first} reported, so it is added once.`,
+    overlap: { same: 'It is the same work', more: 'It is more work: add it' },
     participants: 'Participants',
     people: (count) => `${count} took part`,
     honour: 'Honour won',

@@ -57,11 +57,23 @@ export function activitiesOf(
   // A report on both work and a goal is listed under the work.
   for (const row of [...rows, ...hidden])
     for (const report of row.reports) if (row.kind !== 'goal' || !rowOf.has(report)) rowOf.set(report, row)
-  return reports.filter(isActivity).flatMap((report) => {
-    const row = rowOf.get(report)
-    return row
-      ? { row, report, when: whenOf(report, row, baseline.lang, locale), attachments: attachmentsOf(report) }
-      : []
+  const repeatsOf = Map.groupBy(reports, ({ repeats }) => repeats)
+  const withRepeats = (one: Report): Report[] => [one, ...(repeatsOf.get(one.id) ?? []).flatMap(withRepeats)]
+  return reports.filter(isActivity).flatMap((first) => {
+    const row = rowOf.get(first)
+    if (row === undefined || first.repeats) return []
+    // Work that was reported twice is one activity, with the photos of both.
+    const all = withRepeats(first)
+    const told = <Name extends keyof Report>(name: Name): Report[Name] | undefined =>
+      all.find((one) => one[name] !== undefined)?.[name]
+    const report = {
+      ...first,
+      participants: told('participants'),
+      note: told('note'),
+      honour: told('honour'),
+    }
+    const attachments = { ...attachmentsOf(first), files: all.flatMap((one) => attachmentsOf(one).files) }
+    return { row, report, when: whenOf(report, row, baseline.lang, locale), attachments }
   })
 }
 

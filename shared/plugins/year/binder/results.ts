@@ -64,17 +64,18 @@ export function spending(
   if (ledger.length === 0) return null
   const words = BINDER_WORDS[lang]
   const { noted, colon, column } = PROGRESS_WORDS[lang]
-  const shown = new Set(activities.map(({ report }) => report))
+  const shown = new Set(activities.map(({ report }) => report.id))
+  const isShown = ({ id, repeats }: Report): boolean => shown.has(id) || repeats !== undefined
   const rows = ledger.map(({ report, row, amount, total }, index) => [
     cell(String(index + 1)),
     cell(whenOf(report, row, lang, locale)),
-    cell([row?.title, !shown.has(report) && report.note].filter(Boolean).join(colon), 'left'),
+    cell([row?.title, !isShown(report) && report.note].filter(Boolean).join(colon), 'left'),
     money(amount),
     money(total),
   ])
   const head = [words.number, column.date, words.purpose, noted(words.amount, currency), words.runningTotal]
   const receipts = ledger.flatMap(({ report }, index) => {
-    const files = shown.has(report) ? [] : attachmentRows(attachmentsOf(report), lang)
+    const files = isShown(report) ? [] : attachmentRows(attachmentsOf(report), lang)
     return files.length > 0 ? [line(words.receipts(index + 1), 0.6), form(files)] : []
   })
   return {

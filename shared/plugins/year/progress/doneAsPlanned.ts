@@ -1,4 +1,4 @@
-import { isOpen } from './due.ts'
+import { isOpen, isRoutine, startOf } from './due.ts'
 import { MAX_TICKS, type ProgressEvent, type ReportContent } from '#shared/record/progress/events.ts'
 import type { Row, Work } from './rows.ts'
 import type { Progress } from './rollUp.ts'
@@ -8,7 +8,32 @@ export type Tick = { row: Row } & Pick<
   'note' | 'sentence' | 'participants' | 'honour' | 'spent'
 >
 
-export const canTick = ({ kind, status }: Row): boolean => kind !== 'goal' && status !== 'done'
+const hasCome = (work: Work, today: string): boolean => (startOf(work) ?? '') <= today
+
+/** An arrangement is done as a whole only from its last month on. Other work is done time by time. */
+function isDoneAsWhole({ kind, occurrences }: Row, today: string): boolean {
+  const runsOn = occurrences.some((one) => isOpen(one) && !hasCome(one, `${today.slice(0, 7)}-31`))
+  return kind !== 'monthly' && (occurrences.length === 1 || !runsOn)
+}
+
+/** False once all that has come is reported, so that a second tick does not reach a later time. */
+export function canTick(row: Row, today: string): boolean {
+  const { kind, status, occurrences } = row
+  if (kind === 'goal' || status === 'done') return false
+  if (isDoneAsWhole(row, today)) return true
+  if (kind === 'standing' && isRoutine(row)) return status !== 'under-way'
+  return (
+    occurrences.some((one) => isOpen(one) && hasCome(one, today)) ||
+    !occurrences.some((one) => one.status === 'done')
+  )
+}
+
+/** The open times that have come. If none has, the first was done early. */
+function tickedTimes(row: Row, today: string): (Row | Work)[] {
+  const open = isDoneAsWhole(row, today) ? [] : row.occurrences.filter(isOpen)
+  const come = open.filter((one) => hasCome(one, today))
+  return come.length > 0 ? come : [open[0] ?? row]
+}
 
 /**
  * The date to offer for a report on a row or an occurrence: its last planned day, or today if that is still to come.
@@ -39,7 +64,7 @@ function detailsOf({ note, sentence, participants, honour, spent }: Tick): Parti
 
 /**
  * The events that mark rows as done as planned: a report for each row with details, and one event for all the rest.
- * A row that is due in several months is done in each. To undo an event, withdraw its id.
+ * A row that is due in several months is done in each that has come. To undo an event, withdraw its id.
  */
 export function doneAsPlanned(
   progress: Pick<Progress, 'baseline'>,
@@ -50,17 +75,18 @@ export function doneAsPlanned(
   const plain = ticks.flatMap((tick) => {
     const { row } = tick
     if (row.kind === 'goal') return []
-    const open = row.kind === 'monthly' ? row.occurrences.filter(isOpen) : []
-    const done = (open.length > 0 ? open : [row]).map((one) => ({
+    // Nobody reports each session of a routine, so until its last month it is under way.
+    const goesOn = row.kind === 'standing' && isRoutine(row) && !isDoneAsWhole(row, today)
+    const done = (goesOn ? [row] : tickedTimes(row, today)).map((one) => ({
       work: one.key,
       date: plannedDate(progress, one, today),
     }))
     const details = detailsOf(tick)
-    const last = details && done.pop()
+    const last = (details !== null || goesOn) && done.pop()
     if (last)
       events.push({
         kind: 'progress-reported',
-        content: { ...last, status: 'done', asPlanned: true, ...details },
+        content: { ...last, status: goesOn ? 'under-way' : 'done', asPlanned: true, ...details },
       })
     return done
   })

@@ -65,7 +65,10 @@ export function goalRows({ baseline, state, reportsOn, link }: RowContext): Row[
     }
     return {
       ...themeOf(head.section),
-      ...totalsOf(reports),
+      ...totalsOf(
+        reports,
+        reports.filter(({ work, adds }) => !work && !adds),
+      ),
       key,
       kind: 'goal',
       title,

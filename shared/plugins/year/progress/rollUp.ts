@@ -1,9 +1,10 @@
 import type { EventId } from '#shared/plan/ids.ts'
-import type { Baseline, Closed } from '#shared/record/progress/baseline.ts'
+import { type Baseline, type Closed, HELD_REPEATS } from '#shared/record/progress/baseline.ts'
 import type { Status } from '#shared/record/progress/events.ts'
 import { asChosen, type BudgetReadings, budgetReadings, leftOutOf, plannedOf } from './budgetReadings.ts'
 import { goalRows } from './goalRows.ts'
 import { ownerLinker, type RosterEntry } from './owners.ts'
+import { findRepeats, type Repeat, withoutHeld } from './repeats.ts'
 import { type GoalProgress, isDisclosed, type Row, type RowStatus, type Work } from './rows.ts'
 import { scoreSheet, type ScoreSheet } from './scoreSheet.ts'
 import type { RowContext } from './sources.ts'
@@ -29,7 +30,7 @@ export type LedgerEntry = { report: Report; row: Row | null; amount: number; tot
 /** Unreported work is `not-started`. */
 export type Counts = Record<Status | 'total', number>
 
-/** All lists of reports are oldest first and leave out withdrawn ones. */
+/** All lists of reports are oldest first, and leave out withdrawn ones and the held figures of `repeats`. */
 export type Progress = {
   /** Its budgets are those that the chair chose. */
   baseline: Baseline
@@ -49,6 +50,7 @@ export type Progress = {
   ledger: LedgerEntry[]
   scores: ScoreSheet | null
   reports: Report[]
+  repeats: Repeat[]
 }
 
 /** A stable bucket sort: journal order decides within a day. */
@@ -122,7 +124,7 @@ export function rollUp(
   through?: string,
 ): Progress {
   const baseline = asChosen(adopted, state)
-  const reports = byDate(
+  const entered = byDate(
     [...state.reports.values()].filter(({ withdrawn, date }) => !withdrawn && date <= (through ?? date)),
   )
   const names = new Map(roster.map(({ id, name }) => [id, name]))
@@ -132,10 +134,16 @@ export function rollUp(
     link: ownerLinker(roster),
     nameOf: (user) => names.get(user),
   }
-  const all = [
-    ...workRows({ ...context, reportsOn: finder(reports, ({ id, adds, work }) => (adds ? id : work)) }),
-    ...goalRows({ ...context, reportsOn: finder(reports, ({ goal }) => goal) }),
+  const rowsOf = (own: readonly Report[]): Row[] => [
+    ...workRows({ ...context, reportsOn: finder(own, ({ id, adds, work }) => (adds ? id : work)) }),
+    ...goalRows({ ...context, reportsOn: finder(own, ({ goal }) => goal) }),
   ]
+  const asEntered = rowsOf(entered)
+  const addsRepeats = state.closed !== undefined && (state.closed.reading ?? 0) < HELD_REPEATS
+  const repeats = addsRepeats ? [] : findRepeats(asEntered, state.reports.values())
+  const counted = new Map(repeats.map((one) => [one.report, withoutHeld(one)]))
+  const reports = entered.map((one) => counted.get(one) ?? one)
+  const all = repeats.length === 0 ? asEntered : rowsOf(reports)
   // A device may hold the baseline of a year that was reopened since.
   const closed =
     through === undefined && baseline.closed?.event === state.closed?.event ? baseline.closed : undefined
@@ -157,5 +165,6 @@ export function rollUp(
     ledger,
     scores: scoreSheet(baseline, state),
     reports,
+    repeats,
   }
 }

@@ -69,20 +69,24 @@ export type Row = Theme & {
   status: RowStatus
   statusReport: Report | null
   reports: Report[]
-  /** The sum over its reports; null if none gives a number. */
+  /** Null if no report gives a number. The people and money of a report on both work and a goal are the work's. */
   participants: number | null
   honours: string[]
   budget: number | null
   spent: number
 }
 
-export function totalsOf(reports: Report[]): Pick<Row, 'reports' | 'participants' | 'honours' | 'spent'> {
-  const counts = reports.flatMap(({ participants }) => participants ?? [])
+/** `own` are the reports whose people and money are this row's. */
+export function totalsOf(
+  reports: Report[],
+  own: readonly Report[] = reports,
+): Pick<Row, 'reports' | 'participants' | 'honours' | 'spent'> {
+  const counts = own.flatMap(({ participants }) => participants ?? [])
   return {
     reports,
     participants: counts.length > 0 ? sum(counts) : null,
     honours: [...new Set(reports.flatMap(({ honour }) => honour || []))],
-    spent: sum(reports.map(({ spent }) => spent)),
+    spent: sum(own.map(({ spent }) => spent)),
   }
 }
 

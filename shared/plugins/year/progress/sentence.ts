@@ -159,6 +159,8 @@ export function printedSentences(row: Row, lang: Lang): { report: Report; text: 
   return row.reports.flatMap((report) => {
     // A report on both work and a goal is printed with the work.
     if (row.kind === 'goal' ? (report.work ?? report.adds) : !stillHolds(row, report)) return []
+    // The first report tells of the same work.
+    if (report.repeats && !report.sentence) return []
     const text = report.sentence || proposeSentence(row, factsOf(report), lang)
     if (seen.has(text)) return []
     seen.add(text)

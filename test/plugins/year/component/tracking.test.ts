@@ -4,7 +4,7 @@ import { COSTED_PLAN } from '../../../fixtures/costedPlan.ts'
 import { adopt, post } from '../../../harness/adoption.ts'
 import { expectAccessible } from '../../../harness/axe.ts'
 import { imageFile } from '../../../harness/images.ts'
-import { reported, YEAR_PLAN } from '../../../harness/progress.ts'
+import { reported, workKeys, YEAR_PLAN } from '../../../harness/progress.ts'
 import { choose, hasFocus } from '../../../pages/controls.ts'
 import { backend, type MountedPlan, mountPath } from '../../../component/harness/mount.ts'
 
@@ -67,6 +67,27 @@ test('a row with a budget asks what was spent, and a later change replaces that 
   await progress.page.keyboard.press('Enter')
   await walk.shows(/已支出1,?800元/u)
   await progress.card('1,800').waitFor()
+})
+
+test('[G2] a task that two people reported as done is asked about, and added twice only as more work', async () => {
+  const plan = await backend().createPlan(YEAR_PLAN.replace('2026', '2024'))
+  const chair = await backend().user('chair')
+  await adopt(chair, plan)
+  const work = workKeys((await chair.send('GET', `/plans/${plan}/baseline`)).as(Baseline), '健步走')[0]
+  const content = { work, date: '2024-03-08', status: 'done', spent: 1500, participants: 80 } as const
+  await post(chair, plan, reported(content))
+  await post(await backend().user('member'), plan, reported({ ...content, participants: 82 }))
+  const { progress } = await mountPath(`/plan/${plan}/progress`)
+  await progress.shows('是同一件事吗？')
+  await progress.card('1,500').waitFor()
+  await expectAccessible(progress)
+  await progress.click('是另外做的，计入')
+  await progress.card('3,000').waitFor()
+
+  await progress.click('全部')
+  await progress.row('162人参加').click()
+  await progress.form.click('是同一件事')
+  await progress.form.shows('不重复计入')
 })
 
 test('a year that tracks its table has one count, and folded work joins it once reported on', async () => {

@@ -60,6 +60,7 @@ test('[G2] roll-ups match a direct calculation over reports, corrections, withdr
             value,
             rating,
             spent: step.cents / 100,
+            overlap: 'more' as const,
           }
           const old = step.action === 'report' ? undefined : rows[step.target % rows.length]
           const report = eventId(old?.index ?? index)

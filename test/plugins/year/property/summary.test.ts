@@ -43,7 +43,7 @@ test('[G2] every figure in a draft comes from the plan, a report or the outline,
         const row = rows[index % rows.length]
         return row ? { row, content: { ...rest, ...(row.goal ? { value } : { status, participants }) } } : []
       })
-      const entries = made.map(({ row, content }): Entry => [row.title, content])
+      const entries = made.map(({ row, content }): Entry => [row.title, { ...content, overlap: 'more' }])
       const { text, table } = draft(entries, { baseline, answers })
 
       const contents = entries.map(([, content]) => content)

@@ -5,6 +5,7 @@ import { sum } from '#shared/plan/sum.ts'
 import { commonWords } from '../../../../i18n/common.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
 import { exactFigure } from '../../../../i18n/readings.ts'
+import { today } from '../../../../lib/dates.ts'
 import { Button } from '../../../../ui/Button.tsx'
 import { useMe } from '../../../../ui/useMe.ts'
 import { NoteLine, ResultFields } from '../report/DetailFields.tsx'
@@ -41,7 +42,7 @@ export function DetailsForm({ progress, row, draft, onChange, onEnd }: Props) {
   const list = useMessages(listWords)
   const { cancel, save } = useMessages(commonWords)
   const { words, terms } = useWords()
-  const edited = reportToEdit(row, useMe())
+  const edited = reportToEdit(progress, row, useMe())
   const { goal, title } = row
   const { currency } = progress.baseline
   const spentField = hasBudget(row) && (
@@ -52,7 +53,7 @@ export function DetailsForm({ progress, row, draft, onChange, onEnd }: Props) {
       onChange={(spent) => onChange({ spent })}
     />
   )
-  const spentBefore = sum([row.spent, -(edited?.spent ?? 0)])
+  const spentBefore = sum(row.reports.map(({ id, spent }) => (id === edited?.id ? 0 : spent)))
   const end = (form: HTMLFormElement | null, how: End): void => {
     form?.parentElement?.querySelector<HTMLElement>('.tracked-write')?.focus()
     onEnd(how)
@@ -90,7 +91,7 @@ export function DetailsForm({ progress, row, draft, onChange, onEnd }: Props) {
           {cancel}
         </Button>
         <Button type="submit" disabled={goal !== null && lacksAnswer(progress, goal, draft)}>
-          {canTick(row) ? list.markDone : save}
+          {canTick(row, today()) ? list.markDone : save}
         </Button>
       </div>
     </form>

@@ -44,7 +44,7 @@ export function ListHead({ rows, ticks, search, onSearch }: HeadProps) {
   const list = useMessages(listWords)
   const day = today()
   const ready = rows.filter((row) => isReadyToTick(row, day)).length
-  const skipped = rows.filter(canTick).length - ready
+  const skipped = rows.filter((row) => canTick(row, day)).length - ready
   if (ready === 0 && search === null) return null
   return (
     <div className="tracked-heading">

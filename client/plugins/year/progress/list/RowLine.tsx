@@ -12,6 +12,7 @@ import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import type { Row } from '#shared/plugins/year/progress/rows.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
 import { exactFigure } from '../../../../i18n/readings.ts'
+import { today } from '../../../../lib/dates.ts'
 import { Button } from '../../../../ui/Button.tsx'
 import type { Changes, ReportDraft } from '../report/draft.ts'
 import { dotted, useWords } from '../useWords.ts'
@@ -82,7 +83,7 @@ export const RowLine = memo(function RowLine({
       data-prompts={isSelected || goal !== null || (row.kind === 'measure' && status === 'unreported')}
     >
       <label className="tracked-box">
-        {canAct && canTick(row) && (
+        {canAct && canTick(row, today()) && (
           <input
             type="checkbox"
             aria-label={`${when} ${title}`}

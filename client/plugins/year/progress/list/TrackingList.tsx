@@ -12,6 +12,7 @@ import {
 } from '#shared/plugins/year/progress/rows.ts'
 import { commonWords } from '../../../../i18n/common.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
+import { today } from '../../../../lib/dates.ts'
 import { Button } from '../../../../ui/Button.tsx'
 import { useMe } from '../../../../ui/useMe.ts'
 import type { ListProps } from '../report/target.ts'
@@ -86,7 +87,7 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
   const [listed, folded] = [shown.filter((row) => !isFolded(row)), shown.filter(isFolded)]
   const isFoldOpen = query !== '' || filter === 'mine' || rows.every(isFolded)
   const groups = Map.groupBy(listed, ({ kind }) => kind)
-  const selected = rows.filter((row) => ticks.selected.has(row.key) && canTick(row))
+  const selected = rows.filter((row) => ticks.selected.has(row.key) && canTick(row, today()))
 
   const keep = (keys: readonly string[]): void => setKept((before) => new Set([...before, ...keys]))
   const tick = (done: readonly Row[]): void => {
@@ -101,9 +102,9 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
     const ready = canReport ? among.filter(ticks.canSave) : []
     if (ready.length === 0) return
     keep(ready.map(({ key }) => key))
-    const open = ready.filter(canTick)
+    const open = ready.filter((row) => canTick(row, today()))
     if (open.length > 0) setNotice({ text: list.ticked(open.length), undo: ticks.tick(open) })
-    for (const row of ready) if (!canTick(row)) ticks.saveDetails(row)
+    for (const row of ready) if (!open.includes(row)) ticks.saveDetails(row)
   }
   useLeaving(() => saveTyped(rows))
   const act = (row: Row, action: RowAction): void => {
@@ -118,11 +119,11 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
       case 'write':
         return ticks.type([row], {})
       case 'type':
-        ticks.select([row], canTick(row))
+        ticks.select([row], canTick(row, today()))
         return ticks.type([row], action.change)
       case 'save':
         keep([row.key])
-        return canTick(row) ? tick([row]) : ticks.saveDetails(row)
+        return canTick(row, today()) ? tick([row]) : ticks.saveDetails(row)
       case 'discard':
         return ticks.type([row], null)
       case 'restore':

@@ -16,7 +16,7 @@ import {
   sentenceOf,
   wordsOf,
 } from '../report/draft.ts'
-import { firstKey, newReport, reportToEdit } from '../report/newReport.ts'
+import { detailsKey, newReport, reportToEdit } from '../report/newReport.ts'
 import type { ProgressView } from '../watchProgress.ts'
 import { listWords } from './messages.ts'
 
@@ -70,9 +70,9 @@ export function useTicks(view: ProgressView) {
   const draftFor = (row: Row): ReportDraft | undefined => {
     const changes = typed.get(row.key)
     if (changes === undefined) return undefined
-    const report = reportToEdit(row, me)
-    const base = report ? draftOf(row, report, lang) : newReport(progress, row, firstKey(row))
-    return { ...base, ...(canTick(row) && { status: 'done' }), ...changes }
+    const report = reportToEdit(progress, row, me)
+    const base = report ? draftOf(row, report, lang) : newReport(progress, row, detailsKey(row))
+    return { ...base, ...(canTick(row, today()) && { status: 'done' }), ...changes }
   }
 
   /** Marks open rows as done, with their details. Returns the events that undo it. */
@@ -88,7 +88,7 @@ export function useTicks(view: ProgressView) {
   }
   /** Reports a goal's result, or adds the details to a row that is done already. */
   const saveDetails = (row: Row): void => {
-    const [draft, report] = [draftFor(row), reportToEdit(row, me)]
+    const [draft, report] = [draftFor(row), reportToEdit(progress, row, me)]
     const content = draft && { ...draft, sentence: sentenceOf(row, draft, lang) }
     if (content && (report ? TYPED.some((name) => content[name] !== report[name]) : isFilled(content)))
       sendReport(view, row, draft, report?.id)
@@ -99,7 +99,9 @@ export function useTicks(view: ProgressView) {
     const [draft, changes = {}] = [draftFor(row), typed.get(row.key)]
     if (!draft || !ReportContent.safeParse(draft).success || faultInReport(draft) !== null) return false
     if (!row.goal)
-      return canTick(row) ? selected.has(row.key) && isFilled(changes) : Object.keys(changes).length > 0
+      return canTick(row, today())
+        ? selected.has(row.key) && isFilled(changes)
+        : Object.keys(changes).length > 0
     // A goal's sentence is worth keeping without its result, but half a result is not.
     const lacksUnits = (draft.counting ?? row.goal.measure) === 'units' && draft.outOf === undefined
     return isFilled(changes) && !(lacksUnits && draft.value !== undefined)

@@ -2,6 +2,7 @@ import { Plus } from 'lucide-react'
 import { useState } from 'react'
 import { budgetLines } from '#shared/reading/budget/words.ts'
 import { mayReport } from '#shared/record/progress.ts'
+import { budgetTable } from '#shared/plugins/year/progress/budgetTable.ts'
 import { formatSpending } from '#shared/plugins/year/progress/format.ts'
 import { sum } from '#shared/plan/sum.ts'
 import { commonWords } from '../../../../i18n/common.ts'
@@ -41,7 +42,7 @@ function BudgetDialog({ view: { progress, journal }, onClose }: ViewProps & { on
 /** The rows for which the plan states an amount. */
 function Budgets({ view: { progress } }: ViewProps) {
   const { words, terms, lang } = useWords()
-  const rows = progress.rows.filter(({ budget, origin }) => budget !== null && origin !== 'removed')
+  const rows = budgetTable(progress)
   const { shown, moreButton } = usePaged(rows)
   if (rows.length === 0) return null
   return (
@@ -58,15 +59,15 @@ function Budgets({ view: { progress } }: ViewProps) {
           {shown.map(({ key, title, budget, spent }) => (
             <tr key={key}>
               <td>{title}</td>
-              <td>{budget?.toLocaleString(lang)}</td>
-              <td className={spent > (budget ?? 0) ? 'text-bad' : undefined}>{spent.toLocaleString(lang)}</td>
+              <td>{budget.toLocaleString(lang)}</td>
+              <td className={spent > budget ? 'text-bad' : undefined}>{spent.toLocaleString(lang)}</td>
             </tr>
           ))}
         </tbody>
         <tfoot>
           <tr>
             <th scope="row">{terms.column.total}</th>
-            <td>{sum(rows.map(({ budget }) => budget ?? 0)).toLocaleString(lang)}</td>
+            <td>{sum(rows.map(({ budget }) => budget)).toLocaleString(lang)}</td>
             <td>{sum(rows.map(({ spent }) => spent)).toLocaleString(lang)}</td>
           </tr>
         </tfoot>

@@ -1,6 +1,7 @@
 import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
 import { dueDates, reportDates } from '#shared/record/dates.ts'
-import { needsReason, type ReportContent, Status } from '#shared/record/progress/events.ts'
+import { needsReason, Status } from '#shared/record/progress/events.ts'
+import type { Report } from '#shared/record/progress/state.ts'
 import { formatWhenAsWritten } from '#shared/plugins/year/progress/format.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import type { Row } from '#shared/plugins/year/progress/rows.ts'
@@ -23,7 +24,7 @@ type Props = {
   row: Row | undefined
   draft: ReportDraft
   /** The report that is being corrected. */
-  stored: ReportContent | undefined
+  stored: Report | undefined
   onChange: (change: Changes) => void
 }
 
@@ -96,7 +97,7 @@ export function ReportFields(props: Props) {
   const goal = findRow(progress, draft.goal)?.goal
   const goalFields = goal && <GoalFields progress={progress} goal={goal} draft={draft} onChange={onChange} />
   const others = isAboutWork
-    ? row?.reports.filter((one) => one !== props.stored && one.work === draft.work)
+    ? row?.reports.filter((one) => one.id !== props.stored?.id && one.work === draft.work)
     : []
   const counted = sum((others ?? []).map(({ participants }) => participants))
   const goals = progress.goals

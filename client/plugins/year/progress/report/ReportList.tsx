@@ -1,4 +1,4 @@
-import { useRef } from 'react'
+import { type ReactNode, useRef } from 'react'
 import type { UserId } from '#shared/plan/ids.ts'
 import { mayCorrect, mayReport } from '#shared/record/progress.ts'
 import type { Report } from '#shared/record/progress/state.ts'
@@ -9,6 +9,7 @@ import { useUserNames } from '../../../../ui/useNames.ts'
 import { Button } from '../../../../ui/Button.tsx'
 import { ConfirmButton } from '../../../../ui/ConfirmDialog.tsx'
 import { EraseButton } from '../../../../features/erasure/EraseButton.tsx'
+import { OverlapButtons, RepeatNote } from './RepeatNote.tsx'
 import { ReportBody } from './ReportBody.tsx'
 import type { ListProps } from './target.ts'
 
@@ -29,7 +30,16 @@ export function ReportList({ view, reports, namesWork = true, editing, onOpen }:
   const me = useMe()
   const { words } = useWords()
   const container = useRef<HTMLDivElement>(null)
-  const { shown, moreButton } = usePaged(reports.toReversed(), PAGE_SIZE)
+  const repeats = new Map(view.progress.repeats.map((one) => [one.report.id, one]))
+  const noteOn = (report: Report): ReactNode => {
+    const repeat = repeats.get(report.id)
+    if (repeat) return <RepeatNote view={view} repeat={repeat} />
+    return report.overlap === 'more' && <OverlapButtons view={view} report={report} />
+  }
+  const { shown, moreButton } = usePaged(
+    reports.toReversed().map((one) => repeats.get(one.id)?.report ?? one),
+    PAGE_SIZE,
+  )
   // A program is on no roster.
   const names = useUserNames(
     view.journal,
@@ -44,6 +54,7 @@ export function ReportList({ view, reports, namesWork = true, editing, onOpen }:
         {shown.map((report) => (
           <li key={report.id} className="box padded">
             <ReportBody view={view} content={report} namesWork={namesWork} />
+            {noteOn(report)}
             <div className="row">
               <small className="soft grow">
                 {dotted(

@@ -50,6 +50,16 @@ export function reportToReopen(
   return told ?? own.find((one) => one === statusReport)
 }
 
-/** The fields under a row that is done already change the report that has its details. */
-export const reportToEdit = (row: Row, me: Me): Report | undefined =>
-  row.goal || canTick(row) ? undefined : reportToReopen(row, me)
+/** What the fields under a row are about once it cannot be ticked: the last time that was done, if more are to come. */
+const lastDone = (row: Row): Row | Work =>
+  (row.status !== 'done' && row.occurrences.findLast(({ status }) => status === 'done')) || row
+
+/** The key that the fields under a row report on. */
+export const detailsKey = (row: Row): string =>
+  canTick(row, today()) || row.status === 'done' ? firstKey(row) : lastDone(row).key
+
+/** The fields under a row that is done already change the report that has its details, as it was entered. */
+export function reportToEdit({ state }: Progress, row: Row, me: Me): Report | undefined {
+  const report = row.goal || canTick(row, today()) ? undefined : reportToReopen(lastDone(row), me)
+  return report && state.reports.get(report.id)
+}
