@@ -9,7 +9,7 @@ import {
 } from '../progress/format.ts'
 import { inventedMark } from '../progress/invented.ts'
 import type { Progress } from '../progress/rollUp.ts'
-import { type Row, ROW_KINDS } from '../progress/rows.ts'
+import { ownTotals, type Row, ROW_KINDS } from '../progress/rows.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
 import { formatTarget } from '#shared/documents/export/rows.ts'
@@ -49,13 +49,15 @@ export function progressTables(progress: Progress): SheetTable[] {
   const work = all.filter(({ kind }) => kind !== 'goal')
   const goals = all.flatMap((row) => (row.goal ? [{ ...row.goal, row }] : []))
   const [workTitles, goalTitles] = [titlesOf(work), titlesOf(goals.map(({ row }) => row))]
-  const notesOf = (row: Row): string =>
-    lines(
+  const notesOf = (row: Row): string => {
+    const { participants } = ownTotals(row)
+    return lines(
       formatChange(row, lang),
       ...row.reports.map(({ sentence, note }) => sentence || note),
-      row.participants !== null && `${column.participants}${words.colon}${row.participants}`,
+      participants !== null && `${column.participants}${words.colon}${participants}`,
       ...row.honours,
     )
+  }
   const spent = words.noted(column.spent, currency)
   const spending = [formatSpending(budget, currency, lang), formatBudgetCorrection(progress, lang)]
   return [

@@ -65,10 +65,7 @@ export function goalRows({ baseline, state, reportsOn, link }: RowContext): Row[
     }
     return {
       ...themeOf(head.section),
-      ...totalsOf(
-        reports,
-        reports.filter(({ work, adds }) => !work && !adds),
-      ),
+      ...totalsOf(reports),
       key,
       kind: 'goal',
       title,

@@ -69,26 +69,26 @@ export type Row = Theme & {
   status: RowStatus
   statusReport: Report | null
   reports: Report[]
-  /** Null if no report gives a number. The people and money of a report on both work and a goal are the work's. */
+  /** The sum over its reports; null if none gives a number. */
   participants: number | null
   honours: string[]
   budget: number | null
   spent: number
 }
 
-/** `own` are the reports whose people and money are this row's. */
-export function totalsOf(
-  reports: Report[],
-  own: readonly Report[] = reports,
-): Pick<Row, 'reports' | 'participants' | 'honours' | 'spent'> {
-  const counts = own.flatMap(({ participants }) => participants ?? [])
+export function totalsOf(reports: Report[]): Pick<Row, 'reports' | 'participants' | 'honours' | 'spent'> {
+  const counts = reports.flatMap(({ participants }) => participants ?? [])
   return {
     reports,
     participants: counts.length > 0 ? sum(counts) : null,
     honours: [...new Set(reports.flatMap(({ honour }) => honour || []))],
-    spent: sum(own.map(({ spent }) => spent)),
+    spent: sum(reports.map(({ spent }) => spent)),
   }
 }
+
+/** For papers that list tasks beside goals: the people and money of a report on both stand with the task alone. */
+export const ownTotals = (row: Row): Pick<Row, 'participants' | 'spent'> =>
+  row.goal ? totalsOf(row.reports.filter(({ work, adds }) => !work && !adds)) : row
 
 export const isUnreported = ({ status }: Row): boolean => status === 'unreported'
 

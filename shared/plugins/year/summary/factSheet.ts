@@ -5,7 +5,7 @@ import type { SummaryKind } from '#shared/plan/summaryRef.ts'
 import { formatDay, formatFigure, formatSpan, formatWhen } from '../progress/format.ts'
 import { isMet } from '../progress/goalResult.ts'
 import type { Progress } from '../progress/rollUp.ts'
-import type { Row } from '../progress/rows.ts'
+import { ownTotals, type Row } from '../progress/rows.ts'
 import { proposeSentence } from '../progress/sentence.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
@@ -100,7 +100,8 @@ function wordsOf({ lang }: Context, row: Row, report: Report): string {
 
 function lineOf(context: Context, row: Row, rewording: string): string {
   const { lang, words, progress } = context
-  const { title, goal, span, reports, participants, honours, spent } = row
+  const { title, goal, span, reports, honours } = row
+  const { participants, spent } = ownTotals(row)
   // A tick has the planned date, and a late report often has the day that it was typed.
   const dayOf = ({ date, asPlanned, status }: Report): string =>
     asPlanned || goal || !span || date > span.last || status !== 'done' ? '' : formatDay(date, lang)

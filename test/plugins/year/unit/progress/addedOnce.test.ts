@@ -58,7 +58,7 @@ test('[G2] money and people that are reported on a task and a goal are added onc
     [8000, 7600],
     [9000, 0],
   ])
-  expect(row(progress, '兴趣小组')).toMatchObject({ spent: 0, participants: null, goal: { actual: 2 } })
+  expect(totals(progress)).toEqual([7600, 80, 2])
   const facts = enteredFor(progress, 'year-end', {}).rows.map(({ line }) => line)
   expect(facts.join().match(/7600|80人/gu)).toEqual(['80人', '7600'])
   expect(JSON.stringify(progressTables(progress).slice(0, 2)).match(/参加人数：80/gu)).toHaveLength(1)
