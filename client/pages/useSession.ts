@@ -3,6 +3,7 @@ import type { Me } from '#shared/wire/api.ts'
 import { sessionApi } from '#shared/wire/routes/session.ts'
 import { call } from '../api/call.ts'
 import { heardOfMove } from '../api/heardOfMove.ts'
+import { clearStores, onSignOut } from '../features/account/afterSignOut.ts'
 import { navigate } from '../lib/router.ts'
 import { accountHint, pinAccount } from '../sync/account/accounts.ts'
 import { type AuthState, loadMe } from '../sync/account/me.ts'
@@ -53,10 +54,17 @@ export function useSession(isEntering: boolean): {
       setSession(who)
     }
     loadMe(show, accountHint()).then(show, (error: unknown) => show({ kind: 'failed', error }))
+    const stopListening = onSignOut(() => show({ kind: 'signed-out' }))
     return () => {
       shown = false
+      stopListening()
     }
   }, [isEntering])
+  // By now this tab's plan is closed, and has stored its last words.
+  const isSignedOut = session.kind === 'signed-out'
+  useEffect(() => {
+    if (isSignedOut) void clearStores()
+  }, [isSignedOut])
   useAddresses(session.kind === 'signed-in' ? session.me : null, setSession)
   return {
     session,

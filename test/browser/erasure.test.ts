@@ -1,12 +1,13 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { chromium, type Page } from 'playwright-core'
+import { chromium } from 'playwright-core'
 import { expect, onTestFinished, test } from 'vitest'
 import { Attachment } from '#shared/plan/files/file.ts'
 import { prepareFile } from '#shared/plan/files/prepareFile.ts'
 import { adopt, post } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { CHROMIUM, JOURNEY_SWITCHES, prepareContext, signIn, SWITCHES } from '../harness/browser.ts'
+import { dumpStorage } from '../harness/databases.ts'
 import { Device } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { reported, YEAR_PLAN } from '../harness/progress.ts'
@@ -15,25 +16,6 @@ import { withStore } from '../harness/testServer.ts'
 import { ErasureDialog } from '../pages/erasure.ts'
 
 const { server, chair, member, visit } = await fullStack()
-
-/** Every value in IndexedDB and web storage, with bytes decoded. */
-const dumpStorage = (page: Page): Promise<string> =>
-  page.evaluate(async () => {
-    const parts: unknown[] = [localStorage, sessionStorage]
-    for (const { name = '' } of await indexedDB.databases()) {
-      const opening = indexedDB.open(name)
-      await new Promise((resolve) => opening.addEventListener('success', resolve))
-      for (const store of opening.result.objectStoreNames) {
-        const reading = opening.result.transaction(store).objectStore(store).getAll()
-        await new Promise((resolve) => reading.addEventListener('success', resolve))
-        parts.push(reading.result)
-      }
-      opening.result.close()
-    }
-    return JSON.stringify(parts, (_key, value) =>
-      value instanceof Uint8Array ? new TextDecoder().decode(value) : value,
-    )
-  })
 
 const SECRETS = ['肺癌晚期', '诊断书', '病理报告', '欧阳雪梅']
 

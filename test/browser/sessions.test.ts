@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { post } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
+import { dumpStorage } from '../harness/databases.ts'
 import { PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
+import { ANCHOR } from '../harness/testApp.ts'
 import { textFor } from '../harness/testServer.ts'
 
 const { server, chair, member, open, visit } = await fullStack()
@@ -59,6 +62,34 @@ test('[L2][H6] signing out keeps unsynced work, which its owner gets back with a
   await laptop.home.openPlan(/青杨路小学/u)
   await laptop.editor.block('离线写的话').waitFor()
   await laptop.ready()
+})
+
+test('[L2] signing out with everything saved leaves no words in the browser, also from another tab', async () => {
+  const plan = await chair.createPlan(SCHOOL_YEAR)
+  const owner = await chair.bring('member', '韩老师')
+  await post(chair, plan, { kind: 'comment', anchor: ANCHOR, text: '内部的话', internal: true })
+  const later = await owner.onAnotherDevice()
+  const laptop = await open(owner, plan)
+  const tab = await (await laptop.newTab()).openPlan(plan)
+  await tab.append('教工书画展', '刚写的话')
+  await tab.sync.says('已保存')
+  const secrets = ['教工书画展', '刚写的话', '内部的话', '青杨路小学工会2']
+  const stored = async (): Promise<string[]> => {
+    const dump = await dumpStorage(laptop.page)
+    return secrets.filter((words) => dump.includes(words))
+  }
+  await expect.poll(stored).toEqual(secrets)
+  await tab.account.pick('退出登录')
+  await tab.confirmation.click('退出登录')
+  await laptop.entry.signedOut.waitFor()
+  await expect.poll(stored).toEqual([])
+  await tab.page.close()
+
+  await laptop.signInAs(later)
+  await laptop.openPlan(plan)
+  await laptop.editor.block('刚写的话').waitFor()
+  await laptop.sync.says('已保存')
+  expect(await laptop.alert().count()).toBe(0)
 })
 
 test('[L2] on a shared computer, one person’s unsynced work is never sent under another’s session', async () => {

@@ -36,3 +36,22 @@ export async function storedFor(page: Page, plan: string): Promise<string> {
     return JSON.stringify(values)
   }, names)
 }
+
+/** Every value in IndexedDB and web storage, with bytes decoded. */
+export const dumpStorage = (page: Page): Promise<string> =>
+  page.evaluate(async () => {
+    const parts: unknown[] = [localStorage, sessionStorage]
+    for (const { name = '' } of await indexedDB.databases()) {
+      const opening = indexedDB.open(name)
+      await new Promise((resolve) => opening.addEventListener('success', resolve))
+      for (const store of opening.result.objectStoreNames) {
+        const reading = opening.result.transaction(store).objectStore(store).getAll()
+        await new Promise((resolve) => reading.addEventListener('success', resolve))
+        parts.push(reading.result)
+      }
+      opening.result.close()
+    }
+    return JSON.stringify(parts, (_key, value) =>
+      value instanceof Uint8Array ? new TextDecoder().decode(value) : value,
+    )
+  })

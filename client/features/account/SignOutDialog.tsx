@@ -4,6 +4,7 @@ import type { Role } from '#shared/record/roles.ts'
 import { accountsOf } from '../../sync/account/accounts.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { announceSignOut, clearStores } from './afterSignOut.ts'
 import { personWords } from './messages.ts'
 import { syncWords } from '../../i18n/sync.ts'
 import { unsentWork } from '../../sync/holdings/holdings.ts'
@@ -51,6 +52,8 @@ export function SignOutDialog({ who: { id, role }, onSignedOut, onClose }: SignO
       onConfirm={async () => {
         await signOut()
         onSignedOut()
+        announceSignOut()
+        await clearStores()
       }}
       onClose={onClose}
     >

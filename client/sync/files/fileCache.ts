@@ -12,13 +12,13 @@ type Entry = { hash: FileHash; size: number; at: number }
 const all = <T>(tx: IDBTransaction, store: string): Promise<T[]> =>
   resultOf(tx.objectStore(store).getAll() as IDBRequest<T[]>)
 
-/** Drops the oldest files beyond the size limit, except those waiting for upload. */
-async function evict(tx: IDBTransaction): Promise<void> {
+/** Drops the oldest files beyond `maxBytes`, except those waiting for upload. */
+async function evict(tx: IDBTransaction, maxBytes = MAX_CACHE_BYTES): Promise<void> {
   const queued = new Set((await all<Upload>(tx, 'uploads')).map(({ hash }) => hash))
   let total = 0
   for (const { hash, size } of (await all<Entry>(tx, 'entries')).sort((a, b) => b.at - a.at)) {
     total += size
-    if (total <= MAX_CACHE_BYTES || queued.has(hash)) continue
+    if (total <= maxBytes || queued.has(hash)) continue
     tx.objectStore('entries').delete(hash)
     tx.objectStore('contents').delete(hash)
   }
@@ -90,6 +90,11 @@ class FileCache {
         for (const store of ['entries', 'contents']) tx.objectStore(store).delete(hash)
       })
     }
+  }
+
+  /** Drops every file that waits for no upload. */
+  async forgetUploaded(): Promise<void> {
+    await this.run('readwrite', (tx) => evict(tx, 0))
   }
 
   async queued(plan: PlanId): Promise<FileHash[]> {

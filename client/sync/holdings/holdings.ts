@@ -34,8 +34,8 @@ async function databaseNames(): Promise<Set<string> | null> {
   }
 }
 
-/** Every plan that a store lists or has work for. The databases' names find those that the index has lost. */
-export async function holdingsOf(user: UserId): Promise<Holding[]> {
+/** Every plan that a store lists or has a database for. The databases' names find those that the index has lost. */
+export async function allHoldings(user: UserId): Promise<(Holding & { isListed: boolean })[]> {
   const [existing, listed, known, created] = await Promise.all([
     databaseNames(),
     Promise.all(STORES.map(async (store) => store.plans?.(user))),
@@ -46,8 +46,8 @@ export async function holdingsOf(user: UserId): Promise<Holding[]> {
   const inNames = [...(existing ?? [])]
     .map((name) => name.split('.'))
     .flatMap(([, , owner, plan]) => (owner === user ? (PlanId.safeParse(plan).data ?? []) : []))
-  const all = await Promise.all(
-    [...new Set([...inLists, ...inNames])].map(async (plan): Promise<Holding> => {
+  return Promise.all(
+    [...new Set([...inLists, ...inNames])].map(async (plan) => {
       // Reading a database that does not exist would create it.
       const stores = STORES.filter(
         ({ name }, index) => listed[index]?.includes(plan) ?? existing?.has(name(user, plan)) ?? true,
@@ -56,11 +56,16 @@ export async function holdingsOf(user: UserId): Promise<Holding[]> {
       const named =
         entry ?? created.find((one) => one.plan === plan) ?? (await readBaseline(user, plan))?.baseline
       const title = named?.title ?? null
-      return { plan, title, known: entry, work: await count(stores, user, plan) }
+      return { plan, title, known: entry, work: await count(stores, user, plan), isListed: inLists.has(plan) }
     }),
   )
-  return all.filter(({ plan, work }) => inLists.has(plan) || hasWork(work))
 }
+
+/** Every plan that a store lists or has work for. */
+export const holdingsOf = async (user: UserId): Promise<Holding[]> =>
+  (await allHoldings(user)).flatMap(({ isListed, ...holding }) =>
+    isListed || hasWork(holding.work) ? holding : [],
+  )
 
 /** The plans of which this device alone has something. */
 export const unsentWork = async (users: readonly UserId[]): Promise<Holding[]> =>

@@ -110,8 +110,17 @@ export async function exportText(user: UserId, plan: PlanId): Promise<Partial<Sa
 }
 
 /** Starts a new generation instead of deleting the database, so that a tab with the plan open stops writing to it. */
+function clear(tx: IDBTransaction, { generation }: Meta, standing: Meta['standing']): void {
+  for (const store of tx.objectStoreNames) tx.objectStore(store).clear()
+  tx.objectStore('meta').put({ generation: generation + 1, standing } satisfies Meta, 'meta')
+}
+
 export const forgetText = (user: UserId, plan: PlanId): Promise<void> =>
-  withText(user, plan, 'readwrite', ({ meta }, tx) => {
-    for (const store of tx.objectStoreNames) tx.objectStore(store).clear()
-    tx.objectStore('meta').put({ generation: meta.generation + 1, standing: null } satisfies Meta, 'meta')
+  withText(user, plan, 'readwrite', ({ meta }, tx) => clear(tx, meta, null))
+
+/** Unsent edits keep the text that they change. The epoch stays, or an open tab would set its whole copy aside. */
+export const forgetSavedText = (user: UserId, plan: PlanId): Promise<void> =>
+  withText(user, plan, 'readwrite', ({ rows, meta, aside, report }, tx) => {
+    const hasWork = rows.some(isPending) || aside.length + report.events.length > 0
+    if (!hasWork && rows.length > 0) clear(tx, meta, meta.standing)
   })

@@ -23,7 +23,7 @@ import { deleteDatabase } from '../storage/idb.ts'
 import * as names from '../storage/names.ts'
 import { mergeAll } from '../yjs/updates.ts'
 import type { SavedPlan } from './savedPlan.ts'
-import { countText, exportText, forgetText } from './storedText.ts'
+import { countText, exportText, forgetSavedText, forgetText } from './storedText.ts'
 import type { Work } from './work.ts'
 
 type OfPlan<T> = (user: UserId, plan: PlanId) => Promise<T>
@@ -38,6 +38,8 @@ export type DeviceStore = {
   export: OfPlan<Partial<SavedPlan>>
   /** Drops the plan's data, unsent work included. */
   forget: OfPlan<unknown>
+  /** For a plan's database that copies the server's data: drops that, and keeps what unsent work needs. */
+  forgetSaved?: OfPlan<unknown>
 }
 
 const nothing = async (): Promise<object> => ({})
@@ -50,6 +52,8 @@ export function loadRecord(user: UserId, plan: PlanId | null, fromSeq = 0): Prom
 
 const lostIn = async (user: UserId, plan: PlanId): Promise<KeptEvent[]> =>
   (await readKept(user)).find((one) => one.plan === plan)?.events.filter(({ isQuiet }) => !isQuiet) ?? []
+
+const forgetVisit: OfPlan<void> = (user, plan) => deleteDatabase(names.visitStoreName(user, plan))
 
 export const STORES: readonly DeviceStore[] = [
   // Who has signed in here.
@@ -65,7 +69,13 @@ export const STORES: readonly DeviceStore[] = [
     export: nothing,
     forget: (user, plan) => Promise.all([settleCreation(user, plan, null), deleteKnownPlan(user, plan)]),
   },
-  { name: names.planStoreName, count: countText, export: exportText, forget: forgetText },
+  {
+    name: names.planStoreName,
+    count: countText,
+    export: exportText,
+    forget: forgetText,
+    forgetSaved: forgetSavedText,
+  },
   {
     name: names.recordStoreName,
     async count(user, plan) {
@@ -83,6 +93,10 @@ export const STORES: readonly DeviceStore[] = [
       return { events, unsent: waiting, drafts: words }
     },
     forget: (user, plan) => deleteDatabase(names.recordStoreName(user, plan)),
+    forgetSaved(user, plan) {
+      const store = new RecordStore(user, plan)
+      return store.forgetAccepted().finally(() => store.close())
+    },
   },
   {
     name: names.draftStoreName,
@@ -136,6 +150,7 @@ export const STORES: readonly DeviceStore[] = [
     name: names.visitStoreName,
     count: nothing,
     export: nothing,
-    forget: (user, plan) => deleteDatabase(names.visitStoreName(user, plan)),
+    forget: forgetVisit,
+    forgetSaved: forgetVisit,
   },
 ]

@@ -178,6 +178,13 @@ export class RecordStore {
     })
   }
 
+  /** Keeps only the outbox and the drafts. */
+  forgetAccepted(): Promise<void> {
+    return this.run('readwrite', ['events', 'names'], async (tx) => {
+      for (const store of tx.objectStoreNames) tx.objectStore(store).clear()
+    })
+  }
+
   /** Closes after the running transactions. */
   async close(): Promise<void> {
     await Promise.allSettled(this.running)

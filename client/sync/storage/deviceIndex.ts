@@ -3,13 +3,20 @@
  */
 import type { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
+import { mayCreatePlan } from '#shared/record/permissions.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import { Account, Me, type PlanRow } from '#shared/wire/api.ts'
 import { Idb, resultOf } from './idb.ts'
 import { deviceName, indexName } from './names.ts'
 
-/** `signedOutOf` is their committee, after a deliberate sign-out. */
-export type Person = { user: UserId; name: string; signedOutOf?: CommitteeId }
+export type Person = {
+  user: UserId
+  name: string
+  /** Their committee, after a deliberate sign-out. */
+  signedOutOf?: CommitteeId
+  /** The server's epoch at that time; null for somebody who cannot have written what another epoch lacks. */
+  savedIn?: string | null | undefined
+}
 
 /** What a restore did to a plan: the server lacks it, or has it but no longer shows it to this user. */
 export type Absence = 'missing' | 'hidden'
@@ -24,7 +31,7 @@ export type KnownPlan = {
   period?: PlanRow['period']
   absence?: Absence | undefined
   /** The last background copy: the text's log position, the stage, and the time. */
-  copied?: { seq: number; stage?: Stage; at: number }
+  copied?: { seq: number; stage?: Stage; at: number } | undefined
 }
 
 /** A plan created here whose creation the server has not confirmed; `first` never changes (RULES L4). */
@@ -106,17 +113,23 @@ export const savedMe = (): Promise<Me | null> =>
     null,
   )
 
-/** Deliberate sign-out: clears the cached user and keeps their stores. */
-export const clearMe = (): Promise<void> =>
+/** Deliberate sign-out: clears the cached user. `epoch` is the server's, if it has told. */
+export const clearMe = (epoch?: string): Promise<void> =>
   unlessBroken(
     device.run('readwrite', ['people', 'current'], async (tx) => {
       const me = Me.safeParse(await resultOf<unknown>(tx.objectStore('current').get('me'))).data
       const stranded = await readStranded(tx.objectStore('current'))
+      // The accounts of a server that was replaced keep everything.
+      const saved = me === undefined || (epoch ?? me.epoch) !== me.epoch ? [] : accountsIn(me)
+      const savedIn = new Map(
+        saved.map(({ user, role }) => [user.id, mayCreatePlan(role) ? me?.epoch : null]),
+      )
       for (const { user, committee } of [...accountsIn(me), ...stranded])
         tx.objectStore('people').put({
           user: user.id,
           name: user.name,
           signedOutOf: committee.id,
+          savedIn: savedIn.get(user.id),
         } satisfies Person)
       tx.objectStore('current').clear()
     }),
