@@ -11,36 +11,71 @@ import { useMessages } from '../../i18n/messages.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Field } from '../../ui/Field.tsx'
+import { Checkbox, Field } from '../../ui/Field.tsx'
 import { useSubmission } from './useSubmission.ts'
 
 type DialogProps = { plan: PlanId; status: SubmissionStatus; onChange: () => void; onClose: () => void }
 
-function SubmissionDialog({ plan, status, onChange, onClose }: DialogProps) {
+/** Submits a document, or changes which added work the federation sees by its title. */
+function SubmitDialog({ plan, status, onChange, onClose }: DialogProps) {
   const words = useMessages(affiliationWords)
+  const { federation, submittedAt, addedWork = [] } = status
   const [year, setYear] = useState(String(status.year))
-  const [params, body] = [{ plan }, { year: Number(year) }]
-  if (status.submittedAt !== null)
-    return (
-      <ConfirmDialog
-        title={words.withdrawAsk}
-        action={words.withdraw}
-        onConfirm={() => call(affiliationApi.withdraw, { params }).then(onChange)}
-        onClose={onClose}
-      >
-        {words.withdrawBody}
-      </ConfirmDialog>
-    )
+  const [included, setIncluded] = useState(
+    addedWork.flatMap(({ key, isIncluded }) => (isIncluded ? key : [])),
+  )
+  const body = { year: Number(year), includedWork: included }
+  const isNew = submittedAt === null
   return (
     <ConfirmDialog
-      title={words.submitAsk(status.federation)}
-      action={words.confirm}
+      title={isNew ? words.submitAsk(federation) : words.addedWork}
+      action={isNew ? words.confirm : words.save}
       isReady={affiliationApi.submit.body.safeParse(body).success}
-      onConfirm={() => call(affiliationApi.submit, { params, body }).then(onChange)}
+      onConfirm={() => call(affiliationApi.submit, { params: { plan }, body }).then(onChange)}
       onClose={onClose}
     >
-      <p>{words.submitBody}</p>
-      <Field label={words.year} type="number" min={MIN_YEAR} max={MAX_YEAR} value={year} onChange={setYear} />
+      {isNew && (
+        <>
+          <p>{words.submitBody}</p>
+          <Field
+            label={words.year}
+            type="number"
+            min={MIN_YEAR}
+            max={MAX_YEAR}
+            value={year}
+            onChange={setYear}
+          />
+        </>
+      )}
+      {addedWork.length > 0 && (
+        <div className="stack gap-1" role="group" aria-label={words.addedWork}>
+          <p>{words.includeWork}</p>
+          {addedWork.map(({ key, title }) => (
+            <Checkbox
+              key={key}
+              label={title}
+              checked={included.includes(key)}
+              onChange={(isOn) =>
+                setIncluded(isOn ? [...included, key] : included.filter((one) => one !== key))
+              }
+            />
+          ))}
+        </div>
+      )}
+    </ConfirmDialog>
+  )
+}
+
+function WithdrawDialog({ plan, onChange, onClose }: DialogProps) {
+  const words = useMessages(affiliationWords)
+  return (
+    <ConfirmDialog
+      title={words.withdrawAsk}
+      action={words.withdraw}
+      onConfirm={() => call(affiliationApi.withdraw, { params: { plan } }).then(onChange)}
+      onClose={onClose}
+    >
+      {words.withdrawBody}
     </ConfirmDialog>
   )
 }
@@ -51,14 +86,20 @@ export default function SubmissionLine({ plan }: { plan: PlanId }) {
   const words = useMessages(affiliationWords)
   const terms = useMessages(FEDERATION_WORDS)
   const { status, refresh } = useSubmission(plan)
-  const [isOpen, setOpen] = useState(false)
+  const [dialog, setDialog] = useState<'submit' | 'withdraw' | null>(null)
   if (!status) return null
-  const { federation, submittedAt, year, deadline, returned } = status
+  const { federation, submittedAt, year, deadline, returned, addedWork } = status
+  const Opened = dialog === 'submit' ? SubmitDialog : WithdrawDialog
   return (
     <div className="row">
       {mayInvite(me.role) && (
-        <Button small onClick={() => setOpen(true)}>
+        <Button small onClick={() => setDialog(submittedAt === null ? 'submit' : 'withdraw')}>
           {submittedAt === null ? words.submit : words.withdraw}
+        </Button>
+      )}
+      {addedWork && submittedAt !== null && returned === null && (
+        <Button small onClick={() => setDialog('submit')}>
+          {words.addedWork}
         </Button>
       )}
       <span role="status">
@@ -66,13 +107,8 @@ export default function SubmissionLine({ plan }: { plan: PlanId }) {
           ? words.submitted(federation, dayOf(submittedAt), year)
           : deadline && `${federation} · ${terms.due(dayOfDate(deadline))}`}
       </span>
-      {isOpen && (
-        <SubmissionDialog
-          plan={plan}
-          status={status}
-          onChange={() => void refresh()}
-          onClose={() => setOpen(false)}
-        />
+      {dialog !== null && (
+        <Opened plan={plan} status={status} onChange={() => void refresh()} onClose={() => setDialog(null)} />
       )}
     </div>
   )

@@ -23,10 +23,11 @@ import { ReturnDialog } from './ReturnDialog.tsx'
 import { ScoreForm } from './ScoreForm.tsx'
 import { SubmittedText } from './SubmittedText.tsx'
 
-function ProgressLists({ progress: { goals, rows, disclosed } }: { progress: SharedProgress }) {
+function ProgressLists({ progress: { goals, rows, added, disclosed } }: { progress: SharedProgress }) {
   const words = useMessages(federationWords)
   const labels = useMessages(PROGRESS_WORDS)
-  if (goals.length + rows.length + disclosed.length === 0) return <p className="soft">{words.noProgress}</p>
+  if (goals.length + rows.length + disclosed.length + added.total === 0)
+    return <p className="soft">{words.noProgress}</p>
   return (
     <>
       {disclosed.length > 0 && <h2>{words.disclosed}</h2>}
@@ -62,6 +63,7 @@ function ProgressLists({ progress: { goals, rows, disclosed } }: { progress: Sha
           </li>
         ))}
       </ul>
+      {added.total > 0 && <p>{words.added(added.total, added.done)}</p>}
     </>
   )
 }

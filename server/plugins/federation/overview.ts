@@ -1,28 +1,23 @@
 import { setImmediate } from 'node:timers/promises'
 import type { CommitteeId } from '#shared/plan/ids.ts'
-import { formatChange, formatWhen } from '#shared/plugins/year/progress/format.ts'
 import { isMet } from '#shared/plugins/year/progress/goalResult.ts'
 import { countWork, isCounted, type Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import { isCopied } from '#shared/plugins/year/progress/scores/words.ts'
-import {
-  countScored,
-  type ScoreRow,
-  totalsOf as scoreTotals,
-} from '#shared/plugins/year/progress/scoreSheet.ts'
+import { countScored, totalsOf as scoreTotals } from '#shared/plugins/year/progress/scoreSheet.ts'
 import {
   type Overview,
-  SharedProgress,
   type SubmissionDetail,
   SubmissionRow,
   type Totals,
 } from '#shared/plugins/federation/schemas.ts'
 import { adoptedVersions } from '../../features/adoption/versions.ts'
-import { returnOf, type Submission } from '../../store/federation/submissions.ts'
+import { includedWorkOf, returnOf, type Submission } from '../../store/federation/submissions.ts'
 import { planScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 import type { Services } from '../../features/people/authorize.ts'
 import { loadProgress } from '../year/progress/loadProgress.ts'
 import { classify } from './categories.ts'
+import { shareProgress } from './sharedProgress.ts'
 import { loadAdopted } from './submissions.ts'
 
 /** Without what an amendment has dropped. */
@@ -54,29 +49,6 @@ function totalsOf(progress: Progress): Totals {
   }
 }
 
-const countEvidence = (row: ScoreRow) => ({ ...row, evidence: row.files.length + row.reports.length })
-
-function share(progress: Progress): SharedProgress {
-  const { baseline, rows, disclosed, scores } = progress
-  const { lang } = baseline
-  return SharedProgress.parse({
-    ...progress,
-    rows: rows
-      .filter(({ kind, origin, isOptional }) => kind !== 'goal' && !isOptional && origin !== 'removed')
-      .map((row) => ({
-        ...row,
-        title: [row, ...row.merged].map(({ title }) => title).join(' + '),
-        when: formatWhen(row, lang),
-      })),
-    disclosed: disclosed.map((row) => ({
-      key: row.key,
-      title: row.originalTitle,
-      change: formatChange(row, lang),
-    })),
-    scores: scores && { rows: scores.rows.map(countEvidence), removed: scores.removed.map(countEvidence) },
-  })
-}
-
 export async function loadSubmission(store: Store, submission: Submission): Promise<SubmissionDetail> {
   const { id, plan, committee, year, at } = submission
   const { record, frozen, adoption } = await loadAdopted(store, plan)
@@ -95,7 +67,7 @@ export async function loadSubmission(store: Store, submission: Submission): Prom
     totals: progress && totalsOf(progress),
     committee: await store.committees.nameOf(committee),
     document: frozen.document,
-    progress: progress && share(progress),
+    progress: progress && shareProgress(progress, includedWorkOf(submission)),
   }
 }
 

@@ -4,9 +4,9 @@ import { type FrozenPlan, parseFrozen } from '#shared/record/adoption/frozen.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import type { Score } from '#shared/record/progress/events.ts'
 import { isAdopted, seesAllPlans } from '#shared/record/visibility.ts'
-import type { SubmissionStatus } from '#shared/plugins/federation/routes/affiliation.ts'
+import type { SubmissionStatus, SubmitBody } from '#shared/plugins/federation/routes/affiliation.ts'
 import { ApiError } from '../../lib/apiError.ts'
-import { returnOf, type Submission } from '../../store/federation/submissions.ts'
+import { includedWorkOf, returnOf, type Submission } from '../../store/federation/submissions.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import type { Store } from '../../store/store.ts'
 import type { PlanRecord } from '../../store/text/plans.ts'
@@ -16,7 +16,9 @@ import { actAs, type Services } from '../../features/people/authorize.ts'
 import { requirePlan } from '../../features/plans/access.ts'
 import { appendEvent } from '../../features/plans/events.ts'
 import type { EventServices } from '../../features/plans/hookTypes.ts'
+import { loadProgress } from '../year/progress/loadProgress.ts'
 import { classify } from './categories.ts'
+import { addedWorkOf } from './sharedProgress.ts'
 
 export type AdoptedText = { record: PlanRecord; frozen: FrozenPlan; adoption: Adoption; adoptedAt: number }
 
@@ -26,7 +28,14 @@ export async function loadAdopted(store: Store, plan: PlanId): Promise<AdoptedTe
   const stored = record && (await loadFrozen(store, record.id))
   const adoption = adoptionOf(stored?.round)
   if (!stored || !adoption) throw new ApiError('not-found')
-  return { record, frozen: parseFrozen(stored.canonical), adoption, adoptedAt: stored.round.end?.at ?? 0 }
+  // A correction holds both tallies, and its reason may repeat them.
+  const { corrections: _corrections, ...shared } = adoption
+  return {
+    record,
+    frozen: parseFrozen(stored.canonical),
+    adoption: shared,
+    adoptedAt: stored.round.end?.at ?? 0,
+  }
 }
 
 /** An amendment that is being drafted, or else the latest adopted version. */
@@ -58,7 +67,9 @@ export async function submissionStatus(
   const submission = await store.submissions.ofPlan(to.root)
   const text = await loadAdopted(store, to.root)
   const year = submission?.year ?? (await suggestYear(store, text))
-  const { category } = await classify(store, text.record, text.frozen.document.title)
+  const { kind, category } = await classify(store, text.record, text.frozen.document.title)
+  const progress = kind === 'plan' && mayInvite(by.role) ? await loadProgress(store, to.root) : null
+  const addedWork = progress ? addedWorkOf(progress, includedWorkOf(submission)) : []
   const deadlines = await store.federations.deadlines(to.federation.id)
   const returned = submission && seesAllPlans(by.role) ? returnOf(submission) : null
   return {
@@ -71,17 +82,19 @@ export async function submissionStatus(
       latest: await latestVersion(store, to.root),
       isAmended: text.adoptedAt > returned.at,
     },
+    ...(addedWork.length > 0 && { addedWork }),
   }
 }
 
-/** Submits a document for a year, or withdraws it if `year` is null. */
+/** Submits a document for a year, or withdraws it if `terms` is null. */
 export function setSubmitted(
   services: Services,
   by: Session,
   id: PlanId,
-  year: number | null,
+  terms: SubmitBody | null,
 ): Promise<void> {
   const { store } = services
+  const year = terms?.year ?? null
   return actAs(services, by, mayInvite, async (caller, at) => {
     const plan = (await destination(store, await requirePlan(store, caller, id)))?.root
     if (plan === undefined || (year !== null && (await loadAdopted(store, plan)).adoption.isVoid))
@@ -89,6 +102,7 @@ export function setSubmitted(
     await (year === null
       ? store.submissions.remove(plan)
       : store.submissions.add({ plan, committee: caller.committee, year, at }))
+    if (terms?.includedWork) await store.submissions.includeWork(plan, terms.includedWork)
     await store.journal.audit(caller, at, { kind: 'submission', plan, year })
   })
 }

@@ -1,4 +1,5 @@
 import type { Selectable } from 'kysely'
+import { z } from 'zod'
 import type { CommitteeId, PlanId } from '#shared/plan/ids.ts'
 import { Repository } from '../repository.ts'
 import { randomId } from '../secrets.ts'
@@ -8,6 +9,9 @@ export type Submission = Selectable<Tables['submissions']>
 
 export const returnOf = ({ returned_at: at, return_comment: comment }: Submission) =>
   at === null ? null : { at, comment: comment ?? '' }
+
+export const includedWorkOf = (submission: Submission | null): Set<string> =>
+  new Set(submission === null ? [] : z.array(z.string()).parse(JSON.parse(submission.included_work)))
 
 /** Adopted documents that committees have handed in (报送) to their federation. */
 export class Submissions extends Repository {
@@ -23,6 +27,14 @@ export class Submissions extends Repository {
       .set({ at: submission.at, returned_at: null, return_comment: null })
       .where('plan', '=', submission.plan)
       .where('returned_at', 'is not', null)
+      .execute()
+  }
+
+  async includeWork(plan: PlanId, keys: readonly string[]): Promise<void> {
+    await this.query
+      .updateTable('submissions')
+      .set({ included_work: JSON.stringify(keys) })
+      .where('plan', '=', plan)
       .execute()
   }
 

@@ -4,7 +4,6 @@ import { MAX_YEAR, MIN_YEAR } from '#shared/documents/export/formats.ts'
 import { CommitteeId } from '#shared/plan/ids.ts'
 import { Plan } from '#shared/plan/plan.ts'
 import { SummaryKind } from '#shared/plan/summaryRef.ts'
-import { Correction } from '#shared/record/adoption/corrections.ts'
 import { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { Category } from '#shared/record/category.ts'
 import { Key, Rating, Status } from '#shared/record/progress/events.ts'
@@ -52,7 +51,6 @@ export const SubmissionRow = z.object({
     code: z.string(),
     amended: z.literal(true).optional(),
     isVoid: z.literal(true).optional(),
-    corrections: z.array(Correction).readonly().optional(),
   }),
   /** Null for a summary. */
   totals: Totals.nullable(),
@@ -105,6 +103,8 @@ export const SharedProgress = z.object({
       status: z.enum([...Status.options, 'unreported']),
     }),
   ),
+  /** Counts the work and goals that were added during the year, except those that the chair included in the lists. */
+  added: Ratio,
   /** Hidden and re-timed rows, in the plan's own words. */
   disclosed: z.array(z.object({ key: Key, title: z.string(), change: z.string() })),
   goals: z.array(

@@ -133,12 +133,12 @@ test('[V9] a failed meeting can be corrected, but not into an adoption', async (
   expect([await stage(), (await rounds())[0]?.status]).toEqual(['draft', 'no-quorum'])
 })
 
-test('[V9] a federation sees a void document as missing, with the correction', async () => {
+test('[V9] a federation sees a void document as missing', async () => {
   const { app, school, plan, detail, overview } = await submitted()
   await overview()
   const { round, fingerprint } = (await app.store.frozenTexts.sealOf(plan)) ?? expect.fail()
   await correct(school, { plan, round, fingerprint }, FAILS)
-  expect((await detail()).adoption).toMatchObject({ isVoid: true, corrections: [{ before: { yes: 5 } }] })
+  expect((await detail()).adoption).toMatchObject({ isVoid: true })
   expect((await overview()).committees.map((one) => hasSubmitted(one, 'scheme'))).toEqual([false])
   expect((await school.send('PUT', `/plans/${plan}/submission`, { year: 2026 })).said).toBe('403 not-allowed')
 })

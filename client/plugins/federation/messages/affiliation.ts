@@ -22,7 +22,10 @@ export const affiliationWords = messages({
     submit: '报送上级',
     submitAsk: (name: string) => `报送给${name}？`,
     submitBody:
-      '上级工会将看到已通过的文本（含图片和今后通过的修订），以及计划的事项状态、目标完成数、经费合计、评分和扣分原因，也会看到不再跟踪或改了时间的工作。看不到草稿、意见、各人的投票，以及进度的备注和附件。',
+      '上级工会将看到已通过的文本（含图片和今后通过的修订），以及计划的事项状态、目标完成数、经费合计、评分和扣分原因，也会看到不再跟踪或改了时间的工作。年中新增的工作只显示项数。看不到草稿、意见、投票和票数，以及进度的备注和附件。',
+    addedWork: '新增的工作',
+    includeWork: '勾选的新增工作，上级工会能看到名称；其余只看到项数。',
+    save: '保存',
     year: '所属年度',
     confirm: '报送',
     submitted: (name: string, day: string, year: number) => `${day}已报送${name}（${year}年度）`,
@@ -45,7 +48,7 @@ export const affiliationWords = messages({
     existing: '已經在用共擬？請主席在已登入的瀏覽器開啟這個連結，不必新增。',
     leaveBody: '已報送的文件將全部撤回，本委員會的資料不受影響。',
     submitBody:
-      '上級工會將看到已通過的文本（含圖片和日後通過的修訂），以及計畫的事項狀態、目標完成數、經費合計、評分和扣分原因，也會看到不再追蹤或改了時間的工作。看不到草稿、意見、各人的投票，以及進度的備註和附件。',
+      '上級工會將看到已通過的文本（含圖片和日後通過的修訂），以及計畫的事項狀態、目標完成數、經費合計、評分和扣分原因，也會看到不再追蹤或改了時間的工作。年中新增的工作只顯示項數。看不到草稿、意見、投票和票數，以及進度的備註和附件。',
     withdrawBody: '上級工會將無法再查看。撤回後可以重新報送。',
     amendFirst: '先修訂並通過，再由主席按「重新報送」。',
     amended: '修訂已通過，請主席按「重新報送」。',
@@ -74,7 +77,11 @@ export const affiliationWords = messages({
     submit: 'Submit to federation',
     submitAsk: (name: string) => `Submit to ${name}?`,
     submitBody:
-      'The federation will see the adopted text, with its images and any adopted amendments, and a plan’s item statuses, goal figures, total spending, scores with their reasons, and any items that you hid or re-timed. It will not see drafts, comments, votes, or the notes and files of reports.',
+      'The federation will see the adopted text, with its images and any adopted amendments, and a plan’s item statuses, goal figures, total spending, scores with their reasons, and any items that you hid or re-timed. Work added during the year is only counted. It will not see drafts, comments, votes, tallies, or the notes and files of reports.',
+    addedWork: 'Added work',
+    includeWork:
+      'The federation sees the title of the added work that you tick, and only a count of the rest.',
+    save: 'Save',
     year: 'Year',
     confirm: 'Submit',
     submitted: (name: string, day: string, year: number) => `Submitted to ${name} on ${day}, for ${year}`,

@@ -77,7 +77,7 @@ export function affiliationRoutes(deps: Deps, guesses: FailedAttemptLimiter): Ho
   )
 
   handle(affiliationApi.submit, async ({ by, plan, body }) => {
-    await setSubmitted(deps, by, plan.id, (await body()).year)
+    await setSubmitted(deps, by, plan.id, await body())
     return {}
   })
 

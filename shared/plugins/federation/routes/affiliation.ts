@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { CommitteeId, InviteId, PlanId } from '#shared/plan/ids.ts'
 import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
+import { Key } from '#shared/record/progress/events.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'
 import { Account, InviteRow, LoginMade, Me } from '#shared/wire/api.ts'
@@ -21,6 +22,24 @@ const AffiliationPeek = z.object({
 })
 export type AffiliationPeek = z.infer<typeof AffiliationPeek>
 
+const MAX_INCLUDED_WORK = 2_000
+
+/** Work or a goal that is not in the adopted text. The federation sees its title only if it is included. */
+const AddedWork = z.object({ key: Key, title: z.string(), isIncluded: z.boolean() })
+export type AddedWork = z.infer<typeof AddedWork>
+
+const SubmitBody = z.object({
+  year: Year,
+  includedWork: z
+    .array(Key)
+    .max(MAX_INCLUDED_WORK)
+    .optional()
+    .describe(
+      'Keys from `addedWork` whose titles the federation sees. By default none, or those chosen before.',
+    ),
+})
+export type SubmitBody = z.infer<typeof SubmitBody>
+
 const SubmissionStatus = z.object({
   federation: z.string(),
   /** The year it was submitted for, or a suggestion. */
@@ -29,6 +48,8 @@ const SubmissionStatus = z.object({
   deadline: z.iso.date().nullable(),
   /** Only for the chair and members. `latest` is the newest version, which may be a draft. */
   returned: Returned.extend({ latest: PlanId, isAmended: z.boolean() }).nullable(),
+  /** Only for the chair, and absent when there is none. */
+  addedWork: z.array(AddedWork).optional(),
 })
 export type SubmissionStatus = z.infer<typeof SubmissionStatus>
 
@@ -134,7 +155,7 @@ export const affiliationApi = {
     path: '/plans/:plan/submission',
     summary: 'Submit an adopted plan or summary to the federation',
     params: PlanParams,
-    body: z.object({ year: Year }),
+    body: SubmitBody,
     response: Empty,
   },
   withdraw: {
