@@ -25,7 +25,7 @@ export const refusals: Messages<Sentences> = messages({
     'link-revoked': '链接已被撤销，请向主席要一个新链接。',
     'link-used': '委员会已经建立，这个链接已经用过。请打开主席发的链接。',
     'name-taken': '委员会里已有人用这个姓名。如果是同名，请加以区别（如加部门）。',
-    'approval-required': '这个姓名在名单上，需要主席确认是您本人。',
+    'approval-required': '需要主席先确认是您本人。',
     'committee-required': '请填上您所在工会的名称。',
     conflict: '内容刚刚有变化，请看过最新的再试。',
     'server-fault': '服务器出了问题，这次没有办成。请稍后再试；本机上的文字还在。',
@@ -110,7 +110,7 @@ export const refusals: Messages<Sentences> = messages({
     'link-used': 'The committee exists already and this link was used. Open the chair’s link.',
     'name-taken':
       'Somebody in the committee has this name. If you are a namesake, add something, such as your department.',
-    'approval-required': 'This name is on the roster, so the chair has to confirm that it is you.',
+    'approval-required': 'The chair has to confirm first that it is you.',
     'committee-required': 'Please give the name of your committee.',
     conflict: 'This has just changed. Look at the latest and try again.',
     'server-fault':

@@ -14,10 +14,10 @@ export const RefusalCode = z.enum([
   'foreign-client-id', // a Yjs client id that belongs to another person
   'old-schema', // the client's schema is older than the plan's: reload
   'foreign-origin', // the request comes from another site
-  'link-invalid', // an invitation that is unknown, expired, used up or revoked
+  'link-invalid', // an invitation that is unknown, expired or revoked
   'link-used', // the chair's one-time link was used before
   'name-taken', // somebody of the committee already has this name
-  'approval-required', // a roster name claimed by a consultation's link: ask the chair
+  'approval-required', // the link is full, or is not enough for this roster name: ask the chair
   'committee-required', // the server has several committees, and the request names none
   'conflict', // the record moved on: look again
   'server-fault', // the server failed; nothing is wrong with what was sent
