@@ -7,6 +7,7 @@ import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { mayWrite } from './permissions.ts'
 import type { Role } from './roles.ts'
 import { checkPermission, type PlanState, type Proposal, type Subject } from './subject.ts'
+import type { ThreadOutcome } from './threadOutcomes.ts'
 
 export const MAX_THREADS_PER_ANSWER = 500
 
@@ -53,6 +54,12 @@ export type Answer = {
   at: number | null
   omitsReplies?: true
 }
+
+/** What the papers say was decided about a thread; null if nothing. */
+export const decisionOn = (
+  { outcome }: { outcome?: ThreadOutcome },
+  answer: Pick<Answer, 'decision'> | undefined,
+): Decision | null => answer?.decision ?? (outcome === 'declined' ? 'rejected' : null)
 
 export type Consultation = {
   /** Of the latest consultation; null if a plain `stage` event opened it. */

@@ -60,7 +60,9 @@ export const meeting: Subject<Partial<MeetingDetails>, typeof MeetingPlanned> = 
       Object.assign(state.meeting, detailsOfTally(body.tally))
     // A meeting that adopted nothing is over: the next one has another date.
     const last = body !== null && isAdoptionEvent(body) ? state.rounds.at(-1) : undefined
-    if (last?.end?.id === id && last.end.date !== null && last.status !== 'adopted') {
+    if (last?.end?.id !== id || last.status === 'adopted') return
+    last.details = { ...state.meeting }
+    if (last.end.date !== null) {
       state.meeting.date = null
       delete state.meeting.noticeDate
     }
@@ -94,14 +96,13 @@ export function meetingOf(
   state: Pick<PlanState, 'meeting' | 'rounds'>,
   round: Round | null = currentRound(state.rounds),
 ): Meeting {
-  const typed = { ...NO_DETAILS, ...state.meeting }
+  // After a failed or withdrawn round, the typed details are those of the next meeting.
+  const typed = { ...NO_DETAILS, ...(round?.details ?? state.meeting) }
   if (round === null) return { ...typed, rule: ruleFor(typed, typed.method), round }
   const { tally, end } = round
-  // After a failed round, the typed details are those of the next meeting.
-  const earlier = tally !== null && round !== currentRound(state.rounds) ? detailsOfTally(tally) : {}
   const date = end?.date ?? tally?.date ?? typed.date
   // Later typing cannot change what the round fixed.
-  return { ...typed, ...earlier, ...detailsOfTerms(round), method: methodOf(round), date, round }
+  return { ...typed, ...detailsOfTerms(round), method: methodOf(round), date, round }
 }
 
 /** A named vote that has ended. */
@@ -109,4 +110,4 @@ export const hasNamedVotes = ({ method, round }: Meeting): boolean =>
   method === 'named' && Boolean(round?.end?.date)
 
 /** A named vote with a place was taken in a room, on the voters' phones. */
-export const wasOnline = (meeting: Meeting): boolean => hasNamedVotes(meeting) && meeting.place === ''
+export const wasOnline = ({ round, place }: Meeting): boolean => round?.method === 'named' && place === ''

@@ -37,6 +37,43 @@ test('a comment has one decision: 采纳 applies a suggestion in a click, and a 
   await delegate.comments.thread('没有经费').shows('不采纳 · 王敏')
 })
 
+test('declining an accepted wording takes it back, or else the card and the last look say so', async () => {
+  const { chair, delegate } = await consulted()
+  await delegate.comments.suggest('20家', '25家')
+  const thread = chair.comments.thread('20家')
+  const text = async () => (await chair.editor.lines()).join()
+  const decline = async (): Promise<void> => {
+    await thread.click('修改答复')
+    await thread.decide('不采纳')
+    await thread.answer('维持原数')
+  }
+  await chair.comments.click('全部 1')
+  await thread.decide('采纳')
+  await expect.poll(text).toContain('25家')
+  await decline()
+  await expect.poll(text).toContain('20家')
+
+  await chair.editor.selectAfter('技能培训')
+  await chair.page.keyboard.press('ControlOrMeta+z')
+  await expect.poll(text).toContain('25家')
+  await thread.shows(/采纳 · 王敏/u)
+  await chair.editor.selectAfter('组织25')
+  await chair.page.keyboard.insertText('0')
+  await thread.shows('正文里没有建议的写法')
+  await decline()
+  await thread.shows('没能改回原文')
+  expect(await text()).toContain('250家')
+
+  await chair.adoption.openForm()
+  const { form } = chair.adoption
+  await form.shows('建议把“20家”改为“25家”：答复是“不采纳”')
+  await form.setMethod('已开会，登记结果')
+  await form.field('会议日期').fill(new Date(Date.now() - 3 * 86_400_000).toISOString().slice(0, 10))
+  await form.setCounts({ 应到: 5, 实到: 5, 同意: 5 })
+  await form.adoptButton.click()
+  await form.shows('会议日期不能早于开始征求意见的那一天')
+})
+
 test('a reply is printed as the reason only if she gives it as her answer', async () => {
   const { chair, delegate } = await consulted()
   await delegate.comments.add('工会组织', '写具体些')

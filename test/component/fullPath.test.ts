@@ -76,8 +76,8 @@ test('[soak] import, consult, answer, vote, adopt, publish and download everythi
   expect(adopted).not.toMatch(/加入收藏|草案|2025年3月1日/u)
   expect(await textOf(/情况表|情況表/u)).toMatch(/建议每月一次.*人手不够/su)
   expect(await textOf(/记录|紀錄/u)).toContain('上级有要求')
-  expect(files.map(([name]) => name).join()).not.toContain('表决票')
-  expect(files).toHaveLength(8)
+  expect(files.map(([name]) => name).join()).not.toMatch(/通知|签到表|表决票/u)
+  expect(files).toHaveLength(6)
 })
 
 test('[soak] a first run with a co-writer, a roster, five comments and 会议模式 takes at most 36 clicks', async () => {

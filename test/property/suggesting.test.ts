@@ -5,6 +5,7 @@ import { EventId } from '#shared/plan/ids.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import { anchorOn } from '#shared/text/anchors.ts'
 import { applySuggestion } from '#shared/writing/merge/accept.ts'
+import { takeBackSuggestion, wordingIn } from '#shared/writing/merge/takeBack.ts'
 import type { Node } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { basedOn } from '#shared/text/merge/applying/wording.ts'
@@ -94,6 +95,26 @@ for (const [name, source, test] of [
       }
     },
   })
+
+property({
+  regressions: [8],
+  title: 'an accepted suggestion is found in the text, and taking it back restores the text',
+  test: 4,
+  soak: 300,
+  run(seed, counts) {
+    const { base, edited } = randomPlan(seed)
+    for (const thread of SOURCES.建议模式(fork(98, base.doc), edited(base).doc).suggestions) {
+      const doc = fork(99, base.doc)
+      const wording = (): string => wordingIn(doc, readTree(doc), thread)
+      expect(wording()).toBe('before')
+      applySuggestion(doc, thread)
+      expect(wording()).toBe('suggested')
+      expect(takeBackSuggestion(doc, thread)).toBe(true)
+      expect(printBody(readTree(doc).body)).toEqual(printBody(base.body))
+      counts.applied++
+    }
+  },
+})
 
 property({
   regressions: [4572, 20088, 20722],

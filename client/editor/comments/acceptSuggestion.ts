@@ -21,11 +21,13 @@ export async function acceptSuggestion(
   confirmed?: Obstacle,
 ): Promise<boolean> {
   const { applySuggestion } = await loadEngine()
-  const thread = findThread(journal.state.get().threads, id)
-  if (thread === null || thread.accepted !== undefined) return thread !== null
+  const { threads, consultation } = journal.state.get()
+  const thread = findThread(threads, id)
+  if (thread === null) return false
+  if (thread.accepted && consultation.answers.get(id)?.decision === 'accepted') return true
   const record = {
     redo: () => journal.propose({ kind: 'suggestion-accepted', thread: id, omitsReplies: true }),
-    undo: () => journal.propose({ kind: 'reopen', thread: id }),
+    undo: () => journal.propose({ kind: 'reopen', thread: id, tookBack: true }),
   }
   const result = asChoice(doc, () => applySuggestion(doc, thread, confirmed), record)
   const obstacle = result.outcome === 'applied' || result.outcome === 'unchanged' ? null : result

@@ -1,6 +1,6 @@
 import { memo, useRef, useState, useSyncExternalStore } from 'react'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
-import type { Decision } from '#shared/record/consultation.ts'
+import { type Decision, decisionOn } from '#shared/record/consultation.ts'
 import { isOpinion } from '#shared/record/threadOutcomes.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
@@ -10,6 +10,7 @@ import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { ThreadAnswer } from '../consultation/ThreadAnswer.tsx'
 import { useCardId } from '../../editor/comments/cardId.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
+import { takeBackWording } from '../../editor/comments/takeBackWording.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { CommentForm } from './CommentForm.tsx'
@@ -18,11 +19,14 @@ import { OpenThreadButton } from './OpenThreadButton.tsx'
 import { RemarkView } from './RemarkView.tsx'
 import { Suggestion } from './Suggestion.tsx'
 import { SuggestedChange } from './SuggestedChange.tsx'
+import { useDisagreement } from './useDisagreement.ts'
 import { useMarkRead } from './useMarkRead.ts'
 import type { Rights } from './useRights.ts'
 import { Button } from '../../ui/Button.tsx'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { InternalMark } from '../../ui/ThreadAudience.tsx'
+import { useTask } from '../../ui/useTask.ts'
 
 /** Only a quote's first lines are shown, but the browser would lay out all of it. */
 const MAX_QUOTE_LENGTH = 2_000
@@ -88,15 +92,30 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   // An empty reply would otherwise take the focus when the card is chosen again.
   if (isShort && reply !== 'closed') setReply('closed')
 
+  const closing = useTask()
+  const printed = decisionOn(thread, decision && { decision })
+  const disagreement = useDisagreement(commenting.doc, thread, rights.edit ? printed : null)
+
   const onResolved = (): void => props.onResolved?.(thread.id, true)
-  const onAnswered = (answer: Decision): void => {
-    if (!journal.drafts.get().has(thread.id)) setReply('closed')
-    const isDone = answer === 'rejected' || (answer === 'accepted' && isSuggestion)
+  const onSettled = (isDone: boolean): void => {
     // The card stays beside the words that are to be changed.
     if (!isDone) commenting.active.set(thread.id)
     props.onResolved?.(thread.id, isDone)
   }
+  const isTakenBack = (): boolean => !journal.state.get().threads.byId.get(thread.id)?.applied
+  const onAnswered = (answer: Decision): void => {
+    if (!journal.drafts.get().has(thread.id)) setReply('closed')
+    onSettled(answer === 'rejected' ? isTakenBack() : answer === 'accepted' && isSuggestion)
+  }
+  const close = async (): Promise<void> => {
+    const declines = isSuggestion && rights.edit
+    const body = { kind: 'resolve', thread: thread.id, ...(declines && { declines }) } as const
+    const isDone = !(declines && thread.applied) || (await takeBackWording(commenting, thread.id, body))
+    journal.propose(body)
+    onSettled(isDone)
+  }
   const awaitsEdit =
+    !disagreement &&
     (decision === 'accepted' || decision === 'partly-accepted') &&
     !thread.accepted &&
     place?.kind === 'range' &&
@@ -158,7 +177,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
           isOffered={needsAnswer}
           onAnswered={onAnswered}
         />
-        {awaitsEdit && (
+        {(awaitsEdit || (disagreement && !isOrphaned)) && (
           <Button variant="quiet" small onClick={() => onGo(true)}>
             {words.editText}
           </Button>
@@ -170,8 +189,8 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
             onClick={({ detail }) => {
               // The second click of a double click would land on the next card.
               if (detail > 1) return
-              journal.propose({ kind: thread.resolved ? 'reopen' : 'resolve', thread: thread.id })
-              if (!thread.resolved) onResolved()
+              if (thread.resolved) journal.propose({ kind: 'reopen', thread: thread.id })
+              else closing.run(close)
             }}
           >
             {thread.resolved ? words.reopen : closeLabel}
@@ -190,6 +209,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
         )}
         <OpenThreadButton thread={thread} journal={journal} rights={rights} />
       </div>
+      <ErrorNote error={closing.error} />
       {(reply !== 'closed' || (obstacle !== null && hasDraft)) && (
         <CommentForm
           journal={journal}
@@ -254,7 +274,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
         {mentionsMe && <span className="panel-chip">{words.mentionsMe}</span>}
         {thread.resolved && !(rights.isConsulted && decision) && (
           <span className="panel-chip">
-            {thread.accepted
+            {thread.accepted && printed === 'accepted'
               ? words.acceptedBy(names.get(thread.accepted.author) ?? words.unknown)
               : needsAnswer && thread.outcome !== 'declined'
                 ? report.resolved
@@ -269,6 +289,11 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
         {awaitsEdit && <span className="panel-chip tone-warn">{words.awaitsEdit}</span>}
         {isWaiting && <span className="panel-chip tone-warn">{words.waiting}</span>}
       </div>
+      {disagreement && (
+        <p className="warning-note" role="status">
+          {words.disagrees[disagreement.text](report.decisions[disagreement.decision])}
+        </p>
+      )}
       {remark(thread)}
       {isShort ? summary : details}
     </article>

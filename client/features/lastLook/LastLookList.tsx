@@ -19,6 +19,7 @@ import { PlacementLine } from '../annex/PlacementLine.tsx'
 import { ReportFindingsContext } from '../check/reportFindingsContext.ts'
 import { reportWords } from '../check/reportMessages.ts'
 import { ContradictionRow } from './ContradictionRow.tsx'
+import { DisagreementRow } from './DisagreementRow.tsx'
 import { FactRows } from './FactRows.tsx'
 import { lastLookWords } from './messages.ts'
 import { Preview } from './Preview.tsx'
@@ -97,7 +98,7 @@ export default function LastLookList(props: LastLookProps) {
   const [firstClutter] = clutter
   const [firstBlank] = blanks
   const isClean =
-    !(overspending || questions.length + unowned.length > 0) &&
+    !(overspending || questions.length + unowned.length + review.disagreements.length > 0) &&
     !(firstClutter || splits || firstBlank || signingDate || endedIn || isEnding || isUntitled) &&
     contradictions.length + facts.length + doubts.length + others.length + unchanged.length === 0
   const fine = [
@@ -151,6 +152,7 @@ export default function LastLookList(props: LastLookProps) {
             {words.ended(formatMonth(endedIn, language))}
           </Row>
         )}
+        <DisagreementRow doc={session.doc} disagreements={review.disagreements} {...{ onGo, onPanel }} />
         {firstUnchanged && (
           <Row
             tone="warn"

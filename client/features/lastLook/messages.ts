@@ -26,6 +26,12 @@ export const lastLookWords = messages({
     internal: (count: number) => `还有 ${count} 条内部意见或建议没有处理，不影响定稿`,
     accepted: (isPartly: boolean, comment: string) =>
       `已${isPartly ? '部分' : ''}采纳${comment && `“${comment}”`}，`,
+    suggested: (before: string, after: string) =>
+      after === ''
+        ? `建议删去“${before}”：`
+        : before === ''
+          ? `建议增加“${after}”：`
+          : `建议把“${before}”改为“${after}”：`,
     unchanged: {
       words: (quote: string) => `正文仍是“${quote}”`,
       section: (quote: string) => `“${quote}”还没有照此修改`,
@@ -111,6 +117,12 @@ export const lastLookWords = messages({
       `Internal comments or suggestions still open: ${count}. They do not hold up the vote`,
     accepted: (isPartly, comment) =>
       `${isPartly ? 'Partly accepted' : 'Accepted'}${comment && ` “${comment}”`}, but `,
+    suggested: (before, after) =>
+      after === ''
+        ? `Delete “${before}”: `
+        : before === ''
+          ? `Add “${after}”: `
+          : `“${before}” to “${after}”: `,
     unchanged: {
       words: (quote) => `the text still says “${quote}”`,
       section: (quote) => `“${quote}” has not been changed accordingly`,

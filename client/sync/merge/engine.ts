@@ -1,5 +1,7 @@
 /** Everything that needs the merge algorithm, as one chunk that is loaded after the first text is shown. */
 export { applySuggestion } from '#shared/writing/merge/accept.ts'
+export { takeBackSuggestion } from '#shared/writing/merge/takeBack.ts'
+export { disagreements } from '#shared/documents/lastLook/disagreements.ts'
 export { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 export { applyChoice } from '#shared/writing/merge/resolve.ts'
 export { setAside, setAsideInMemory } from '../storage/setAside.ts'

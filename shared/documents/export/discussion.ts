@@ -4,7 +4,13 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { monthName } from '#shared/reading/reader/values.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { blockText, walk } from '#shared/reading/render/walk.ts'
-import { type Answer, closingDate, type Consultation, type Decision } from '#shared/record/consultation.ts'
+import {
+  type Answer,
+  closingDate,
+  type Consultation,
+  type Decision,
+  decisionOn,
+} from '#shared/record/consultation.ts'
 import { withoutMentions } from '#shared/record/consultation/mentions.ts'
 import { isOpinion } from '#shared/record/threadOutcomes.ts'
 import { moveLabel, REPORT_WORDS, type ReportWords } from '#shared/record/consultation/words.ts'
@@ -168,7 +174,7 @@ export function buildReport(
     // A wording may quote only a figure, which says nothing without its entry.
     const entry = values === null || quote.includes(values.entry) ? '' : values.entry
     const answer = consultation?.answers.get(thread.id)
-    const decision = answer?.decision ?? (thread.outcome === 'declined' ? 'rejected' : null)
+    const decision = decisionOn(thread, answer)
     const outcome = decision ? words.decisions[decision] : words[thread.resolved ? 'resolved' : 'unanswered']
     const author = thread.text === null ? '' : nameOf(thread)
     const text = threadText({ ...thread, text: thread.text && clean(thread.text) }, document.lang, values)

@@ -34,6 +34,7 @@ import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { isIgnored } from '#shared/text/ignoredFindings.ts'
 import { withNotes } from '#shared/text/withNotes.ts'
 import { openWarnings } from '../polish/check.ts'
+import { type Disagreement, disagreements } from './disagreements.ts'
 import { signingDateMismatch } from './signingDate.ts'
 import { type UnchangedPassage, unchangedPassages } from './unchangedPassages.ts'
 import { unsaidCorrections } from './unsaidCorrections.ts'
@@ -145,6 +146,7 @@ export type RecordReview = {
   /** Open internal threads, which refuse nothing. */
   internal: readonly Thread[]
   unchanged: readonly UnchangedPassage[]
+  disagreements: readonly Disagreement[]
   /** The last day of a consultation that is still open: an ISO date, or null if it has none. */
   openConsultation: { until: string | null } | null
 }
@@ -160,6 +162,7 @@ export function reviewRecord(doc: Y.Doc, state: PlanState, now: number): RecordR
     answered: withoutInternal(threads).length - open,
     internal: threads.filter(({ internal, resolved }) => internal && !resolved),
     unchanged: unchangedPassages(doc, threads, answers),
+    disagreements: disagreements(doc, threads, answers),
     openConsultation: isOpen ? { until: deadline?.date ?? null } : null,
   }
 }

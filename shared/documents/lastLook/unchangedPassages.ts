@@ -38,11 +38,11 @@ export function unchangedPassages(
     const section = month ? monthText(month) : sectionText((blocks ??= blocksOfDoc(doc).blocks), place.block)
     return digestOf(section) === anchor.digest
   }
-  return threads.flatMap(({ id, anchor, text, suggestion, patch, accepted }): UnchangedPassage[] => {
+  return threads.flatMap(({ id, anchor, text, suggestion, patch }): UnchangedPassage[] => {
     const decision = answers.get(id)?.decision ?? 'rejected'
     if (decision === 'rejected' || anchor === null) return []
-    // An applied suggestion may only add blocks or words beside its passage.
-    if (accepted && (patch || suggestion?.includes(anchor.quote))) return []
+    // An accepted suggestion says what the text should be, so disagreements.ts compares the two.
+    if (decision === 'accepted' && (suggestion ?? patch) !== undefined) return []
     const place = placeOf(anchor)
     const comment = text || suggestion || ''
     if (place.kind === 'orphan' || !isUnchanged(place, anchor)) return []

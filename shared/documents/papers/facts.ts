@@ -129,4 +129,4 @@ export function factsOf(source: PaperSource): Facts {
 }
 
 export const isOnline = ({ onlineMinutes, meeting }: Facts): boolean =>
-  onlineMinutes === true && wasOnline(meeting)
+  onlineMinutes !== false && wasOnline(meeting)

@@ -6,6 +6,7 @@ import { MeetingBody } from '#shared/record/adoption/events.ts'
 import { currentRound, type Round, wasAdopted } from '#shared/record/adoption/rounds.ts'
 import { wasConsulted } from '#shared/record/consultation.ts'
 import { isOpinion } from '#shared/record/threadOutcomes.ts'
+import { meetingOf, wasOnline } from '#shared/record/meeting.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import type { PlanState } from '#shared/record/subject.ts'
 import { listThreads } from '#shared/record/threads.ts'
@@ -61,7 +62,7 @@ export const MaterialsRequest = ExportOptions.pick({
     .boolean()
     .optional()
     .describe(
-      'Words the minutes and the resolution of a named vote without a place as those of an online vote. By default they describe a meeting.',
+      'Words the minutes and the resolution of a named vote without a place as those of an online vote. True by default; with false they describe a meeting.',
     ),
   /** Of the report and the task table; Word by default. */
   format: ReportFormat.optional(),
@@ -92,14 +93,17 @@ export function listMaterials(
   const isAdopted = round !== null && wasAdopted(round)
   const isSealed = isAdopted && round.end?.at !== null
   const hasReport = listThreads(state.threads).some(isOpinion) || wasConsulted(state.consultation)
+  // Nobody was called to a meeting, signed in or marked a paper for a vote that was taken online.
+  const hasRoom = !(isAdopted && wasOnline(meetingOf(state)))
+  const wasHeld = (past: Round): boolean => past.status !== 'withdrawn' && !wasOnline(meetingOf(state, past))
   const all: (Material | false)[] = [
     { kind: 'plan', group: isAdopted ? 'after' : 'before' },
     { kind: 'tasks', group: isAdopted ? 'after' : 'before' },
-    { kind: 'notice', group: 'before' },
+    hasRoom && { kind: 'notice', group: 'before' },
     hasReport && { kind: 'report', group: 'before' },
     isAmendment && { kind: 'comparison', group: 'before' },
-    { kind: 'attendance', group: 'before' },
-    { kind: 'ballots', group: 'before' },
+    hasRoom && { kind: 'attendance', group: 'before' },
+    hasRoom && { kind: 'ballots', group: 'before' },
     { kind: 'minutes', group: 'after' },
     { kind: 'resolution', group: 'after' },
     Boolean(state.publicity.page) && { kind: 'publicNotice', group: 'after' },
@@ -107,9 +111,10 @@ export function listMaterials(
     isSealed && { kind: 'binder', group: 'archive' },
     ...state.rounds
       .filter((past) => past !== round)
-      .flatMap((past) =>
-        (['minutes', 'attendance'] as const).map((kind): Material => ({ kind, group: 'archive', past })),
-      ),
+      .flatMap((past): (Material | false)[] => [
+        { kind: 'minutes', group: 'archive', past },
+        wasHeld(past) && { kind: 'attendance', group: 'archive', past },
+      ]),
   ]
   const allowed = all
     .filter((one) => one !== false)

@@ -45,9 +45,10 @@ const wordsFor = (facts: Facts): MinutesWords => ({
   ...(isOnline(facts) && ONLINE_WORDS[facts.lang]),
 })
 
-/** The presider and the recorder were there, whether or not they voted. */
+/** The presider and the recorder were in the room, whether or not they voted. */
 function withOfficers(facts: Facts, names: readonly string[]): string[] {
   const { meeting, words, lang } = facts
+  if (isOnline(facts)) return [...names]
   const officers = (['presider', 'recorder'] as const).flatMap((role) => {
     const name = meeting[role]
     const isListed = name === '' || names.includes(name) || meeting.observers.includes(name)
@@ -69,11 +70,10 @@ function presence(facts: Facts): { present: string; absent: string } {
     }
   }
   const { eligible, present } = figures
-  if (typeof eligible === 'string' || typeof present === 'string')
-    return { present: own.seeSheet, absent: '' }
-  if (present < eligible) return { present: own.seeSheet, absent: own.people(eligible - present) }
+  if (typeof eligible === 'string' || typeof present === 'string') return { present: '', absent: '' }
+  if (present < eligible) return { present: own.people(present), absent: own.people(eligible - present) }
   return {
-    present: roll.length === present ? list(withOfficers(facts, roll)) : own.seeSheet,
+    present: roll.length === present ? list(withOfficers(facts, roll)) : own.people(present),
     absent: own.nobody,
   }
 }
@@ -94,8 +94,13 @@ function details(facts: Facts): Table {
         label(own.recorder),
         cell(meeting.recorder, 'left'),
       ],
-      wide(own.present, present),
-      wide(hasNamedVotes(facts.meeting) ? own.notVoted : own.absent, absent),
+      // A withdrawn vote has no count of who took part.
+      ...(meeting.round?.status === 'withdrawn'
+        ? []
+        : [
+            wide(own.present, present),
+            wide(meeting.round?.method === 'named' ? own.notVoted : own.absent, absent),
+          ]),
       ...(isOnline(facts) && meeting.observers.length === 0
         ? []
         : [wide(words.observers, meeting.observers.join(words.separator))]),
@@ -108,15 +113,12 @@ function discussion(facts: Facts): RenderedBlock[] {
   const { report, meeting } = facts
   const own = wordsFor(facts)
   const end = meeting.round?.end
-  const said = end?.date
-    ? // Votes in the app do not tell that anyone met to discuss.
-      [!hasNamedVotes(facts.meeting) && own.considered, end.reason]
-    : Array<string>(end ? 0 : DISCUSSION_LINES).fill(RULED_LINE)
+  const said = end?.date ? [end.reason] : Array<string>(end ? 0 : DISCUSSION_LINES).fill(RULED_LINE)
   if (report === null && !said.some(Boolean)) return isOnline(facts) ? [] : prose(RULED_LINE)
   return [
     ...prose(report !== null && (facts.isConsulted ? own.consulted : '') + report.total),
     ...numbered(facts, report?.entries.map(own.entry) ?? []),
-    ...prose(!end && own.remarks, ...said),
+    ...prose(!end && !isOnline(facts) && own.remarks, ...said),
   ]
 }
 

@@ -35,7 +35,6 @@ export const MINUTES_WORDS = inLanguages({
     absent: '缺席人员',
     notVoted: '未投票',
     nobody: '无',
-    seeSheet: '见签到表',
     people: (count: number) => `${count}人`,
     unlisted: (count: number) => `未列入表决名单的${count}人`,
     motion: '会议议题',
@@ -43,9 +42,8 @@ export const MINUTES_WORDS = inLanguages({
     discussion: '讨论情况',
     consulted: '草案在表决前征求了意见，',
     entry: ({ quote, text, author, outcome, reason }: ReportEntry) =>
-      `${author}${quote && `就“${opening(quote)}”`}提出：${sentences(text, '。')}处理情况：${outcome}。${sentences(reason, '。')}`,
+      `${author || '有人'}${quote && `就“${opening(quote)}”`}提出：${sentences(text, '。')}处理情况：${outcome}。${sentences(reason, '。')}`,
     remarks: '会上发言：',
-    considered: '与会人员对草案进行了审议。',
     vote: '表决情况',
     held: ({ method }: Facts, headcount: string) =>
       `会议${headcount}${method ? `，以${method}方式表决` : ''}。`,
@@ -58,7 +56,7 @@ export const MINUTES_WORDS = inLanguages({
       adopted: ({ plan, isAmendment }: Facts) => `会议通过${isAmendment ? '修订后的' : ''}${plan}。`,
       rejected: ({ draft }: Facts) => `同意票未达到规定票数，${draft}未获通过。`,
       'no-quorum': ({ draft }: Facts) => `出席人数未达到规定人数，${draft}未获通过。`,
-      withdrawn: () => '会议未就本议题作出决定。',
+      withdrawn: () => '本次表决没有形成决定。',
     },
     signedBy: (role: string) => `${role}（签字）`,
   },
@@ -72,7 +70,6 @@ export const MINUTES_WORDS = inLanguages({
     absent: '缺席人員',
     notVoted: '未投票',
     nobody: '無',
-    seeSheet: '見簽到表',
     people: (count) => `${count}人`,
     unlisted: (count) => `未列入表決名單的${count}人`,
     motion: '會議議題',
@@ -80,9 +77,8 @@ export const MINUTES_WORDS = inLanguages({
     discussion: '討論情形',
     consulted: '草案在表決前徵求了意見，',
     entry: ({ quote, text, author, outcome, reason }) =>
-      `${author}${quote && `就「${opening(quote)}」`}提出：${sentences(text, '。')}處理情形：${outcome}。${sentences(reason, '。')}`,
+      `${author || '有人'}${quote && `就「${opening(quote)}」`}提出：${sentences(text, '。')}處理情形：${outcome}。${sentences(reason, '。')}`,
     remarks: '會上發言：',
-    considered: '與會人員對草案進行了審議。',
     vote: '表決情形',
     held: ({ method }, headcount) => `會議${headcount}${method ? `，以${method}方式表決` : ''}。`,
     rule: ({ rule }) => rule,
@@ -94,7 +90,7 @@ export const MINUTES_WORDS = inLanguages({
       adopted: ({ plan, isAmendment }) => `會議通過${isAmendment ? '修訂後的' : ''}${plan}。`,
       rejected: ({ draft }) => `同意票未達到規定票數，${draft}未獲通過。`,
       'no-quorum': ({ draft }) => `出席人數未達到規定人數，${draft}未獲通過。`,
-      withdrawn: () => '會議未就本議題作出決定。',
+      withdrawn: () => '本次表決沒有形成決定。',
     },
     signedBy: (role) => `${role}（簽名）`,
   },
@@ -108,7 +104,6 @@ export const MINUTES_WORDS = inLanguages({
     absent: 'Absent',
     notVoted: 'Did not vote',
     nobody: 'None',
-    seeSheet: 'See the sign-in sheet',
     people: String,
     unlisted: (count) => `${count} not on the voting roster`,
     motion: 'Business',
@@ -118,7 +113,6 @@ export const MINUTES_WORDS = inLanguages({
     entry: ({ quote, text, author, outcome, reason }) =>
       `${author || 'A comment'}${quote && `, on “${opening(quote)}”`}: ${sentences(text, '.')} ${outcome}. ${sentences(reason, '.')}`.trim(),
     remarks: 'Remarks at the meeting:',
-    considered: 'The meeting considered the draft.',
     vote: 'Vote',
     held: ({ method }, headcount) => `${headcount}${method ? `, deciding by ${method}` : ''}.`,
     rule: ({ rule }) => rule,
@@ -143,6 +137,7 @@ export const ONLINE_WORDS: Record<Facts['lang'], Partial<MinutesWords>> = {
   'zh-Hans': {
     present: '参加人员',
     motion: '表决事项',
+    agenda: ({ draft }) => `${draft}。`,
     discussion: '意见和处理情况',
     held: ({ voters, figures }) =>
       `应参加表决的${voters}${figures.eligible}人，实际参加${figures.present}人。`,
@@ -157,6 +152,7 @@ export const ONLINE_WORDS: Record<Facts['lang'], Partial<MinutesWords>> = {
   'zh-Hant': {
     present: '參加人員',
     motion: '表決事項',
+    agenda: ({ draft }) => `${draft}。`,
     discussion: '意見和處理情形',
     held: ({ voters, figures }) =>
       `應參加表決的${voters}${figures.eligible}人，實際參加${figures.present}人。`,
@@ -170,6 +166,7 @@ export const ONLINE_WORDS: Record<Facts['lang'], Partial<MinutesWords>> = {
   },
   en: {
     present: 'Took part',
+    agenda: ({ draft }) => `To vote on ${draft}.`,
     discussion: 'Comments',
     held: (_, headcount) => `${headcount}.`,
     rule: ({ rule }) => rule.replaceAll(/\bpresent\b/gu, 'taking part'),

@@ -43,7 +43,7 @@ export const PUBLIC_NOTICE_WORDS = inLanguages({
   'zh-Hans': {
     title: (plan: string) => ['关于', `${plan}的公示`],
     adopted: ({ plan, date, name, isAmendment }: Facts) =>
-      `${plan}已于${date}经${name}${isAmendment ? '修订' : '审议'}通过，现予公示。`,
+      `${plan}已于${date}经${name}${isAmendment ? '修订' : '表决'}通过，现予公示。`,
     period: (from: string, until: string) => `公示期：${from}至${until}`,
     objections: (committee: string) => `如有异议，请在公示期内向${committee}反映。`,
     scan: '扫码查看全文、提出异议',
@@ -51,7 +51,7 @@ export const PUBLIC_NOTICE_WORDS = inLanguages({
   'zh-Hant': {
     title: (plan) => ['關於', `${plan}的公示`],
     adopted: ({ plan, date, name, isAmendment }) =>
-      `${plan}已於${date}經${name}${isAmendment ? '修訂' : '審議'}通過，現予公示。`,
+      `${plan}已於${date}經${name}${isAmendment ? '修訂' : '表決'}通過，現予公示。`,
     period: (from, until) => `公示期：${from}至${until}`,
     objections: (committee) => `如有異議，請在公示期內向${committee}反映。`,
     scan: '掃碼查看全文、提出異議',

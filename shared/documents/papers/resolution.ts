@@ -1,7 +1,7 @@
 /** 决议. Before the vote it is the draft resolution, with blanks for the figures. */
 import { paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
-import { isCommittee, theMeeting } from '#shared/record/adoption/bodies.ts'
+import { theMeeting } from '#shared/record/adoption/bodies.ts'
 import { closingNotes } from '../export/adoption.ts'
 import { type Paper, POINTS, prose, signed, title } from './blocks.ts'
 import { type Facts, isOnline } from './facts.ts'
@@ -19,9 +19,7 @@ const WORDS = inLanguages({
       `${name}于${date}${place && `在${place}`}召开，${headcount}。`,
     metOnline: ({ name, date, voters, figures }: Facts, _headcount: string) =>
       `${name}于${date}在线表决，应参加的${voters}${figures.eligible}人，实际参加${figures.present}人。`,
-    considered: (facts: Facts) =>
-      `会议审议了${isCommittee(facts.meeting.body) ? '' : `${facts.committee}提交的`}${facts.draft}。`,
-    voted: ({ method }: Facts, votes: string) => `经${method ?? ''}表决，${votes}。`,
+    voted: ({ method, draft }: Facts, votes: string) => `经对${draft}进行${method ?? ''}表决，${votes}。`,
     decided: ({ plan, isAmendment }: Facts) => `会议决定，通过${isAmendment ? '修订后的' : ''}${plan}。`,
   },
   'zh-Hant': {
@@ -31,9 +29,7 @@ const WORDS = inLanguages({
       `${name}於${date}${place && `在${place}`}召開，${headcount}。`,
     metOnline: ({ name, date, voters, figures }) =>
       `${name}於${date}線上表決，應參加的${voters}${figures.eligible}人，實際參加${figures.present}人。`,
-    considered: (facts) =>
-      `會議審議了${isCommittee(facts.meeting.body) ? '' : `${facts.committee}提交的`}${facts.draft}。`,
-    voted: ({ method }, votes) => `經${method ?? ''}表決，${votes}。`,
+    voted: ({ method, draft }, votes) => `經對${draft}進行${method ?? ''}表決，${votes}。`,
     decided: ({ plan, isAmendment }) => `會議決定，通過${isAmendment ? '修訂後的' : ''}${plan}。`,
   },
   en: {
@@ -43,8 +39,8 @@ const WORDS = inLanguages({
       `${theMeeting(name).replace('t', 'T')} was held on ${date}${place && ` at ${place}`}; ${headcount}.`,
     metOnline: ({ name, date }, headcount) =>
       `${theMeeting(name).replace('t', 'T')} voted online on ${date}; ${headcount}.`,
-    considered: ({ draft }) => `It considered ${draft}. `,
-    voted: ({ method }, votes) => `The result was ${votes}${method ? `, by ${method}` : ''}.`,
+    voted: ({ method, draft }, votes) =>
+      `The vote on ${draft}${method ? `, by ${method},` : ''} was ${votes}.`,
     decided: ({ plan, isAmendment }) =>
       `The meeting resolves to adopt ${plan}${isAmendment ? ' as amended' : ''}.`,
   },
@@ -62,7 +58,7 @@ export function resolution(facts: Facts): Paper {
       laidOut(paragraph(note, 'center'), { points: POINTS.small, after: 1 }),
       ...prose(
         (isOnline(facts) ? own.metOnline : own.met)(facts, words.headcount(figures, facts.voters)),
-        own.considered(facts) + own.voted(facts, words.votes(figures)),
+        own.voted(facts, words.votes(figures)),
         facts.ownRule,
         own.decided(facts),
         meeting.requests,

@@ -27,14 +27,14 @@ export type PlanRecord = {
   locale?: string | undefined
 }
 
-/** The typed date and hour belong to the next meeting once a round has failed. */
+/** A withdrawn vote has no date, and the typed hour holds only for the typed day. */
 function pastMeeting(state: MaterialsState, past: Round): Meeting {
   const meeting = meetingOf(state, past)
   const date = past.end?.date ?? past.tally?.date ?? null
   return {
     ...meeting,
     date,
-    time: date !== null && (state.meeting.date ?? date) === date ? meeting.time : '',
+    time: date !== null && (past.details?.date ?? date) === date ? meeting.time : '',
   }
 }
 

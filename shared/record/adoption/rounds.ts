@@ -6,6 +6,7 @@ import {
   type AdoptionEvent,
   type AdoptionEventOf,
   isAdoptionEvent,
+  type MeetingDetails,
   type OpeningEvent,
   opensRound,
   type RoundTerms,
@@ -25,6 +26,8 @@ export type Round = EventStamp &
     status: 'open' | 'withdrawn' | 'void' | Outcome
     /** Oldest first. The round's other fields hold the corrected values. */
     corrections?: readonly Correction[]
+    /** What was typed about its meeting when it ended without an adoption. Set by meeting.ts. */
+    details?: Partial<MeetingDetails>
     /** Voters and tellers who were removed from the committee while the round was open. */
     left: readonly UserId[]
     votes: ReadonlyMap<UserId, Vote>

@@ -92,7 +92,8 @@ const agrees = ({ block, cell, offset }: Based['base'], anchor: Anchor): boolean
   (cell ?? idsOf(block)[0]) === anchor.block &&
   ownText(block).startsWith(anchor.quote, offset)
 
-function readChange(
+/** The change that a suggestion makes in today's `body`; null if it has no place. */
+export function readChange(
   doc: Y.Doc,
   body: Body,
   stored: StoredSuggestion,

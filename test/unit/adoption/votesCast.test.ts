@@ -165,7 +165,7 @@ test.each([
   [
     { yes: 7, no: 2, abstain: 4 },
     'adopted',
-    'The result was 7 for, 2 against, 4 abstaining, 1 invalid, by secret ballot.',
+    ', by secret ballot, was 7 for, 2 against, 4 abstaining, 1 invalid.',
   ],
   [{ yes: 5, no: 5, abstain: 3 }, 'rejected', null],
 ])('[V2] a secret ballot of %o is %s once its tellers confirm', async (votes, status, sentence) => {

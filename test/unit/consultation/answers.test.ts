@@ -53,7 +53,7 @@ async function withSuggestion() {
     ...all,
     thread: (await post(delegate, plan, SUGGESTION)).id,
     /** The same for a device that saw the erased words, and for one that never did. */
-    async report() {
+    report: async () => {
       const seen = reportOf(await readRecordState(app.store, plan))
       expect(reportOf(replay(knownEvents(await app.store.journal.all(planScope(plan)))))).toEqual(seen)
       return seen

@@ -73,6 +73,7 @@ test('before the meeting, the papers have its details, and blanks for the rest',
   expect(await text('签到表')).toMatch(/应到代表____人，实到____人.*王敏.*孙校长/u)
   expect(await text('签到表')).not.toContain('赵强')
   expect((await text('表决票')).match(/表决事项同意反对弃权/gu)).toHaveLength(4)
+  expect(await text('表决票')).toContain('校验码')
   expect(await text('会议记录')).toContain('表决结果：同意____票')
   expect(await text('决议')).toMatch(/的决议（草案）.*同意____票/u)
 })
@@ -95,23 +96,11 @@ test('after a named vote, the papers tell the discussion and the result, with th
   await closeBallot(chair, ballot)
   await post(chair, plan, { ...PUBLISH, contact: '李文 5550123' })
 
-  // Programs keep the wording of a meeting.
-  expect(await (await pack(chair, plan)).text('会议记录')).toMatch(
-    /地点.*出席.*应到代表4人，实到3人.*会议通过《/u,
-  )
-  expect(await (await pack(chair, plan)).text('决议')).toContain('召开，应到代表4人，实到3人')
-  const { names, text, bytes } = await pack(chair, plan, { onlineMinutes: true })
+  const asMeeting = await pack(chair, plan, { onlineMinutes: false })
+  expect(await asMeeting.text('会议记录')).toMatch(/地点.*出席.*应到代表4人，实到3人.*会议通过《/u)
+  const { names, text, bytes } = await pack(chair, plan)
   expect(await text('决议')).toContain('在线表决，应参加的代表4人，实际参加3人')
-  expect(names).toEqual([
-    '会议通知',
-    '采纳情况表',
-    '签到表',
-    '表决票',
-    '2026年工会工作计划（2026年1月8日通过）',
-    '会议记录',
-    '决议',
-    '公示',
-  ])
+  expect(names).toEqual(['采纳情况表', '2026年工会工作计划（2026年1月8日通过）', '会议记录', '决议', '公示'])
   expect(await text('会议记录')).toMatch(
     /2026年1月8日.*方式在线记名投票.*参加人员.*未投票赵强.*李文就.*提出：6个太少。处理情况：不采纳。场地有限。.*应参加表决的代表4人，实际参加3人.*同意：王敏、李文、陈静（电话表决.*表决通过《/u,
   )
@@ -123,17 +112,15 @@ test('after a named vote, the papers tell the discussion and the result, with th
   )
   expect(await text('采纳情况表')).toMatch(/起草单位：青杨路小学工会.*6个太少李文不采纳场地有限/u)
   expect(await text('决议')).not.toMatch(/须|至少|达到|合法有效|会议要求|____/u)
-  expect(await text('会议通知')).toMatch(/______年____月____日$/u)
   expect(await text('公示')).toMatch(/公示期：2026年1月8日至2026年1月23日.*联系人：李文5550123/u)
   expect(Object.keys(unzipSync(bytes('公示'))).join()).toMatch(/word\/media\/\w+\.png/u)
   const code = codeOf(ballot.fingerprint)
-  for (const name of ['会议通知', '采纳情况表', '会议记录', '决议', '公示']) {
+  for (const name of ['采纳情况表', '会议记录', '决议', '公示']) {
     expect(zipEntry(bytes(name), 'word/footer1.xml')).toContain(code)
     expect(await text(name)).not.toMatch(/校验码|公钥|[0-9a-f]{16}/u)
   }
-  expect(await text('表决票')).toContain(code)
 
-  expect((await pack(delegate, plan)).names).toEqual(['采纳情况表', names[4]])
+  expect((await pack(delegate, plan)).names).toEqual(['采纳情况表', names[1]])
   expect((await download(delegate, plan, { kind: 'minutes' })).status).toBe(404)
 })
 
@@ -160,7 +147,7 @@ test('a round without a body is signed by the body that its name tells, in the c
   const tally = { ...UNANIMOUS, signedBy: ['周琳'] }
   await adopt(chair, plan, { meeting: '職工代表大會', rule: PRESETS.congress.rule, tally })
   const { text } = await pack(chair, plan)
-  expect(await text('决议')).toMatch(/经无记名投票表决.*青杨路小学職工代表大會2026年1月8日$/u)
+  expect(await text('决议')).toMatch(/进行无记名投票表决.*青杨路小学職工代表大會2026年1月8日$/u)
   expect(await text('会议记录')).toMatch(/监票人：周琳.*监票人（签字）/u)
   const amendment = (await chair.send('POST', `/plans/${plan}/amendment`)).as(PlanCreated).plan.id
   expect(await (await pack(chair, amendment)).text('修订对照表')).toContain('内容没有变动')

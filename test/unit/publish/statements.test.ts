@@ -13,7 +13,7 @@ import { listThreads } from '#shared/record/threads.ts'
 import { BODY as ROOT } from '#shared/text/schema.ts'
 import { readRecordState } from '../../../server/store/record/recordState.ts'
 import { MemberRow } from '#shared/wire/api.ts'
-import { adopt, closeBallot, openBallot, post, vote } from '../../harness/adoption.ts'
+import { adopt, closeBallot, openBallot, post, vote, withdraw } from '../../harness/adoption.ts'
 import { importDoc } from '../../harness/exporting.ts'
 import { ANCHOR, TestApp, type Visitor } from '../../harness/testApp.ts'
 
@@ -132,7 +132,8 @@ test.each(CASES)('the papers state only what was entered: $method, $before, type
     [/礼堂|周琳/u, isTyped],
     [/2026年工会工作计划/u, hasTitle],
     [/《_+/u, !hasTitle],
-    [/与会人员对草案进行了审议/u, method === 'held'],
+    [/进行了审议|审议了|审议通过|提交的|见签到表/u, false],
+    [/召开|签到表|应到|出席/u, method !== 'named' || isTyped],
     [/会议通过《|现予公示/u, isAdopted],
     [/未获通过/u, method === 'named' && isTyped],
     [/在线记名/u, method === 'named'],
@@ -144,20 +145,41 @@ test.each(CASES)('the papers state only what was entered: $method, $before, type
   expect(statements.map(([pattern]) => [pattern, pattern.test(all)])).toEqual(statements)
 
   const eligible = isTyped ? [40] : { planned: [], held: [30], named: [2] }[method]
-  expect(numbersIn(all, /(?:应到代表|，共)(\d+)人/gu)).toEqual(eligible)
-  expect(numbersIn(all, /实到(\d+)人/gu)).toEqual({ planned: [], held: [29], named: [2] }[method])
+  expect(numbersIn(all, /(?:应到代表|应参加的代表|，共)(\d+)人/gu)).toEqual(eligible)
+  expect(numbersIn(all, /(?:实到|实际参加)(\d+)人/gu)).toEqual(
+    { planned: [], held: [29], named: [2] }[method],
+  )
   expect(numbersIn(all, /同意(\d+)票/gu)).toEqual({ planned: [], held: [27], named: [2] }[method])
   expect(numbersIn(papers['attendance'] ?? '', /实到(\d+)人/gu)).toEqual(method === 'held' ? [29] : [])
   if (method === 'named' && isTyped)
     expect(papers['minutes']).toContain('王敏、李文、周琳（记录人）|未投票|未列入表决名单的38人')
   expect(papers['comparison']).toMatch(/修订对照表.*\|修订后\|1\|三月\|1.办跳绳比赛\|1.办亲子跳绳比赛$/u)
-  if (hasResolution) {
+  if (hasResolution && method !== 'named') {
     // Nobody knows when a past meeting's notice went out, unless it was typed.
     const issued = isTyped ? '2026年1月2日' : method === 'planned' ? '2026年1月5日' : '_+年_+月_+日'
     expect(papers['notice']).toMatch(new RegExp(`\\|${issued}$`, 'u'))
   }
   if (isTyped) expect(papers['attendance']).toMatch(/\|1\|[^|]*\|\|2\|.*\|39\|\|\|40\|/u)
 })
+
+test.each(['named', 'meeting'] as const)(
+  'the papers of a withdrawn %s vote name no attendance, nor the next meeting’s details',
+  async (method) => {
+    const { chair, member, members } = await committee(false)
+    const plan = await chair.plan(BODY)
+    await withdraw(chair, await openBallot(chair, plan, [chair, member], { method }))
+    await post(chair, plan, { kind: 'meeting-planned', details: TYPED })
+    const { comparison: _comparison, ...papers } = read(
+      await readRecordState(chair.app.store, plan),
+      BODY,
+      members,
+    )
+    expect(Object.keys(papers)).toEqual(['minutes'])
+    expect(papers['minutes']).toMatch(/本次表决已撤回，原因：预算需要重算。.*本次表决没有形成决定。/u)
+    expect(papers['minutes']).not.toMatch(/签到表|出席|缺席|参加人员|审议了|礼堂|周琳/u)
+    expect(papers['minutes']?.includes('在线记名投票')).toBe(method === 'named')
+  },
+)
 
 test('an unclaimed name is on the roll of its role, and one listed without a role is a reader', async () => {
   const { chair } = await new TestApp().committee()

@@ -1,0 +1,44 @@
+import { useEffect, useState } from 'react'
+import type * as Y from 'yjs'
+import type { Disagreement } from '#shared/documents/lastLook/disagreements.ts'
+import type { Decision } from '#shared/record/consultation.ts'
+import { isSuggestion } from '#shared/record/threadOutcomes.ts'
+import type { Thread } from '#shared/record/threads.ts'
+import { loadEngine } from '../../sync/merge/loadEngine.ts'
+
+/** The text is compared again once typing has paused for this long. */
+const PAUSE_MS = 500
+
+/** How the text disagrees with the decision on a suggestion. Nothing is compared while `decision` is null. */
+export function useDisagreement(
+  doc: Y.Doc,
+  thread: Thread,
+  decision: Decision | null,
+): Disagreement | undefined {
+  const [found, setFound] = useState<Disagreement>()
+  useEffect(() => {
+    if (decision === null || !isSuggestion(thread)) return undefined
+    let isCurrent = true
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const compare = (): void =>
+      void loadEngine().then(
+        ({ disagreements }) => {
+          if (isCurrent) setFound(disagreements(doc, [thread], new Map([[thread.id, { decision }]]))[0])
+        },
+        // Offline, the comparison may not be on this device yet. The next edit tries again.
+        () => undefined,
+      )
+    const onUpdate = (): void => {
+      clearTimeout(timer)
+      timer = setTimeout(compare, PAUSE_MS)
+    }
+    compare()
+    doc.on('update', onUpdate)
+    return () => {
+      isCurrent = false
+      doc.off('update', onUpdate)
+      clearTimeout(timer)
+    }
+  }, [doc, thread, decision])
+  return found?.decision === decision ? found : undefined
+}
