@@ -80,6 +80,8 @@ export type Consultation = {
   heldOn: { round: EventId; date: string } | null
   /** By thread. An accepted suggestion counts as an answer. */
   answers: ReadonlyMap<EventId, Answer>
+  /** By round: the answers when its text was frozen. They may change after it has failed. */
+  answersAt: ReadonlyMap<EventId, Consultation['answers']>
 }
 
 /** The last day on which comments were, or will be, taken. */
@@ -136,6 +138,7 @@ export const consultation: Subject<Consultation, typeof ConsultationEvent> = {
     endedOn: null,
     heldOn: null,
     answers: new Map(),
+    answersAt: new Map(),
   },
   kinds: {
     'consultation-opened': {
@@ -176,11 +179,10 @@ export const consultation: Subject<Consultation, typeof ConsultationEvent> = {
         else end()
         break
       case 'round-opened':
-        end()
-        break
       case 'meeting-recorded':
         end()
-        own.heldOn ??= { round: id, date: body.tally.date }
+        own.answersAt.set(id, new Map(own.answers))
+        if ('tally' in body) own.heldOn ??= { round: id, date: body.tally.date }
         break
       case 'tally-entered':
         if ((own.heldOn?.round ?? body.round) === body.round)

@@ -128,7 +128,10 @@ export class SeenEvents {
       missing.some(isDue) ||
       (lacksName && missing.length > 0) ||
       (reader !== null &&
-        listThreads(this.state.threads).some(({ id }) => !seesThread(this.state, reader, id)))
+        listThreads(this.state.threads).some(
+          ({ id, text, replies }) =>
+            (text !== null || replies.length > 0) && !seesThread(this.state, reader, id),
+        ))
     )
   }
 

@@ -51,19 +51,24 @@ function isConsulted({ consultation }: MaterialsState, past?: Round): boolean {
   return wasConsulted(consultation) && isEarlier
 }
 
-/** An earlier meeting knew only the comments made before it. */
-function reportOf(
-  { doc, discussion, state, locale }: PlanRecord,
-  document: RenderedDocument,
-  past?: Round,
-): Report | null {
-  const threads = discussion.threads.filter(isOpinion).filter((thread) => {
-    const { at } = thread.opened ?? thread
-    return past?.at == null || (at !== null && at <= past.at)
-  })
-  const report = (): Report => buildReport(doc, document, { ...discussion, threads }, locale)
+/** An earlier meeting knew only the comments made before it, all settled, and the answers of that time. */
+function discussionAt({ discussion, state: { consultation } }: PlanRecord, past?: Round): Discussion {
+  const opinions = discussion.threads.filter(isOpinion)
+  if (past?.at == null) return { ...discussion, threads: opinions }
+  const frozenAt = past.at
+  const threads = opinions
+    .filter((thread) => ((thread.opened ?? thread).at ?? Infinity) <= frozenAt)
+    .map((thread) => ({ ...thread, resolved: true }))
+  const answers = consultation.answersAt.get(past.id) ?? consultation.answers
+  return { ...discussion, threads, consultation: { ...consultation, answers } }
+}
+
+function reportOf(record: PlanRecord, document: RenderedDocument, past?: Round): Report | null {
+  const { doc, state, locale } = record
+  const discussion = discussionAt(record, past)
+  const report = (): Report => buildReport(doc, document, discussion, locale)
   if (isConsulted(state, past)) return report()
-  return threads.length > 0 ? { ...report(), title: REPORT_WORDS[document.lang].plainTitle } : null
+  return discussion.threads.length > 0 ? { ...report(), title: REPORT_WORDS[document.lang].plainTitle } : null
 }
 
 /** The source of the current meeting's papers, or of those of a `past` round. */

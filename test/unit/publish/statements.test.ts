@@ -181,6 +181,18 @@ test.each(['named', 'meeting'] as const)(
   },
 )
 
+test('the minutes of a failed vote keep the answers of that day', async () => {
+  const { chair, members } = await committee(false)
+  const plan = await chair.plan(BODY)
+  const threads = [(await post(chair, plan, { kind: 'comment', anchor: ANCHOR, text: '请写明地点' })).id]
+  await post(chair, plan, { kind: 'comments-answered', threads, decision: 'rejected', text: '还没有定' })
+  await adopt(chair, plan, { eligible: 30, tally: { ...TALLY, yes: 2, no: 27 } })
+  await post(chair, plan, { kind: 'comments-answered', threads, decision: 'accepted', text: '已经写上' })
+  const papers = read(await readRecordState(chair.app.store, plan), BODY, members)
+  expect(papers['minutes']).toMatch(/出席人员\|29人.*处理情况：不采纳。还没有定。/u)
+  expect(papers['report']).toContain('采纳|已经写上')
+})
+
 test('an unclaimed name is on the roll of its role, and one listed without a role is a reader', async () => {
   const { chair } = await new TestApp().committee()
   for (const role of [undefined, 'delegate', 'member'])
