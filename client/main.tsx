@@ -6,6 +6,7 @@ import { App } from './pages/App.tsx'
 import { currentLanguage } from './i18n/language.ts'
 import { registerServiceWorker } from './sw/register.ts'
 import { isPageReady } from './lib/prefetch.ts'
+import { tolerateTranslators } from './lib/translators.ts'
 import './ui/styles/tokens.css'
 import './ui/styles/base.css'
 import './ui/styles/controls.css'
@@ -20,6 +21,7 @@ function start(): void {
   const root = document.querySelector('#root')
   if (root === null) throw new Error('the page has no #root')
   document.querySelector('#incomplete')?.remove()
+  tolerateTranslators()
   createRoot(root).render(
     <StrictMode>
       <App />

@@ -67,6 +67,9 @@ export function PlanEditor({
     () => ({
       attributes: {
         role: 'textbox',
+        // The editor would take a browser's translation for typing, and store it.
+        translate: 'no',
+        class: 'notranslate',
         'aria-multiline': 'true',
         'aria-label': words.page,
         // Without a tabindex, a text that becomes read-only for a moment would lose the focus.

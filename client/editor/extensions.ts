@@ -1,4 +1,4 @@
-import type { Extensions, NodeViewRenderer } from '@tiptap/core'
+import { type AnyExtension, type Extensions, Mark, type NodeViewRenderer } from '@tiptap/core'
 import { Collaboration } from '@tiptap/extension-collaboration'
 import { CollaborationCaret } from '@tiptap/extension-collaboration-caret'
 import { Highlight } from '@tiptap/extension-highlight'
@@ -14,6 +14,7 @@ import type { EditedText } from '../sync/planSession.ts'
 import { Alignment } from './align/alignment.ts'
 import { KEEPS_IDS } from './commands/replaceText.ts'
 import { Search } from './find/search.ts'
+import { Addresses } from './input/addresses.ts'
 import { TidyLists } from './input/tidyLists.ts'
 import { Indent } from './format/indent.ts'
 import { imageNode } from './image/imageNode.ts'
@@ -34,12 +35,25 @@ import { RedText, Subscript, Superscript } from './schema/textFormats.ts'
 import { ReadAsMark } from './schema/readAs.ts'
 import { lenientCell, TableEdges, WritableCells } from './schema/tables.ts'
 import { PlanTitle } from './commands/title.ts'
+import { KeepPeriod } from './readings/keepPeriod.ts'
 import { TypedPlan } from './readings/typedPlan.ts'
 import { NoRemoteWrites } from './yjs/noRemoteWrites.ts'
 import { WriteBlock } from './yjs/writeBlock.ts'
 
 /** The id extension gives ids to what lacks them when a provider says `synced`; that would write on opening (RULES T3). */
 const NEVER_SYNCED = { on: () => undefined, off: () => undefined }
+
+/** Typed and pasted signs stay as they are, so no mark has Markdown's rules: 25元 * 40人 * 3次, __月__日. */
+const withoutRules = (extension: AnyExtension): AnyExtension =>
+  extension instanceof Mark
+    ? extension.extend({ addInputRules: () => [], addPasteRules: () => [] })
+    : extension
+
+const Kit = StarterKit.extend({
+  addExtensions() {
+    return (this.parent?.() ?? []).map(withoutRules)
+  },
+})
 
 /** Every node, and the behaviour that typing needs. No node has `+` content (shared/text/schema.ts, invariant 2). */
 export const extensionsOf = (
@@ -48,7 +62,7 @@ export const extensionsOf = (
   imageView: NodeViewRenderer | null = null,
   isWordsOnly = false,
 ): Extensions => [
-  StarterKit.configure({
+  Kit.configure({
     undoRedo: false,
     codeBlock: false,
     code: false,
@@ -61,6 +75,8 @@ export const extensionsOf = (
     trailingNode: false,
     link: {
       openOnClick: false,
+      autolink: false,
+      linkOnPaste: false,
       isAllowedUri: mayLink,
       HTMLAttributes: LINK,
     },
@@ -71,8 +87,7 @@ export const extensionsOf = (
   MonthlyItem,
   Alignment,
   Indent,
-  // Without the Markdown shortcut: ==text== stays as typed or pasted.
-  Highlight.extend({ addInputRules: () => [], addPasteRules: () => [] }),
+  withoutRules(Highlight),
   Superscript,
   Subscript,
   RedText,
@@ -117,8 +132,10 @@ export const extensionsOf = (
     user: { name, color: '#55524c' },
   }),
   TypedPlan.configure({ front: () => frontOf(session.doc), isWordsOnly }),
+  KeepPeriod,
   TidyLists,
   ListKeys,
+  Addresses,
   Search,
   PlanTitle,
   TabOut,

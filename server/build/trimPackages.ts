@@ -1,7 +1,4 @@
-import { join } from 'node:path'
 import { normalizePath, type Plugin } from 'vite'
-
-const LATE_LINKIFY = normalizePath(join(import.meta.dirname, '../../client/editor/schema/lateLinkify.ts'))
 
 const nulls = (...names: string[]): string => names.map((name) => `export const ${name} = null;`).join('')
 
@@ -12,6 +9,8 @@ const UNUSED: Readonly<Record<string, string>> = {
   '@tiptap/extension-code': nulls('Code'),
   '@tiptap/extension-code-block': nulls('CodeBlock'),
   '@tiptap/extension-horizontal-rule': nulls('HorizontalRule'),
+  // client/editor/input/addresses.ts finds the links. The link extension calls `reset` in any case.
+  linkifyjs: `${nulls('find', 'tokenize', 'registerCustomProtocol')}export const reset = () => undefined`,
   // Undo is Yjs's. TipTap calls these two in any case, and without its history they have no effect.
   '@tiptap/pm/history': `${nulls('history', 'undo', 'redo')}
     export const closeHistory = (transaction) => transaction
@@ -39,7 +38,6 @@ export const trimPackages = (): Plugin => ({
     filter: { id: /^(linkifyjs$|@tiptap\/|\..*schema\.js$)/ },
     handler(source, importer) {
       if (!importer?.includes('node_modules')) return null
-      if (source === 'linkifyjs') return LATE_LINKIFY
       const file = `${normalizePath(importer).split('node_modules/').at(-1)} ${source}`
       const key = [source, file].find((one) => one in STUBS)
       return key === undefined ? null : STUB + key

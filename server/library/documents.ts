@@ -7,6 +7,7 @@ import type { Text } from '#shared/writing/change.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import { OperationRequest } from '#shared/writing/operationSchema.ts'
 import { type OperationFault, writeRequests } from '#shared/writing/request.ts'
+import { keepingPeriod } from '#shared/writing/period.ts'
 import type { StoredPlan } from '../features/export/exportJob.ts'
 import { planOfFile } from '../features/export/planOfFile.ts'
 import { randomId } from '../store/secrets.ts'
@@ -42,7 +43,7 @@ function withOperations(stored: StoredPlan, facts: FileFacts, operations: readon
   const doc = docOf(stored.id, stored.updates)
   const written = writeRequests(blocksOfDoc(doc), requests, newId)
   if ('faults' in written) throw refusal(written.faults)
-  applyToDoc(doc, written.change, newId)
+  keepingPeriod(doc, () => applyToDoc(doc, written.change, newId))
   return createDocument({ ...stored, updates: [Y.encodeStateAsUpdate(doc)] }, blocksOfDoc(doc), facts)
 }
 

@@ -4,6 +4,7 @@ import type { ImageAttrs } from './image.ts'
 import { hasSignatureLayout, type Orientation } from './layout.ts'
 import type { Mark } from './marks.ts'
 import type { Masthead } from './masthead.ts'
+import type { StoredPeriod } from './storedPeriod.ts'
 import type { SummaryRef } from './summaryRef.ts'
 import type { Verdicts } from './verdicts.ts'
 
@@ -90,7 +91,7 @@ export type FieldPlacement = (typeof FIELD_PLACEMENTS)[number]
 export type Front = Masthead & {
   title: string | null
   organisation: string | null
-  period: { from: string | null; to: string | null; text: string | null } | null
+  period: StoredPeriod | null
   kind: PlanKind | null
   /** One sample number per level 1..4, e.g. ['一、', '(一)', '1、', '(1)'], '' for a level without numbers (shared/plan/numbering.ts). */
   numbering: readonly string[]

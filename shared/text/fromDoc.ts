@@ -21,6 +21,7 @@ import { mastheadOf } from '#shared/plan/masthead.ts'
 import { isSameReadAs, parseReadAs, READ_AS, type ReadAs } from '#shared/plan/readAs.ts'
 import { SummaryRef } from '#shared/plan/summaryRef.ts'
 import { placeCells } from './placeCells.ts'
+import { parsePeriod } from './period.ts'
 import { BODY, FRONT, NODE_DEPTH, NODES } from './schema.ts'
 import { verdictsIn } from './verdicts.ts'
 
@@ -34,7 +35,6 @@ const Months = z
       .map(Number)
       .filter((month) => month >= 1 && month <= 12),
   )
-const PeriodText = z.object({ from: Text, to: Text, text: Text }).nullable().catch(null)
 const Kind = z.enum(['school-semester', 'company-year', 'home-scheme', 'other']).nullable().catch(null)
 const Numbering = z
   .array(z.string())
@@ -61,7 +61,7 @@ export function frontOfValues(values: Readonly<Record<string, unknown>>): Front 
   return {
     title: Text.parse(map.get('title') ?? null),
     organisation: Text.parse(map.get('organisation') ?? null),
-    period: PeriodText.parse(json(map.get('period'))),
+    period: parsePeriod(map.get('period')),
     kind: Kind.parse(map.get('kind') ?? null),
     numbering: Numbering.parse(json(map.get('numbering'))),
     ...mastheadOf({ letterhead: map.get('letterhead'), documentNumber: map.get('documentNumber') }),

@@ -17,6 +17,7 @@ import {
   markerOf,
   textMarker,
 } from '../commands/listLines.ts'
+import { afterBrackets } from './brackets.ts'
 import { forgetReadLines, newLinesOf, trackLine } from './newLines.ts'
 import { singlesOf } from './tidyLists.ts'
 
@@ -71,6 +72,9 @@ function splitListLine(tr: Transaction): Node | null {
 
 /** Enter at the top level. A list goes on, and the words behind the cursor in a heading become a paragraph. */
 export function endLine(editor: Editor): boolean {
+  const { empty, $head } = editor.state.selection
+  const end = empty && $head.parent.isTextblock ? afterBrackets($head) : $head.pos
+  if (end !== $head.pos) editor.commands.setTextSelection(end)
   const { tr, selection, schema } = editor.state
   if (!(selection instanceof TextSelection) || selection.$from.depth !== 1 || selection.$to.depth !== 1)
     return false

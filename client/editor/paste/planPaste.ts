@@ -1,8 +1,6 @@
 import { type Editor, Extension } from '@tiptap/core'
 import { Plugin, type Transaction } from '@tiptap/pm/state'
-import { find, tokenize } from 'linkifyjs'
 import { isBlankPlan } from '../commands/blank.ts'
-import { setLinkify } from '../schema/lateLinkify.ts'
 import { insertBlocks } from './insertBlocks.ts'
 import { clipboardContent } from './ordinaryPaste.ts'
 import { readPasted } from './readPasted.ts'
@@ -29,7 +27,6 @@ export const PlanPaste = Extension.create<{ onRead: OnRead }>({
   addOptions: () => ({ onRead: () => undefined }),
   addProseMirrorPlugins() {
     const { editor, options } = this
-    setLinkify({ find, tokenize })
     let isPlain = false
     return [
       new Plugin({

@@ -18,6 +18,7 @@ import { type Notes, notesOf, sameItems } from './annexNotes.ts'
 import { shownReadings } from './entryRefs.ts'
 import { barOf, keyOfSums, type SumMark, sumMarksOf } from './lineMarks.ts'
 import { nestedMarks } from './nestedMarks.ts'
+import { periodStorer } from './periodStorer.ts'
 import { decorateReadings } from './readingMarks.ts'
 import { type PlanReader, readerKey, type TypedPlanState } from './typedPlan.ts'
 
@@ -68,6 +69,7 @@ export const Reader = Extension.create({
           return { inside, bar: text.front.summary ? null : barOf(plan, node) }
         }
       },
+      storePeriod: periodStorer(read),
       signatureLines,
       monthlessHeadings: (text) => monthlessHeadings(text.front, text.blocks, reader.read(text).plan),
     }

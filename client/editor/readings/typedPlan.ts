@@ -3,6 +3,7 @@ import type { Node } from '@tiptap/pm/model'
 import { type EditorState, Plugin, PluginKey, type PluginView, type Transaction } from '@tiptap/pm/state'
 import { ReplaceStep } from '@tiptap/pm/transform'
 import type { EditorView } from '@tiptap/pm/view'
+import type * as Y from 'yjs'
 import type { Block, Front } from '#shared/plan/block.ts'
 import { type BlockLabel, memoizedBlockLabels } from '#shared/plan/numbering.ts'
 import { listMarker } from '#shared/plan/paragraphNumbers.ts'
@@ -30,6 +31,8 @@ export type PlanReader = {
   /** Returns the same object for the same text. */
   read: (text: LabelledText) => TypedPlanState
   decorator: (text: LabelledText) => DecorateBlock
+  /** Stores the period that holds after an edit. */
+  storePeriod: (doc: Y.Doc, before: LabelledText, after: LabelledText) => void
 }
 
 type State = {

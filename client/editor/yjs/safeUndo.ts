@@ -7,7 +7,7 @@ import { Plugin, PluginKey } from '@tiptap/pm/state'
 import { yUndoPluginKey } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'
 import { FRONT } from '#shared/text/schema.ts'
-import { type ChoiceRecord, CHOSEN } from '../../sync/merge/origins.ts'
+import { type ChoiceRecord, CHOSEN, FOLLOWS_TEXT } from '../../sync/merge/origins.ts'
 import { undoManagerOf } from './binding.ts'
 import { itemsOf, parentOf, textOf } from './items.ts'
 import { UndoByText } from './undoByText.ts'
@@ -104,7 +104,7 @@ export function guardUndo(
   const exposed = new WeakSet<Step>()
   const repeated = new WeakSet<Step>()
   const expose = (transaction: Y.Transaction): void => {
-    if (manager.trackedOrigins.has(transaction.origin)) return
+    if (manager.trackedOrigins.has(transaction.origin) || transaction.origin === FOLLOWS_TEXT) return
     // A deletion that both made changes nothing here.
     for (const step of repeatedSteps(transaction, manager.undoStack)) repeated.add(step)
     if (transaction.changed.size === 0) return

@@ -3,11 +3,13 @@ import { parseFix } from '#shared/plan/fix.ts'
 import { parsePage } from '#shared/plan/layout.ts'
 import { sumWords } from '#shared/reading/table/costRows.ts'
 import { type Conflict, CONTEXT_LENGTH, describe } from '#shared/text/merge/merging/conflict.ts'
+import { parsePeriod } from '#shared/text/period.ts'
 import { isVerdictKey } from '#shared/text/verdicts.ts'
 import type { SumChoice } from '#shared/writing/merge/sumChoice.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { layoutWords } from '../../editor/messages/layout.ts'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
+import { formatMonths } from '../../i18n/dates.ts'
 import type { Language } from '../../i18n/language.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { reviewWords } from './messages/review.ts'
@@ -65,7 +67,10 @@ function describeValue(topic: string, value: string, language: Language): string
       return value === 'annex' ? words.placements.annex : words.placements.inline
     case 'page':
       return layoutWords[language][parsePage(value) ?? 'removePageBreak']
-    case 'period':
+    case 'period': {
+      const { from, to } = parsePeriod(value) ?? {}
+      return from && to ? formatMonths(from, to, language) : words.automatic
+    }
     case 'numbering':
       return describeJson(value)
     default:

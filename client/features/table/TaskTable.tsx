@@ -25,6 +25,7 @@ import { gridKeys, onUndoKey } from './gridKeys.ts'
 import { tableWords } from './messages.ts'
 import { MoneyQuestions } from './MoneyQuestions.tsx'
 import { OpenCount } from './OpenCount.tsx'
+import { PlanPeriod } from './PlanPeriod.tsx'
 import { useQuestions } from './review/useQuestions.tsx'
 import { type PlanText, useRowChanges } from './rowChanges.ts'
 import { useOwnerOffers } from './ownerOffers/useOwnerOffers.ts'
@@ -141,6 +142,7 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
       <TableHead {...{ grouping, yearPage }} onGrouping={setGrouping}>
         {isPage && editor && comments && <UndoButtons editor={editor} />}
         <OpenCount {...{ grid, questions, onGo }} />
+        <PlanPeriod {...grid} />
         <TableTotal {...grid} onFindSums={questions.goToSums} />
       </TableHead>
       <MoneyQuestions {...grid} />

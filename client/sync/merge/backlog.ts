@@ -6,6 +6,7 @@ import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { isVerdictKey } from '#shared/text/verdicts.ts'
 import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
+import { followsWords } from '#shared/text/period.ts'
 import { itemsSince, type Written } from '../yjs/structStore.ts'
 import { lastReading } from './lastReading.ts'
 
@@ -33,7 +34,9 @@ export function mergeBacklog(
   // A conflict may store verdicts for its other choice, which are no merged edit.
   const hasMerged =
     !sameList(tree.body, theirs.body, sameNode) ||
-    changedKeys(tree.front, theirs.front).some((key) => conflicts.length === 0 || !isVerdictKey(key))
+    changedKeys(tree.front, theirs.front).some(
+      (key) => !followsWords(key, tree.front[key]) && (conflicts.length === 0 || !isVerdictKey(key)),
+    )
   const written = conflicts.length === 0 ? [] : itemsSince(base, baseClocks)
 
   // With our edits too, the document is what Yjs alone would give.

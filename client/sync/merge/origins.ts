@@ -19,3 +19,6 @@ export const asChoice = <T>(doc: Y.Doc, apply: () => T, record: ChoiceRecord): T
     meta.set(CHOSEN, record)
     return apply()
   }, CHOSEN)
+
+/** Origin of a write that only records what the text says, such as its period. It is no step for undo. */
+export const FOLLOWS_TEXT = Symbol('follows the text')

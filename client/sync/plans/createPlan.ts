@@ -12,6 +12,7 @@ import { markDraftedFrom, type Stamps } from '#shared/text/draftedFrom.ts'
 import { type DraftNote, writeNotes } from '#shared/text/draftNotes.ts'
 import { type NodeJson, writeBlocks } from '#shared/text/toDoc.ts'
 import type { PlanRow } from '#shared/wire/api.ts'
+import { withPeriod } from '#shared/writing/period.ts'
 import { ApiError } from '../../api/errors.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
 import { fileCache } from '../files/fileCache.ts'
@@ -45,7 +46,8 @@ export async function createPlan(
 ): Promise<Created> {
   const plan = PlanId.parse(newId())
   const doc = new Y.Doc()
-  writeBlocks(doc, front.summary ? front : { ...front, ...NEW_ANNEX }, blocks, nodes)
+  const stored = front.summary ? front : { ...withPeriod(front, blocks), ...NEW_ANNEX }
+  writeBlocks(doc, stored, blocks, nodes)
   writeNotes(doc, notes)
   if (draftedFrom) markDraftedFrom(doc, draftedFrom)
   const title = planName(front, blocks)
@@ -61,7 +63,7 @@ export async function createPlan(
   await fileCache(me.user.id).enqueue(plan, filesInUpdate(creation.first))
   let kept: unknown = null
   try {
-    await keep(me, creation, readPlan(front, blocks).period)
+    await keep(me, creation, readPlan(stored, blocks).period)
   } catch (cause) {
     kept = cause
   }

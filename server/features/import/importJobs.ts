@@ -5,16 +5,19 @@ import { firstPlacement } from '#shared/plan/fieldPlacement.ts'
 import type { FileContents } from '#shared/plan/files/file.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
+import { isReadPeriod } from '#shared/plan/storedPeriod.ts'
 import type { Unreadable } from '#shared/reading/inputs/decode.ts'
 import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
+import { writePeriod } from '#shared/text/period.ts'
 import { BODY, FRONT, NODES } from '#shared/text/schema.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
 import { nodesOfBlocks, writeBlocks } from '#shared/text/toDoc.ts'
 import type { ImportQuery } from '#shared/wire/routes/imports.ts'
 import type { ReadPart } from '#shared/writing/import/readParts.ts'
 import { type LeftOut, plansToImport } from '#shared/writing/import/withoutPreview.ts'
+import { periodOfText } from '#shared/writing/period.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
 import type { FirstUpdate } from '../plans/lifecycle.ts'
 import { validateFirst } from '../plans/planJobs.ts'
@@ -39,7 +42,9 @@ function writeImport(doc: Y.Doc, { front, blocks, nodes = nodesOfBlocks(blocks) 
   const body = doc.getXmlFragment(BODY)
   body.delete(0, body.length)
   doc.getMap(FRONT).delete('fields')
+  if (isReadPeriod(frontOf(doc).period)) writePeriod(doc, null)
   writeBlocks(doc, { ...front, fields }, blocks, [...title, ...nodes])
+  writePeriod(doc, periodOfText(blocksOfDoc(doc)))
 }
 
 /** The update that writes a plan into a blank document. Null if the relay would refuse it, as it does a huge one. */

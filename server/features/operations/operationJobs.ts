@@ -15,6 +15,7 @@ import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import { type Clash, mergeChange } from '#shared/writing/merge/mergeChange.ts'
 import { blocksNamedBy, type OperationRequest } from '#shared/writing/operationSchema.ts'
 import { type OperationFault, writeRequests } from '#shared/writing/request.ts'
+import { keepingPeriod } from '#shared/writing/period.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
 
 export type Request = {
@@ -75,10 +76,12 @@ export function edit(request: Request): Edited {
   const written = writeRequests(blocksOfDoc(base), request.operations, newId)
   if ('faults' in written) return { kind: 'wrong', ...written }
   let clashes: Clash[] = []
-  const update = updateOf(current, client, () => {
-    if (current === base) applyToDoc(current, written.change, newId)
-    else clashes = mergeChange(base, current, written.change, newId)
-  })
+  const update = updateOf(current, client, () =>
+    keepingPeriod(current, () => {
+      if (current === base) applyToDoc(current, written.change, newId)
+      else clashes = mergeChange(base, current, written.change, newId)
+    }),
+  )
   if (clashes.length > 0) return { kind: 'clash', clashes }
   return update === null
     ? { kind: 'unchanged' }

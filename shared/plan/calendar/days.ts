@@ -44,8 +44,8 @@ export function findDay({ first, last }: DaySpan, matches: (day: Day) => boolean
 
 const pad = (value: number, length = 2): string => String(value).padStart(length, '0')
 
-export const isoDate = ({ month, day }: Day): string =>
-  `${pad(yearOf(month), 4)}-${pad(monthOf(month))}-${pad(day)}`
+export const isoDate = ({ month, day }: Day): string => `${isoMonth(month)}-${pad(day)}`
+export const isoMonth = (month: MonthIndex): string => `${pad(yearOf(month), 4)}-${pad(monthOf(month))}`
 
 /** Whether each of the inner spans lies within one of the outer ones. */
 export const includesDays = (outer: readonly DaySpan[], inner: readonly DaySpan[]): boolean =>

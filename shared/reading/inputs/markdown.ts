@@ -16,6 +16,8 @@ const ROW = /^\s*\|(.+)\|\s*$/u
 export const DIVIDER = /^\s*(?:\|\s*)?(?::?-{2,}:?\s*\|\s*)+(?::?-{2,}:?\s*)?$/u
 export const FENCE = /^\s{0,3}(?:```|~~~)/u
 const STRONG = /\*\*(\S[^*\n]*?)\*\*/u
+/** A bold line or label. Elsewhere the stars may hide a name or a figure: 张**、李**. */
+const STRONG_LEAD = /^[\s\d.、•*+-]{0,8}\*\*[^\s*][^*\n]*(?:[:：]\*\*|\*\*(?![\p{L}\p{N}]))/u
 /** YAML between two lines of dashes, or TOML between pluses. */
 const FRONT_MATTER =
   /^(---|\+\+\+) *\r?\n(?=[a-z#])((?:(?:[\p{L}_][\p{L}\d_ -]{0,40}[:=].*|[ \t#].*|- .*)?\r?\n){1,60}?)(?:\1|\.\.\.) *(?:\r?\n|$)/iu
@@ -35,13 +37,14 @@ function splitFrontMatter(source: string): { body: string; title: string; others
 /** Whether a text is Markdown: two headings of it, or one and something else that only Markdown has; or a table as only Markdown has it. */
 export function isMarkdown(text: string): boolean {
   if (splitFrontMatter(text).body !== text) return true
-  let signs = 0
+  let [signs, inlineSigns] = [0, 0]
   let before = ''
   for (const line of text.split('\n')) {
     if (HEADING.test(line)) signs += 2
-    else if (STRONG.test(line)) signs += 1
+    else if (STRONG_LEAD.test(line)) signs += 1
+    else if (STRONG.test(line)) inlineSigns += 1
     else if (DIVIDER.test(line)) signs += ROW.test(before) ? 3 : 1
-    if (signs >= 3) return true
+    if (signs + (signs > 0 ? inlineSigns : 0) >= 3) return true
     before = line
   }
   return false
@@ -69,8 +72,10 @@ export function plainMarkdown(written: string): MarkedText {
     .replace(/\[([^\]\n]{1,200})\]\(((?:\\\S|[^)\s\\]){1,500})\)/gu, (_, said: string, to: string) =>
       said === to ? said : `${said}（${to}）`,
     )
-    .replace(/(\*\*|__)(\S[^\n]{0,500}?)\1/gu, bold)
-    .replace(/(?<![*\w\\])\*(\S[^*\n]{0,500}?)\*(?![*\w])/gu, italic)
+    .replace(/(\*\*)(\S[^\n]{0,500}?)\1/gu, bold)
+    // Underscores that touch a word are a blank (__月__日), and a star between a word and a figure multiplies.
+    .replace(/(?<![\p{L}\p{N}_\\])(__)([^\s_][^\n]{0,500}?)(?<![\s_])\1(?![\p{L}\p{N}_])/gu, bold)
+    .replace(/(?<![*\w\\])(?!(?<=\p{L})\*\d)\*(\S[^*\n]{0,500}?)\*(?![*\w])/gu, italic)
     .replace(/`([^`\n]{1,500})`/gu, '$1')
     .replace(/\\([\\`*_{}[\]()#+.!|<>~&$=-])/gu, '$1')
   return SIGN.test(written) || !SIGN.test(signed) ? { words: signed, marks: [] } : marked(signed)

@@ -7,6 +7,7 @@ import { isClean } from '#shared/plan/files/prepareFile.ts'
 import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
 import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
 import { READ_AS } from '#shared/plan/readAs.ts'
+import { StoredPeriod } from '#shared/plan/storedPeriod.ts'
 import { SummaryRef } from '#shared/plan/summaryRef.ts'
 import { Verdicts } from '#shared/plan/verdicts.ts'
 import { blocksOfNodes, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
@@ -26,11 +27,11 @@ const Header = z.object({
 })
 export const PlanFile = z.strictObject({
   ...Header.shape,
-  /** The title, organisation and period are those that a member corrected. */
+  /** The title and organisation are those that a member corrected. */
   front: z.strictObject({
     title: Text,
     organisation: Text,
-    period: z.strictObject({ from: Text, to: Text, text: Text }).nullable(),
+    period: StoredPeriod.nullable(),
     kind: z.enum(['school-semester', 'company-year', 'home-scheme', 'other']).nullable(),
     numbering: z.array(z.string()).length(4).readonly(),
     letterhead: MastheadLine,

@@ -9,7 +9,7 @@ import { langOfBlocks } from '#shared/plan/lang.ts'
 import { mastheadOf } from '#shared/plan/masthead.ts'
 import { type BlockLabel, blockLabels, memoizedBlockLabels } from '#shared/plan/numbering.ts'
 import { ownerAnswersOf } from '#shared/plan/ownerAnswers.ts'
-import type { MonthlyItem, Plan, Section } from '#shared/plan/plan.ts'
+import type { MonthlyItem, Period, Plan, Section } from '#shared/plan/plan.ts'
 import {
   askedKey,
   asReadKey,
@@ -27,6 +27,7 @@ import { withDates } from './entryDates.ts'
 import { hasOwnField, type Reading } from './fields/spans.ts'
 import { formerRejections } from './formerRejections.ts'
 import { issuedOn, frontMatterLines, signedOnIn, titleOf } from './front/front.ts'
+import { keptPeriod, wholePeriod } from './front/keptPeriod.ts'
 import { organisationIn } from './front/organisation.ts'
 import { datesOneEvent, periodIn, scheduleOf } from './front/period.ts'
 import { reviewRange } from './front/review.ts'
@@ -133,6 +134,17 @@ const withLostAnswer = <T extends Reading>(entry: T, verdicts: Verdicts): T =>
     ? { ...entry, doubt: { reason: 'reworded', readings: [] } }
     : entry
 
+/** The stored period, or else the one that the text gives. */
+function periodOf(front: Front, title: string | null, text: PlanText, runs: readonly BlockRun[]): Period {
+  const { blocks, cells } = text
+  const kept = front.period && keptPeriod(front.period, { title, blocks })
+  if (kept) return kept
+  const lines = frontMatterLines(blocks, (block) => cells.has(block) || datesOneEvent(block))
+  const schedule = scheduleOf(runs)
+  const read = periodIn(title, lines, schedule)
+  return front.period === null ? read : wholePeriod(read, title, schedule)
+}
+
 /** The `front` that it returns also has the verdicts that the lines' answers give. */
 function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan; front: Front } {
   const { blocks, labels, cells, review } = text
@@ -148,8 +160,7 @@ function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan
   const titleLine = runs.find((run) => run.title !== null)?.title ?? null
   const title = stored.title ?? (titleLine === null ? null : titleOf(titleLine))
   const lines = frontMatterLines(blocks, (block) => cells.has(block))
-  const periodLines = frontMatterLines(blocks, (block) => cells.has(block) || datesOneEvent(block))
-  const period = stored.period ?? periodIn(title, periodLines, scheduleOf(runs))
+  const period = periodOf(stored, title, text, runs)
   let texts: ReadonlyMap<BlockId, string> | undefined
   const textOf = (entry: Pick<Reading, 'block'>): string =>
     (texts ??= new Map(blocks.map(({ id, text }) => [id, text]))).get(entry.block) ?? ''

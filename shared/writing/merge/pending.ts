@@ -10,6 +10,7 @@ import type { ReadText } from '../workingCopy.ts'
 import { isRenamedKey } from '#shared/plan/renames.ts'
 import { isCorrection } from '#shared/text/anchorCorrections.ts'
 import { verdictOfKey } from '#shared/text/verdicts.ts'
+import { followsWords } from '#shared/text/period.ts'
 import { mergePlans } from './mergePlans.ts'
 
 type Shown = Pick<Conflict, 'kind' | 'ours' | 'theirs'> & Partial<Conflict>
@@ -53,6 +54,7 @@ export function listChanges(
     ...changedKeys(current.front, tree.front)
       // These verdicts only accompany an edit of words.
       .filter((field) => !isRenamedKey(verdictOfKey(field)) && !isCorrection(verdictOfKey(field)))
+      .filter((field) => !followsWords(field, tree.front[field]))
       .map((field) => frontConflict(field, fronts)),
     ...changesBetween(current.body, tree.body)
       .map((change) => toConflict(change, current.body))

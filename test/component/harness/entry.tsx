@@ -2,7 +2,9 @@
 import { createRoot, type Root } from 'react-dom/client'
 import { App } from '../../../client/pages/App.tsx'
 import { type Language, setLanguage } from '../../../client/i18n/language.ts'
+import { tolerateTranslators } from '../../../client/lib/translators.ts'
 
+tolerateTranslators()
 const container = document.querySelector('#root') ?? document.body
 let root: Root | undefined
 

@@ -21,6 +21,7 @@ import {
   extensionsOf,
   insertBlocks,
   pasteFragment,
+  periodKey,
   readLeftLines,
   readPasted,
   typedPlanOf,
@@ -102,7 +103,7 @@ export class HeadlessEditor {
     Object.assign(Reflect.get(editor.storage, 'uniqueID') as object, { needsInitialIdGeneration: false })
     const views: ReturnType<NonNullable<Plugin['spec']['view']>>[] = []
     for (const plugin of [
-      ...[ySyncPluginKey, yUndoPluginKey, carrierKey].map((key) => key.get(view.state)),
+      ...[ySyncPluginKey, yUndoPluginKey, carrierKey, periodKey].map((key) => key.get(view.state)),
       ...patches,
     ])
       if (plugin?.spec.view) views.push(plugin.spec.view(view))

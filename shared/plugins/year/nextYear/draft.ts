@@ -5,6 +5,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { lunarFestivalsIn } from '#shared/plan/lunar.ts'
 import type { Month, Plan } from '#shared/plan/plan.ts'
 import { contentOfNodes } from '#shared/reading/inputs/planJson.ts'
+import { withBasis } from '#shared/reading/reader/entries.ts'
 import { twoDigits } from '#shared/reading/reader/values.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import type { Progress } from '../progress/rollUp.ts'
@@ -71,8 +72,8 @@ function shiftMonths(node: NodeJson, shift: Shift): void {
   node.attrs = { ...node.attrs, monthHeading: isMoved && moved === dated ? null : moved }
 }
 
-function shiftFront(front: Front, shift: Shift): Front {
-  const { period, documentNumber } = front
+function shiftFront(front: Front, { period }: Plan, shift: Shift): Front {
+  const { documentNumber } = front
   const month = (value: string | null): string | null => {
     if (!value) return value
     const index = parseMonth(value) + 12 * shift.by
@@ -86,7 +87,7 @@ function shiftFront(front: Front, shift: Shift): Front {
         (year) => `${Number(year) + wholeYears(shift)}`,
       ),
     }),
-    period: period && {
+    period: front.period && {
       from: month(period.from),
       to: month(period.to),
       text: period.text && shiftLabel(period.text, shift),
@@ -217,16 +218,21 @@ export function draftNextYear(source: Source, by: number, newId: () => BlockId):
     notes.push(...resultNotes(progress, isOtherTerm), ...carryOver(nodes, progress, start, years, newId))
   addSection(nodes, words.prioritiesHeading, priorities, newId)
 
-  const front = shift === null ? source.front : shiftFront(source.front, shift)
+  const front = shift === null ? source.front : shiftFront(source.front, plan, shift)
   if (chosen && source.front.title) front.title = nextTitle(source.front.title, chosen)
   if (periods?.isWholeYear) front.period = null
+  const { blocks } = contentOfNodes(front, nodes)
+  if (shift && front.period && source.front.period?.basis !== undefined) {
+    const { title } = readPlan(front, blocks)
+    front.period = withBasis(front.period, { title, blocks }, source.front.period.isChosen)
+  }
   const top = paragraphs[0]?.block
   if (front.documentNumber && top !== undefined)
     notes.unshift({ kind: 'review', block: top, quote: front.documentNumber, text: words.documentNumber })
   return {
     front,
     nodes,
-    blocks: contentOfNodes(front, nodes).blocks,
+    blocks,
     notes,
     shift: chosen,
     shiftedYears,

@@ -56,7 +56,11 @@ function covers({ from, to }: Period, { months }: Schedule): boolean {
 }
 
 /** The dates on a line just under the title. Among other words, they count if the whole schedule lies within them. */
-function periodUnder(title: string | null, lines: readonly string[], schedule: Schedule): Period | null {
+export function periodUnder(
+  title: string | null,
+  lines: readonly string[],
+  schedule: Schedule,
+): Period | null {
   const at = lines.slice(0, 10).findIndex((line) => titleOf(line) === title)
   const ranges = at < 0 ? [] : lines.slice(at + 1, at + 3).flatMap((line) => rangeOfLine(line) ?? [])
   const isPeriod = ({ period, isSure, isAside }: (typeof ranges)[number]): boolean =>
@@ -117,7 +121,7 @@ const periodWords = memoizeRecent((line): string[] => {
   return [isShort ? line : (RUN_IN_TITLE.exec(line)?.[0] ?? leadingYear(line))]
 })
 
-function namedPeriod(title: string | null, lines: readonly string[], schedule: Schedule): Period {
+export function namedPeriod(title: string | null, lines: readonly string[], schedule: Schedule): Period {
   const openingLines = lines.slice(0, 10).filter((line) => mayStatePeriod(line))
   const inText = [...labelledTimes(lines), ...openingLines].flatMap((line) => periodWords(line))
   const inTitle = title === null || isCollectionTitle(title) ? null : planPartOf(title)
@@ -205,7 +209,7 @@ function fromStages(stages: readonly StatedPeriod[]): Period | null {
   return { from: months.toSorted()[0] ?? null, to: months.toSorted().at(-1) ?? null, text: first.text }
 }
 
-const stageIn = (line: string): StatedPeriod | null =>
+export const stageIn = (line: string): StatedPeriod | null =>
   line.length > 2 * MAX_TIME_LENGTH ? null : explicitPeriod(line)
 
 /** A title that lost its line break: 某某学校2016年活动方案在…. */

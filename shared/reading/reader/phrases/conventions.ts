@@ -3,7 +3,7 @@ import type { Block } from '#shared/plan/block.ts'
 import { ENGLISH_MONTHS, langOfBlocks } from '#shared/plan/lang.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { monthsOfPeriod } from '#shared/plan/occurrences.ts'
-import type { Period } from '#shared/plan/plan.ts'
+import { isReadPeriod, type StoredPeriod } from '#shared/plan/storedPeriod.ts'
 import { spellTime } from '../values/time.ts'
 import { currencyOf } from './amounts.ts'
 import { type DateOrder, dateOrderIn, spellDates } from '../values/time/numericDates.ts'
@@ -30,14 +30,15 @@ const orderWithFullYear = memoizeWeak(({ text }: Text) =>
   dateOrderIn(text.match(/\d\d?[./-]\d\d?[./-]20\d\d/gu)?.join(' ') ?? ''),
 )
 
-/** `period` is one that a member set. */
-export function conventionsOf(blocks: readonly Text[], period: Period | null = null): Conventions {
+/** `stored` counts if a member set it. */
+export function conventionsOf(blocks: readonly Text[], stored: StoredPeriod | null = null): Conventions {
   const currency = currencyOf(blocks)
   const isEnglish = langOfBlocks(blocks) === 'en'
   const order = isEnglish ? orderOf : orderWithFullYear
   const dated = blocks.find(order)
   const dateOrder = dated ? order(dated) : null
   if (!isEnglish) return { isEnglish, dateOrder, firstMonth: 1, currency }
+  const period = isReadPeriod(stored) ? null : stored
   const stated = period ?? blocks.slice(0, OPENING_LINES).flatMap(({ text }) => englishPeriod(text) ?? [])[0]
   const months = (stated && monthsOfPeriod(stated)) ?? []
   return {

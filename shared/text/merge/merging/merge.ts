@@ -1,3 +1,5 @@
+import { PERIOD_KEY } from '#shared/plan/storedPeriod.ts'
+import { mergePeriods } from '../../period.ts'
 import { NODES } from '../../schema.ts'
 import { mergeValues } from '../attributes.ts'
 import { mergeBlocks } from './blocks.ts'
@@ -17,13 +19,25 @@ export const frontConflict = (field: string, fronts: Versions<Attrs>): Conflict 
     ...mapVersions(fronts, (front) => describeValue(front[field] ?? undefined)),
   })
 
+function mergeFronts(fronts: Versions<Attrs>): { front: Attrs; contested: string[] } {
+  const { values, contested } = mergeValues(fronts)
+  const period =
+    contested.includes(PERIOD_KEY) && mergePeriods(fronts.ours[PERIOD_KEY], fronts.theirs[PERIOD_KEY])
+  return period
+    ? {
+        front: { ...values, [PERIOD_KEY]: period.value },
+        contested: contested.filter((key) => key !== PERIOD_KEY),
+      }
+    : { front: values, contested }
+}
+
 /** `bodies` are the versions with each side's plan-wide replacements made in all three. */
 export type MergedWords = Report & { tree: Tree; bodies: Versions<Tree['body']> }
 
 /** Three-way merge of words, in which `theirs` wins each conflict. It knows no rows: a plan is merged by `mergePlans`. */
 export function mergeTrees(base: Tree, ours: Tree, theirs: Tree): MergedWords {
   const fronts = mapVersions({ base, ours, theirs }, ({ front }) => front)
-  const { values: front, contested } = mergeValues(fronts)
+  const { front, contested } = mergeFronts(fronts)
   const bodies = rebaseSubstitutions(mapVersions({ base, ours, theirs }, ({ body }) => body))
   const report = { conflicts: contested.map((field) => frontConflict(field, fronts)) }
   const mergeLines = (lines: typeof bodies): Tree['body'] => mergeBlocks(lines, report)

@@ -1,0 +1,79 @@
+/** Decides which period to store for a text. See docs/develop/reader.md#the-period. */
+import type * as Y from 'yjs'
+import { type Block, type Front, hasNoText } from '#shared/plan/block.ts'
+import type { Period, Plan } from '#shared/plan/plan.ts'
+import { isReadPeriod, type StoredPeriod } from '#shared/plan/storedPeriod.ts'
+import { keptPeriod, withBasis } from '#shared/reading/reader/entries.ts'
+import { makeReader } from '#shared/reading/reader/read.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { writePeriod } from '#shared/text/period.ts'
+
+type Text = { front: Front; blocks: readonly Block[] }
+type Read = (front: Front, blocks: readonly Block[]) => { plan: Plan }
+
+/** No text has this basis, so the reader takes the text's words as new. */
+const LAPSED: StoredPeriod = { from: null, to: null, text: null, basis: '-' }
+/** An edit that puts more blocks than these on a blank page brings a whole plan. */
+const FEW_BLOCKS = 5
+
+const planWith = (period: StoredPeriod | null, { front, blocks }: Text, read: Read): Plan =>
+  read({ ...front, period }, blocks).plan
+
+const toStore = ({ period, title }: Plan, { blocks }: Text, isChosen = false): StoredPeriod | null =>
+  period.from === null ? null : withBasis(period, { title, blocks }, isChosen)
+
+const rowsOf = ({ goals, monthly }: Plan): string => JSON.stringify([goals, monthly])
+
+const covers = (outer: Period, inner: Period): boolean =>
+  outer.from === null || (outer.from <= (inner.from ?? '') && (outer.to ?? '') >= (inner.to ?? ''))
+
+/** The period to store for a text as it stands, so that no row changes. Null if it gives none. */
+export function periodOfText(text: Text, read: Read = makeReader()): StoredPeriod | null {
+  const stored = text.front.period
+  if (stored !== null && stored.basis === undefined) return stored
+  const { plan } = read(text.front, text.blocks)
+  if (stored === null) {
+    if (plan.period.from === null) return null
+    // A half-written term gets room for its other months.
+    const whole = planWith(LAPSED, text, read)
+    return toStore(covers(whole.period, plan.period) && rowsOf(whole) === rowsOf(plan) ? whole : plan, text)
+  }
+  const head = { title: plan.title, blocks: text.blocks }
+  const kept = keptPeriod(stored, head)
+  const next = toStore(plan, text, kept !== null && stored.isChosen)
+  // While she retypes the year there is none, and the stored period waits for the new one.
+  if (next === null || (kept !== null && next.basis === '')) return stored
+  return kept !== null && stored.lines !== undefined ? stored : next
+}
+
+/** The front matter of a new plan. */
+export const withPeriod = (front: Front, blocks: readonly Block[]): Front => ({
+  ...front,
+  period: periodOfText({ front, blocks }),
+})
+
+/** The period to store after an edit. A draft that had none keeps what it read before. */
+export function periodAfter(before: Text, after: Text, read: Read = makeReader()): StoredPeriod | null {
+  const stored = after.front.period
+  const isWholePlan = hasNoText(before.blocks) && after.blocks.length > before.blocks.length + FEW_BLOCKS
+  if (isWholePlan && (stored === null || isReadPeriod(stored)))
+    return periodOfText({ ...after, front: { ...after.front, period: null } }, read)
+  const period = stored ?? periodOfText(before, read) ?? LAPSED
+  const next = periodOfText({ ...after, front: { ...after.front, period } }, read)
+  return next === LAPSED ? null : next
+}
+
+/** The period that a writer chose. */
+export const chosenPeriod = (from: string, to: string, plan: Plan, blocks: readonly Block[]): StoredPeriod =>
+  withBasis({ from, to, text: plan.period.text }, { title: plan.title, blocks }, true)
+
+/** Makes an edit outside the editor, and stores the period with it. An edit that changes no block stores none. */
+export function keepingPeriod(doc: Y.Doc, edit: () => void): void {
+  const before = blocksOfDoc(doc)
+  doc.transact(() => {
+    edit()
+    const after = blocksOfDoc(doc)
+    if (JSON.stringify(after.blocks) !== JSON.stringify(before.blocks))
+      writePeriod(doc, periodAfter(before, after))
+  })
+}
