@@ -20,7 +20,6 @@ export const BENCHES: Record<string, (options: Options) => Promise<void>> = {
   table: async () => (await import('./page/table.ts')).table(),
   start: async () => (await import('./start.ts')).start(),
   typing: async () => (await import('./typing.ts')).typing(),
-  'typed-lines': async (options) => (await import('./typedLines.ts')).typedLines(options),
   'year-view': async () => (await import('./yearView.ts')).yearView(),
   consultation: async () => (await import('./consultation.ts')).consultation(),
   year: async () => (await import('./year.ts')).year(),
