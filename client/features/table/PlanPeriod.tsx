@@ -81,11 +81,12 @@ function PeriodForm({ editor, anchor, initial, onClose }: FormProps): ReactNode 
 export function PlanPeriod({ editor, typed }: Pick<GridContext, 'editor' | 'typed'>): ReactNode {
   const words = useMessages(periodWords)
   const [anchor, setAnchor] = useState<HTMLElement | null>(null)
+  const [thisYear] = useState(() => new Date().getFullYear())
   const range = planRange(typed.plan)
   const months = range && formatMonths(isoMonth(range.from), isoMonth(range.to), currentLanguage())
   const mayChange = editor !== null && !typed.isWordsOnly
   if (months === null && !mayChange) return null
-  const initial = range ?? planRange(typed.plan, new Date().getFullYear())
+  const initial = range ?? planRange(typed.plan, thisYear)
   return (
     <div className="task-period">
       {months !== null && <span className="soft">{words.period}</span>}

@@ -24,7 +24,10 @@ const TERM = `2026—2027学年第二学期工会工作计划
 1、期末总结`
 
 const datesOf = ({ goals, monthly }: Plan): [string, string][] =>
-  [...goals, ...monthly].map((row) => [`${row.block} ${row.quote}`, `${'from' in row ? row.from : ''} ${row.to}`])
+  [...goals, ...monthly].map((row) => [
+    `${row.block} ${row.quote}`,
+    `${'from' in row ? row.from : ''} ${row.to}`,
+  ])
 
 /** For each typed line, whether it changes another row's dates, without the stored period and with it. */
 function typeEverywhere(source: string): { unstored: boolean; stored: boolean }[] {
@@ -42,8 +45,11 @@ function typeEverywhere(source: string): { unstored: boolean; stored: boolean }[
     text.leave()
     text.editor.emit('destroy')
     const { front, blocks } = blocksOfDoc(text.doc)
-    const [unstored = false, stored = false] = [null, periodAfter(before, { front, blocks }, read)].map((period) =>
-      datesOf(read({ ...front, period }, blocks).plan).some(([row, own]) => (dates.get(row) ?? own) !== own),
+    const [unstored = false, stored = false] = [null, periodAfter(before, { front, blocks }, read)].map(
+      (period) =>
+        datesOf(read({ ...front, period }, blocks).plan).some(
+          ([row, own]) => (dates.get(row) ?? own) !== own,
+        ),
     )
     return { unstored, stored }
   })

@@ -213,23 +213,23 @@ test('[R20] a copy keeps the period, and the next draft moves it and still follo
   expect(periodOf(drafted.doc)).toBe('2029-02 2029-06')
 })
 
-describe('[R20] two devices that store a period apart', () => {
-  const merged = async (...edits: ((text: HeadlessEditor) => unknown)[]) => {
-    const base = new HeadlessEditor(TERM)
-    const [ours, theirs] = [base.reopened(), base.reopened()]
-    await edits[0]?.(ours)
-    await edits[1]?.(theirs)
-    const trees = [readTree(base.doc), readTree(ours.doc), readTree(theirs.doc)] as const
-    const { tree, conflicts } = mergePlans(...trees)
-    const doc = new Y.Doc()
-    writeTree(doc, tree)
-    const listed = listChanges(...trees).filter(({ kind }) => kind === 'front').length
-    return { period: periodOf(doc), conflicts: conflicts.length, listed }
-  }
-  const addLine = (text: HeadlessEditor) => type(text, '关心青年教师。', LINE)
-  const nextYear = (text: HeadlessEditor) => retype(text, '小学', '2026—2027', '2027—2028')
-  const choose = (to: string) => (text: HeadlessEditor) => setPeriod(text.editor, '2027-01', to)
+const merged = async (...edits: ((text: HeadlessEditor) => unknown)[]) => {
+  const base = new HeadlessEditor(TERM)
+  const [ours, theirs] = [base.reopened(), base.reopened()]
+  await edits[0]?.(ours)
+  await edits[1]?.(theirs)
+  const trees = [readTree(base.doc), readTree(ours.doc), readTree(theirs.doc)] as const
+  const { tree, conflicts } = mergePlans(...trees)
+  const doc = new Y.Doc()
+  writeTree(doc, tree)
+  const listed = listChanges(...trees).filter(({ kind }) => kind === 'front').length
+  return { period: periodOf(doc), conflicts: conflicts.length, listed }
+}
+const addLine = (text: HeadlessEditor) => type(text, '关心青年教师。', LINE)
+const nextYear = (text: HeadlessEditor) => retype(text, '小学', '2026—2027', '2027—2028')
+const choose = (to: string) => (text: HeadlessEditor) => setPeriod(text.editor, '2027-01', to)
 
+describe('[R20] two devices that store a period apart', () => {
   test('have no conflict if at most one of them chose it', async () => {
     const moved = { period: '2028-02 2028-06', conflicts: 0, listed: 0 }
     expect([await merged(addLine, nextYear), await merged(nextYear, addLine)]).toEqual([moved, moved])
