@@ -57,11 +57,14 @@ export function InviteList({ invites, titleOf, change, onError }: InviteListProp
   if (invites.length === 0) return null
   const othersOf = ({ joined = [] }: ListedInvite): typeof joined =>
     joined.filter(({ id }) => id !== me.user.id)
-  const revoke = (invite: ListedInvite): void => {
-    if (othersOf(invite).length > 0) return setRevoking(invite)
+  const revoke = async ({ id }: ListedInvite): Promise<void> => {
+    // Somebody may have joined since the list was loaded.
+    const current = (await change(call(inviteApi.list))).find((invite) => invite.id === id)
+    if (current === undefined) return
+    if (othersOf(current).length > 0) return setRevoking(current)
     // The button goes with its line.
     heading.current?.focus()
-    change(call(inviteApi.revoke, { params: { invite: invite.id } })).catch(onError)
+    await change(call(inviteApi.revoke, { params: { invite: id } }))
   }
   const stateOf = ({ expires, uses, maxUses, revokedAt }: ListedInvite): string => {
     if (revokedAt !== undefined) return words.revoked
@@ -103,7 +106,7 @@ export function InviteList({ invites, titleOf, change, onError }: InviteListProp
                 <Button
                   className="push"
                   aria-label={words.revokeLink(role, made)}
-                  onClick={() => revoke(invite)}
+                  onClick={() => void revoke(invite).catch(onError)}
                 >
                   {words.revoke}
                 </Button>
