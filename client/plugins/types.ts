@@ -13,6 +13,7 @@ import type { SummaryKind, SummaryRef } from '#shared/plan/summaryRef.ts'
 import type { ReadPart } from '#shared/writing/import/readParts.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
+import type { LostFacts } from '#shared/record/lostSummary.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import type { Me } from '#shared/wire/api.ts'
 import type { Imported } from '../features/import/readImport.ts'
@@ -104,6 +105,8 @@ export type Slots = {
   lastLook: { plan: PlanId; frozen: FrozenPlan; meetingDate: string; onGo: (block: BlockId) => void }
   /** Below what can be erased from an adopted plan's own record. */
   erasures: { plan: PlanId }
+  /** In an entry that a restore took away. `titles` are those of added rows that only this device has. */
+  lostFigures: { plan: PlanId; facts: LostFacts; titles?: ReadonlyMap<string, string> | undefined }
   summaryDialog: { plan: PlanId; kind: SummaryKind; onClose: () => void }
   nextPlanDialog: ReuseProps
 }

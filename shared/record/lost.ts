@@ -8,6 +8,7 @@ import { erasableItems } from './erasable.ts'
 import { knownEvents, PlanEventBody, type RawEvent } from './events.ts'
 import { filesAt } from './fieldPaths.ts'
 import { ErasedVersions, LostFacts } from './lostSummary.ts'
+import { RowEvent } from './progress/events.ts'
 import type { EventKind } from './subjects.ts'
 
 /** The latest time that a `Date` can hold. */
@@ -23,6 +24,11 @@ export const LostEvent = z.object({
   salt: z.string().max(100).optional(),
 })
 export type LostEvent = z.infer<typeof LostEvent>
+
+/** Changes to the tracking list, which say what reports refer to and how they add up. Every writer may make them. */
+const TRACKING: ReadonlySet<string> = new Set(RowEvent.options.map(({ shape }) => shape.kind.value))
+
+export const isTrackingChange = (kind: string): boolean => TRACKING.has(kind)
 
 /** A person's own words and reports. Anything else may be a decision, which only people repeat. */
 const RESENT: ReadonlySet<EventKind> = new Set([
@@ -46,9 +52,19 @@ const AUTOMATIC: ReadonlySet<EventKind> = new Set([
 ] as const)
 
 export const isResentBy = (user: UserId, { author, body }: LostEvent): boolean =>
-  author === user && RESENT.has(body.kind)
+  author === user && (RESENT.has(body.kind) || isTrackingChange(body.kind))
 
-export const factsOf = (body: PlanEventBody): LostFacts => LostFacts.safeParse(body).data ?? {}
+function rowsOf(body: PlanEventBody): string[] {
+  if ('content' in body) return [body.content.work ?? [], body.content.goal ?? []].flat()
+  if (body.kind === 'work-ticked') return body.done.map(({ work }) => work)
+  return 'row' in body ? [body.row] : []
+}
+
+export function factsOf(body: PlanEventBody): LostFacts {
+  const rows = rowsOf(body)
+  const fields = 'content' in body ? body.content : body.kind === 'row-added' ? body.goal : body
+  return { ...LostFacts.safeParse(fields).data, ...(rows.length > 0 && { rows }) }
+}
 
 export function attachedFiles({ body }: Pick<LostEvent, 'body'>): FileHash[] {
   const erasable = rulesOf(body.kind)?.erasable
@@ -70,12 +86,24 @@ export function presentAuthors(journal: readonly RawEvent[]): Map<EventId, UserI
   )
 }
 
+/** Tells whether a journal has an event. A change to the tracking list may have returned under a colleague's name. */
+export function presenceIn(
+  journal: readonly RawEvent[],
+): (event: { id: EventId; author: UserId | null; kind: string }) => boolean {
+  const authors = presentAuthors(journal)
+  const kinds = new Map<EventId, string | undefined>(
+    knownEvents(journal).map(({ id, body }) => [id, body?.kind]),
+  )
+  return ({ id, author, kind }) =>
+    authors.get(id) === author || (isTrackingChange(kind) && kinds.get(id) === kind)
+}
+
 /**
  * The events of a device's journal that the server's lacks, in order. An erased or withheld body leaves nothing to
  * keep, and only an erasure's own event counts as one.
  */
 export function findLost(held: readonly RawEvent[], current: readonly RawEvent[]): LostEvent[] {
-  const present = presentAuthors(current)
+  const isPresent = presenceIn(current)
   const events = knownEvents(held.map(({ standIn: _standIn, ...event }) => event))
   const items = erasableItems(events)
   const seqs = new Map(events.map(({ id, seq }) => [id, seq]))
@@ -86,7 +114,7 @@ export function findLost(held: readonly RawEvent[], current: readonly RawEvent[]
   )
   return events.flatMap(({ seq, id, author, at, body, salt }): LostEvent[] => {
     // Anybody can post under a lost event's id.
-    if (body === null || present.get(id) === author || isAutomatic(body)) return []
+    if (body === null || isPresent({ id, author, kind: body.kind }) || isAutomatic(body)) return []
     // The chair's narrowing is not sent again with the report, whose files must not reach more people.
     if ('content' in body && narrowed.has('report' in body ? body.report : id))
       return [{ id, author, at, body: { ...body, content: { ...body.content, audience: 'writers' } } }]

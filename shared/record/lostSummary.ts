@@ -4,9 +4,10 @@ import { Tally, VoteChoice } from './adoption/events.ts'
 import { Outcome } from './adoption/rule.ts'
 import { Erase } from './entries.ts'
 import { ContentErased, MAX_ERASED_AT_ONCE } from './erasures.ts'
+import { Counting, Key, MAX_TICKS, Rating, Status } from './progress/events.ts'
 import { Stage } from './roles.ts'
 
-/** What the chair needs to enter a vote or a meeting again. It has no free text, which could not be erased. */
+/** What the chair needs to enter a vote, a meeting or a report again. It has no free text, which could not be erased. */
 export const LostFacts = z
   .object({
     voter: UserId,
@@ -14,6 +15,17 @@ export const LostFacts = z
     outcome: Outcome,
     stage: Stage,
     tally: Tally.pick({ date: true, present: true, yes: true, no: true, abstain: true }),
+    /** The keys of the tracked rows, or of the score sheet's. */
+    rows: z.array(Key).max(MAX_TICKS),
+    date: z.iso.date(),
+    status: Status,
+    rating: Rating,
+    counting: Counting.nullable(),
+    value: z.number().nullable(),
+    outOf: z.number(),
+    participants: z.number(),
+    spent: z.number(),
+    amount: z.number().nullable(),
   })
   .partial()
 export type LostFacts = z.infer<typeof LostFacts>
@@ -36,5 +48,7 @@ export const LostSummary = z.object({
   versions: ErasedVersions.optional(),
   /** Its author's device has appended it again. */
   isResent: z.literal(true).optional(),
+  /** The restore itself read this erasure in the data that it replaced. */
+  byRestore: z.literal(true).optional(),
 })
 export type LostSummary = z.infer<typeof LostSummary>

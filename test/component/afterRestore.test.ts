@@ -1,11 +1,30 @@
 import { expect, test } from 'vitest'
-import { openBallot, post } from '../harness/adoption.ts'
+import { Baseline } from '#shared/record/progress/baseline.ts'
+import { adopt, openBallot, post } from '../harness/adoption.ts'
 import { violations } from '../harness/axe.ts'
-import { ANCHOR } from '../harness/testApp.ts'
+import { reported, YEAR_PLAN } from '../harness/progress.ts'
+import { ANCHOR, newId } from '../harness/testApp.ts'
 import { backend, mountPath, NARROW } from './harness/mount.ts'
 import { storedText } from './harness/setup.ts'
 
 const [OLD, NEW] = ['2026年工作计划', '2027年工作计划']
+
+test('[J13] a report that has not returned is listed by its row and figures', async () => {
+  const [chair, member] = [await backend().user('chair'), await backend().user('member')]
+  const plan = await backend().createPlan(YEAR_PLAN)
+  await adopt(chair, plan)
+  const { goals } = (await chair.send('GET', `/plans/${plan}/baseline`)).as(Baseline)
+  const body = reported({ date: '2026-01-08', goal: goals[0]?.key, value: 20, spent: 7600 })
+  const lost = { id: newId(), author: (await member.me()).user.id, at: 1, body }
+  await chair.send('POST', `/plans/${plan}/lost-events`, { events: [lost] })
+  const desk = await mountPath('/', { role: 'chair' })
+  await desk.page.getByRole('button', { name: '查看', exact: true }).click()
+  await desk.page
+    .getByRole('listitem')
+    .filter({ hasText: /兴趣小组.*数值：20 · 支出：7,600/u })
+    .waitFor()
+  await chair.send('POST', `/plans/${plan}/lost-events/review`, { events: [lost.id] })
+})
 
 test('[J13] after a restore, a member and the chair see what was kept', async () => {
   const [chair, member] = [await backend().user('chair'), await backend().user('member')]

@@ -41,6 +41,12 @@ export function KeptDialog({ me, newer, onClose }: { me: Me; newer: Newer; onClo
   )
   const nameOf = (user?: UserId): string | null =>
     [me.user, ...people].find(({ id }) => id === user)?.name ?? (user && names?.get(user)) ?? null
+  const titles = new Map(
+    newer.events.flatMap(({ id, body }) => {
+      const title = body.kind === 'row-added' ? body.title : 'content' in body && body.content.adds?.title
+      return title ? [[id, title] as const] : []
+    }),
+  )
   return (
     <Dialog
       help="backups"
@@ -55,7 +61,9 @@ export function KeptDialog({ me, newer, onClose }: { me: Me; newer: Newer; onClo
           const { id, at, author, body } = event
           const facts = factsOf(body)
           const row = { kind: body.kind, at, facts, author: nameOf(author), voter: nameOf(facts.voter) }
-          return <LostEntry key={id} event={row} texts={wordsOfEvent(event)} />
+          return (
+            <LostEntry key={id} plan={newer.plan} titles={titles} event={row} texts={wordsOfEvent(event)} />
+          )
         })}
       </ul>
     </Dialog>

@@ -44,7 +44,12 @@ export function LostDialog({
     >
       <ul className="list stack">
         {events.map((event) => (
-          <LostEntry key={`${event.id} ${event.heldBy}`} event={event} texts={event.erasure?.content ?? []}>
+          <LostEntry
+            key={`${event.id} ${event.heldBy}`}
+            plan={plan}
+            event={event}
+            texts={event.erasure?.content ?? []}
+          >
             <div className="row">
               <span className="hint">{words.heldBy(event.heldBy ?? words.unknown)}</span>
               {event.erasure && (

@@ -3,6 +3,8 @@ import type { LostRow } from '#shared/wire/routes/lost.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { localDateTime } from '../../lib/dates.ts'
+import { Slot } from '../../plugins/Slot.tsx'
+import type { Slots } from '../../plugins/types.ts'
 import { newerWords } from './messages/newer.ts'
 
 /** What people call each kind of event. The first match holds. */
@@ -23,7 +25,7 @@ const NAMES: [RegExp, keyof typeof newerWords.en.kinds][] = [
   [/^year-/, 'year'],
 ]
 
-type LostEntryProps = {
+type LostEntryProps = Pick<Slots['lostFigures'], 'plan' | 'titles'> & {
   event: Pick<LostRow, 'kind' | 'at' | 'facts' | 'author' | 'voter'>
   texts: readonly string[]
   children?: ReactNode
@@ -32,12 +34,15 @@ type LostEntryProps = {
 /** One event that a restore took away: what, who, when, and its figures and words. */
 export function LostEntry({
   event: { kind, at, facts, author, voter },
+  plan,
+  titles,
   texts,
   children,
 }: LostEntryProps): ReactNode {
   const words = useMessages(newerWords)
   const common = useMessages(commonWords)
   const { choice, outcome, stage, tally } = facts
+  const hasFigures = [facts.rows, facts.date, facts.counting, facts.amount].some((one) => one !== undefined)
   const details = [
     facts.voter && voter !== author && (voter ?? words.unknown),
     choice && words.choice[choice],
@@ -51,6 +56,7 @@ export function LostEntry({
         <strong>{words.kinds[NAMES.find(([pattern]) => pattern.test(kind))?.[1] ?? 'other']}</strong>
         {['', ...details.filter(Boolean)].join(' · ')}
       </div>
+      {hasFigures && <Slot name="lostFigures" plan={plan} facts={facts} titles={titles} />}
       <div>{`${author ?? words.unknown} · ${localDateTime(at).replace('T', ' ')}`}</div>
       {texts.length > 0 && <blockquote className="prewrap">{texts.join('\n')}</blockquote>}
       {children}

@@ -8,6 +8,7 @@ export const year: ClientPlugin = {
     progressTab: lazyPart(() => import('./pages/ProgressPage.tsx')),
     inboxEnd: lazyPart(() => import('./progress/DueWork.tsx')),
     erasures: lazyPart(() => import('./progress/FirstVersionErasures.tsx')),
+    lostFigures: lazyPart(() => import('./progress/LostFigures.tsx')),
     lastLook: lazyPart(() => import('./lastLook/TrackedRow.tsx')),
     summaryNotes: lazyPart(() => import('./summary/SummaryNote.tsx')),
     summaryDialog: lazyDialog(() => import('./summary/SummaryDialog.tsx')),

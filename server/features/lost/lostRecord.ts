@@ -1,10 +1,11 @@
 /** Takes a device's lost events into one plan's record, inside the caller's transaction (RULES J13). */
 import type { EventId, UserId } from '#shared/plan/ids.ts'
 import { ERASED_TEXT, type ErasableItem, erasableItems } from '#shared/record/erasable.ts'
-import { knownEvents, type PlanEventBody } from '#shared/record/events.ts'
-import { type LostEvent, presentAuthors } from '#shared/record/lost.ts'
+import { knownEvents, type PlanEventBody, type StampedPlanEvent } from '#shared/record/events.ts'
+import { isTrackingChange, type LostEvent, presenceIn, presentAuthors } from '#shared/record/lost.ts'
 import { ErasureBody, type LostSummary } from '#shared/record/lostSummary.ts'
 import { needsReason } from '#shared/record/progress/events.ts'
+import type { PlanEvent } from '#shared/record/subject.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { type JournalRow, planScope } from '../../store/record/journal.ts'
 import { remainderOf } from '../erasure/hooks.ts'
@@ -20,6 +21,10 @@ const targetOf = (erasure: ErasureBody | undefined): string | undefined =>
 /** The threads and remarks that an event belongs to. */
 const parentsOf = (body: PlanEventBody): readonly EventId[] =>
   'thread' in body ? [body.thread] : 'threads' in body ? body.threads : 'event' in body ? [body.event] : []
+
+/** What a change to the tracking list sets. Of two changes with the same setting, the later holds. */
+const settingOf = (body: PlanEventBody | null): string | undefined =>
+  body !== null && isTrackingChange(body.kind) && 'row' in body ? `${body.kind} ${body.row}` : undefined
 
 /** A report whose reason was erased must still have one. */
 const withReason = (body: PlanEventBody): PlanEventBody =>
@@ -38,6 +43,8 @@ export class LostRecord {
   private rows = new Map<EventId, JournalRow>()
   private authors = new Map<EventId, UserId>()
   private items: ReadonlyMap<string, ErasableItem> = new Map()
+  private settings = new Map<string | undefined, StampedPlanEvent[]>()
+  private wasPresent = presenceIn([])
 
   /** `offers` are this plan's, those of the current request included. */
   constructor(context: EventContext, offers: readonly Offer[]) {
@@ -54,13 +61,16 @@ export class LostRecord {
     this.rows = new Map(journal.map((row) => [row.id, row]))
     this.authors = presentAuthors(journal)
     this.items = erasableItems(events)
+    this.settings = Map.groupBy(events, ({ body }) => settingOf(body))
+    this.wasPresent = presenceIn(journal)
     this.recordedErasures = events.flatMap(({ id, at, body }) =>
       body?.kind === 'content-erased' && !offered.has(id) ? { id, at, erasure: body } : [],
     )
   }
 
   /** Whether the record has this event, or has erased it. Anybody can post under its id, which proves nothing. */
-  has({ id, author }: LostEvent): boolean {
+  has({ id, author, body }: LostEvent): boolean {
+    if (this.wasPresent({ id, author, kind: body.kind })) return true
     const stored = this.rows.get(id)?.author
     if (stored !== undefined && stored !== author) this.taken.add(id)
     return this.authors.get(id) === author
@@ -102,9 +112,12 @@ export class LostRecord {
   /** False if the record refuses it, or has a later version that it would replace. */
   async resend(event: LostEvent): Promise<boolean> {
     const [key = ''] = erasableItems([event]).keys()
-    const isSuperseded = this.items
-      .get(key)
-      ?.versions.some(({ id, at }) => id !== key && (this.resent.get(id) ?? at ?? 0) > event.at)
+    const setting = settingOf(event.body)
+    const versions: readonly Pick<PlanEvent, 'id' | 'at'>[] | undefined =
+      setting === undefined ? this.items.get(key)?.versions : this.settings.get(setting)
+    const isSuperseded = versions?.some(
+      ({ id, at }) => id !== key && (this.resent.get(id) ?? at ?? 0) > event.at,
+    )
     if (isSuperseded || parentsOf(event.body).some((id) => this.taken.has(id))) return false
     const isAppended = await this.tryAppend({ id: event.id, body: withReason(event.body) })
     if (isAppended) this.resent.set(event.id, event.at)

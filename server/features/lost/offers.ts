@@ -8,9 +8,11 @@ import type { Store } from '../../store/store.ts'
 
 export type Offer = LostSummary & { plan: PlanId; heldBy: UserId; isByChair: boolean; isReviewed: boolean }
 
-/** A record is not signed, so an offered erasure counts only on the word of the content's author or of a chair. */
-export const speaksFor = (offer: Pick<Offer, 'heldBy' | 'isByChair'>, author: UserId | null): boolean =>
-  offer.isByChair || offer.heldBy === author
+/** A record is not signed, so an offered erasure counts only on the word of the content's author, a chair or the restore. */
+export const speaksFor = (
+  offer: Pick<Offer, 'heldBy' | 'isByChair' | 'byRestore'>,
+  author: UserId | null,
+): boolean => offer.byRestore === true || offer.isByChair || offer.heldBy === author
 
 /** Whether devices can hold events that the server has lost. A recovery ends with an import. */
 export const mayHaveLost = async ({ meta, journal }: Store, committee: CommitteeId): Promise<boolean> =>

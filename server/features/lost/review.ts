@@ -3,7 +3,7 @@ import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { erasureIn } from '#shared/record/entries.ts'
 import { erasableItems } from '#shared/record/erasable.ts'
 import { knownEvents } from '#shared/record/events.ts'
-import { presentAuthors } from '#shared/record/lost.ts'
+import { presenceIn } from '#shared/record/lost.ts'
 import type { LostRow } from '#shared/wire/routes/lost.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { planScope } from '../../store/record/journal.ts'
@@ -17,10 +17,10 @@ async function rowsOf(store: Store, by: Session, plan: PlanId, offers: readonly 
   const nameOf = (user?: UserId | null): string | null => (user && names.get(user)) ?? null
   const journal = await store.journal.outlines(planScope(plan))
   const items = erasableItems(knownEvents(journal))
-  const present = presentAuthors(journal)
+  const isPresent = presenceIn(journal)
   const erasers = Map.groupBy(offers, ({ erasure }) => erasureIn({ body: erasure })?.event)
-  const isSettled = ({ id, author }: Offer): boolean =>
-    present.get(id) === author || (erasers.get(id) ?? []).some((eraser) => speaksFor(eraser, author))
+  const isSettled = ({ id, author, kind }: Offer): boolean =>
+    isPresent({ id, author, kind }) || (erasers.get(id) ?? []).some((eraser) => speaksFor(eraser, author))
   return offers.flatMap((offer): LostRow[] => {
     const { id, kind, at, facts, erasure } = offer
     const { holders, content } = findUnerased(items, offer)

@@ -2,7 +2,7 @@ import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { MAX_JSON_BYTES } from '#shared/plan/limits.ts'
 import { erasedFiles } from '#shared/record/erasures.ts'
 import { canonical } from '#shared/record/journal.ts'
-import { attachedFiles, factsOf, isResentBy, type LostEvent } from '#shared/record/lost.ts'
+import { attachedFiles, factsOf, isResentBy, isTrackingChange, type LostEvent } from '#shared/record/lost.ts'
 import { ErasureBody, type LostSummary } from '#shared/record/lostSummary.ts'
 import type { LostOutcome } from '#shared/wire/routes/lost.ts'
 import { ApiError } from '../../lib/apiError.ts'
@@ -85,7 +85,9 @@ async function take(context: EventContext, all: readonly LostEvent[]): Promise<T
     const left = rest === null ? [] : attachedFiles(rest)
     outcome.erasedFiles.push(...attachedFiles(event).filter((hash) => !left.includes(hash)))
     const { length } = JSON.stringify(body)
-    const mayResend = isResentBy(caller.user, event) && written + length <= MAX_RESENT_LENGTH
+    // The caller could make a colleague's change anew, and her reports may count wrongly without it.
+    const isCarried = isResentBy(caller.user, event) || isTrackingChange(event.body.kind)
+    const mayResend = isCarried && written + length <= MAX_RESENT_LENGTH
     if (rest === null || record.has(event)) outcome.settled.push(event.id)
     else if (await record.fill(rest)) {
       outcome.settled.push(event.id)
@@ -129,8 +131,9 @@ async function take(context: EventContext, all: readonly LostEvent[]): Promise<T
 }
 
 /**
- * Appends the caller's own comments and reports again, repeats erasures, and notes the rest for the chair. It is one
- * transaction, so that no event gets past an erasure that another device offers meanwhile. Idempotent.
+ * Appends the caller's own comments and reports and the tracking list's changes again, repeats erasures, and notes the
+ * rest for the chair. It is one transaction, so that no event gets past an erasure that another device offers
+ * meanwhile. Idempotent.
  */
 export const takeLost = (
   services: EventServices,

@@ -6,6 +6,7 @@ import { readRecordState } from '../../../server/store/record/recordState.ts'
 import { planScope } from '../../../server/store/record/journal.ts'
 import { prepareFile } from '#shared/plan/files/prepareFile.ts'
 import type { EventId, PlanId } from '#shared/plan/ids.ts'
+import { rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import { Baseline } from '#shared/record/progress/baseline.ts'
 import { listThreads } from '#shared/record/threads.ts'
 import { erasureApi } from '#shared/wire/routes/erasure.ts'
@@ -216,6 +217,71 @@ test.each(['author', 'chair'])(
     expect([...(await restored.store.files.hashesOf(plan))]).toEqual([kept.hash])
   },
 )
+
+async function trackedYear() {
+  const made = await setUp()
+  const plan = await made.chair.plan(YEAR_PLAN)
+  await adopt(made.chair, plan)
+  const baseline = (await made.chair.send('GET', `/plans/${plan}/baseline`)).as(Baseline)
+  const goal = baseline.goals[0]?.key ?? ''
+  const figures = async (app: TestApp) => {
+    const { goals, rows } = rollUp(baseline, (await readRecordState(app.store, plan)).progress, [])
+    const added = rows.filter(({ kind }) => kind === 'added').map(({ title, spent }) => [title, spent])
+    return { actual: goals.find(({ key }) => key === goal)?.actual, added }
+  }
+  return { ...made, plan, goal, figures, backup: made.app.snapshot() }
+}
+
+const date = '2026-01-08'
+
+test.each(['member', 'chair'] as const)(
+  '[J13] reports return with the row and the way of counting that the %s gave them',
+  async (role) => {
+    const { app, plan, goal, figures, backup, writer, witness, ...people } = await trackedYear()
+    const { chair, member, [role]: keeper } = people
+    await post(keeper, plan, { kind: 'goal-counted', row: goal, counting: 'latest' })
+    const row = { title: '慰问退休教师', section: null, span: null, unplanned: true }
+    const { id: work } = await post(keeper, plan, { kind: 'row-added', ...row })
+    for (const content of [
+      { goal, value: 12 },
+      { goal, value: 20 },
+      { work, spent: 800 },
+    ])
+      await post(member, plan, reported({ date, ...content }))
+    const desk = await deviceOf(chair)
+    for (const device of [writer, witness, desk]) await device.open(app, plan)
+
+    const restored = app.restored(backup)
+    await witness.visit(restored)
+    expect((await chairsList(restored, chair)).map(({ facts }) => facts)).toEqual([
+      { rows: [goal], counting: 'latest' },
+      {},
+      { rows: [goal], date, value: 12 },
+      { rows: [goal], date, value: 20 },
+      { rows: [work], date, spent: 800 },
+    ])
+    await writer.visit(restored)
+    expect(await figures(restored)).toEqual({ actual: 20, added: [['慰问退休教师', 800]] })
+    for (const device of [desk, witness]) await device.visit(restored)
+    expect([await keptBy(desk), await keptBy(witness), await chairsList(restored, chair)]).toEqual([
+      [],
+      [],
+      [],
+    ])
+  },
+)
+
+test('[J13] an old change to the tracking list does not replace one made after the restore', async () => {
+  const { app, chair, member, plan, goal, backup, writer } = await trackedYear()
+  await post(member, plan, { kind: 'goal-counted', row: goal, counting: 'latest' })
+  await writer.open(app, plan)
+  const restored = app.restored(backup)
+  restored.clock += 1_000
+  await post(on(restored, chair), plan, { kind: 'goal-counted', row: goal, counting: 'rating' })
+  await writer.visit(restored)
+  expect((await readRecordState(restored.store, plan)).progress.changes.get(goal)?.counting).toBe('rating')
+  expect(await keptBy(writer)).toEqual(['goal-counted'])
+})
 
 test('[J13] an old edit does not replace a later one, and nobody sends another’s comment', async () => {
   const { app, member, delegate, plan, writer } = await setUp()

@@ -21,7 +21,7 @@ export const newerWords = messages({
     view: '查看',
     keptTitle: '只在这台设备上的记录',
     keptLead:
-      '意见和填报由本人的设备重新发送，服务器暂不接受的以后会再试。其余的不会自动恢复，主席会看到清单。',
+      '意见和填报由本人的设备重新发送，执行清单的修改由委员的设备发送，服务器暂不接受的以后会再试。其余的不会自动恢复，主席会看到清单。',
     discard: '不再保留',
     discardTitle: '不再保留？',
     discardBody: '这台设备将不再列出这些内容，也不再把它们交给服务器。别的设备上也没有的话，就找不回来了。',
@@ -65,7 +65,7 @@ export const newerWords = messages({
     events: (title, count) => `伺服器還原資料後，《${title}》有 ${count} 筆紀錄只在這台裝置上。`,
     view: '檢視',
     keptLead:
-      '意見和填報由本人的裝置重新傳送，伺服器暫不接受的之後會再試。其餘的不會自動還原，主席會看到清單。',
+      '意見和填報由本人的裝置重新傳送，執行清單的修改由委員的裝置傳送，伺服器暫不接受的之後會再試。其餘的不會自動還原，主席會看到清單。',
     forChair: (title, count) => `還原資料後，《${title}》少了 ${count} 筆紀錄，請主席核對。`,
     eraseBody: '清除後無法復原。',
   },
@@ -88,7 +88,7 @@ export const newerWords = messages({
     view: 'View',
     keptTitle: 'Entries kept on this device',
     keptLead:
-      'Comments and reports are sent again by their author’s device, which retries those that are refused. Nothing else comes back by itself; the chair gets a list.',
+      'Comments and reports are sent again by their author’s device, and changes to the tracking list by any member’s. Those that are refused are retried. Nothing else comes back by itself; the chair gets a list.',
     discard: 'Stop keeping',
     discardTitle: 'Stop keeping this?',
     discardBody:
