@@ -82,7 +82,8 @@ export async function serve(
   const { store, url } = server.deps
   const destinations = new Set((await store.moves.list('departure')).map(({ to }) => to))
   // After a planned move, the change of address is no accident.
-  const lastUrl = destinations.delete(new URL(url()).origin) ? null : await store.meta.address()
+  const hasArrived = (await store.moves.list('arrival')).some(({ to }) => to === new URL(url()).origin)
+  const lastUrl = hasArrived ? null : await store.meta.address()
   const https = httpsPort === null ? '' : `${httpsBanner(server.deps.https?.offer() ?? null)}\n`
   const startToken = await server.begin()
   const { restorer } = server.deps

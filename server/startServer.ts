@@ -83,6 +83,8 @@ export async function startServer(
   const compactor = new Compactor(store, fault)
   store.versions.onPending = (plan) => compactor.materialize(plan)
   for (const plan of await store.versions.pendingPlans()) compactor.materialize(plan)
+  // Before the epoch is read, because an arrival begins one. On a full disk the data can be read all the same.
+  await receiveMoves(store, publicUrl(config, network.port, network.lan)).catch(fault)
   const epoch = await store.meta.epoch()
   const connectPeers = await plugins.find(({ peers }) => peers)?.peers?.(config, store, ops.log)
   const relay = new Relay({
@@ -168,7 +170,6 @@ export async function startServer(
       ? null
       : await store.startLinks.create(now(), connectPeers ? SHARED_START_LINK_MS : 0)
     try {
-      await receiveMoves(store, deps.url())
       await store.meta.setAddress(deps.url())
       // An upgraded or imported installation may have none yet.
       await store.meta.ensureSigningKey()

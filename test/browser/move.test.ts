@@ -52,10 +52,21 @@ test('[O10] the office moves to another server, and a member arrives by herself 
   await phone.goOnline()
   const hers = new MovePages(phone.page)
   await expect.poll(() => hers.address.innerText()).toBe(to)
-  const file = await hers.saveFile()
   expect(await hers.overflow()).toBe(0)
+  const questions: string[] = []
+  phone.page.on('dialog', (dialog) => void questions.push(dialog.type()))
+  // She overlooks the file, and the new address leads her back to it.
   const link = await hers.arrive()
+  await phone.page.goto(to)
+  await hers.wayBack.waitFor()
+  await hers.wayBack.click()
+  await hers.address.waitFor()
+  const file = await hers.saveFile()
+  await hers.arrive()
+  await hers.wayBack.waitFor()
   await hers.importFile(file)
+  await hers.wayBack.waitFor({ state: 'detached' })
+  expect(questions).toEqual([])
 
   const chairThere = new Person(home, chair.cookie, chair.me)
   expect(await textFor(chairThere, plan)).toContain('教工书画展两场和摄影展')
@@ -83,9 +94,9 @@ test('[O10] words typed as a move begins are not called saved, and sync once it 
   await expect.poll(() => hers.address.innerText()).toBe('https://plan.example.org')
 
   await writer.back()
-  await hers.shows('这里不再接受修改')
+  await hers.shows('不会自动同步')
   await writer.append('教工书画展', '两场')
-  await writer.sync.says(/待同步/u)
+  await writer.sync.says(/未能同步·\d 处在本机/u)
   expect(await stored()).toContain('教工书画展')
   expect(await stored()).not.toContain('书画展两场')
 

@@ -6,6 +6,7 @@ import { Screen } from './screen.ts'
 /** A planned move: the chair's dialog, the old address's Home, and the arrival at the new one. */
 export class MovePages extends Screen {
   readonly address = this.root.locator('.move-address')
+  readonly wayBack = this.hyperlink('回旧网址保存恢复文件')
   readonly signInButton = this.button(/身份登录新网址/u)
 
   constructor(page: Page) {

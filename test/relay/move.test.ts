@@ -1,7 +1,8 @@
-import { cpSync, readFileSync, truncateSync } from 'node:fs'
+import { cpSync, readFileSync, rmSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { prepareArrival } from '../../server/features/move/arrival.ts'
+import { readOrigin } from '../../server/store/backup/ownership.ts'
 import { databaseFile } from '../../server/store/sqlite/connection.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { freePort } from '../harness/daemon.ts'
@@ -120,6 +121,25 @@ test('[O10] a move can be called off after the copy and made again, until somebo
   await expect(prepare(await move())).rejects.toThrow('gongni restore')
   await home.start()
   expect(await textFor(there, plan)).toMatch(/取消后写的.*在家写的/u)
+})
+
+test('[O10] each arrival has an epoch of its own, so browsers set aside what they wrote in an abandoned move', async () => {
+  const { office, home, declare, callOff, url } = await setUp()
+  const arrive = async (): Promise<string> => {
+    await declare()
+    await office.stop()
+    await (await prepareArrival({ from: office.data, data: home.data, url })).take()
+    await Promise.all([office.start(), home.start()])
+    await home.stop()
+    return readOrigin(databaseFile(home.data)).epoch
+  }
+  const abandoned = await arrive()
+  await callOff()
+  rmSync(home.data, { recursive: true })
+  const epoch = await arrive()
+  expect(epoch).not.toBe(abandoned)
+  await home.start()
+  expect(await (await fetch(`${home.url}/api/server`)).json()).toMatchObject({ epoch })
 })
 
 test('[O10] a new server that has only been started takes the data, but not once a committee was founded there', async () => {

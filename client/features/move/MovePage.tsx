@@ -9,8 +9,9 @@ import { heardOfMove } from '../../api/heardOfMove.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isInAppBrowser, saveAsFile } from '../../lib/saveAsFile.ts'
+import { leaveAsPlanned } from '../../lib/warnOnLeave.ts'
 import { homeOf } from '../../sync/account/accounts.ts'
-import { unsentWork } from '../../sync/holdings/holdings.ts'
+import { exportHolding, unsentWork } from '../../sync/holdings/holdings.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
@@ -26,6 +27,7 @@ import { accountFile } from '../recovery/accountFile.ts'
 import { recoveryWords } from '../recovery/messages.ts'
 import { moveWords } from './messages.ts'
 import { MoveButton } from './MoveSection.tsx'
+import { workMark } from './workMark.ts'
 import './move.css'
 
 /** Another tab may be typing, and the plan that this page replaced may still be storing its last words. */
@@ -51,7 +53,12 @@ function MemberSteps({ me }: { me: Me }): ReactNode {
   // The link is made at the click, so that no unused one stays on a screen.
   const leave = async (): Promise<void> => {
     const { link } = await call(moveApi.createLink).finally(() => heardOfMove.set({}))
-    location.assign((await findWork()) ? link.replace('#', '?import#') : link)
+    const user = me.user.id
+    const held = await unsentWork([user])
+    // A store that cannot be read must not keep her here. No file then matches, so the reminder stays.
+    const plans = await Promise.all(held.map((one) => exportHolding(user, one))).catch(() => [])
+    const query = new URLSearchParams({ from: location.origin, mark: workMark(user, plans) })
+    leaveAsPlanned(held.length > 0 ? link.replace('#', `?${query}#`) : link)
   }
   const mustSave = hasWork && saving.result === undefined
   return (

@@ -21,10 +21,16 @@ export const moveWords = messages({
     notYet: '如果新网址还打不开，说明还没装好，请过一会儿再来这一页。',
     oldServerOff: '连不上原来的服务器，领不了登录链接。请等它开机，或者到新网址申请进入。',
     others: '这台设备上的其他委员会：',
-    note: '委员会搬到了新网址，这里不再接受修改。',
+    note: '委员会搬到了新网址，这里不再接受修改。在这里写的内容只留在本机，不会自动同步，要用恢复文件带过去。',
     showWay: '前往新网址',
     badLink:
       '链接已用过或已过期，或者委员会的数据还没搬到这里。请回到上一页再领一个；还是不行，就请主席发一个登录链接。',
+    awaited: (from: string) => `您在旧网址（${from}）写的内容还没有送到这里。`,
+    goBack: '回旧网址保存恢复文件',
+    importSaved: '导入已保存的文件',
+    stopAwaiting: '不再提醒',
+    stopAwaitingAsk: '不再提醒？',
+    stopAwaitingBody: '没有导入或复制过来的内容，只留在这台设备的旧网址下，同事们看不到。',
 
     chairTitle: '主席要做的事',
     chairSteps: '退出这台电脑上的共拟，把数据文件夹复制到新服务器，再重新启动共拟。在新服务器上运行：',
@@ -57,10 +63,17 @@ export const moveWords = messages({
     oldServerOff:
       'The old server does not answer, so it cannot make your sign-in link. Wait until it is on, or ask to be let in at the new address.',
     others: 'Other committees on this device:',
-    note: 'The committee has a new address, and this one takes no more edits.',
+    note: 'The committee has a new address, and this one takes no more edits. What you write here stays on this device, until you take it along in a recovery file.',
     showWay: 'Go to the new address',
     badLink:
       'The link is used or expired, or the committee’s data has not arrived here yet. Go back a page for another link. If that fails too, ask the chair for a sign-in link.',
+    awaited: (from) => `What you wrote at the old address (${from}) has not arrived here yet.`,
+    goBack: 'Go back and save a recovery file',
+    importSaved: 'Import the saved file',
+    stopAwaiting: 'Stop reminding me',
+    stopAwaitingAsk: 'Stop reminding you?',
+    stopAwaitingBody:
+      'Whatever you have not imported or copied across stays at the old address on this device, where no colleague sees it.',
 
     chairTitle: 'For the chair',
     chairSteps:

@@ -18,6 +18,7 @@ import { PageLink } from '../../ui/PageLink.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { personWords } from '../account/messages.ts'
+import { AwaitedWorkNote } from '../move/AwaitedWorkNote.tsx'
 import { MoveNote } from '../move/MoveNote.tsx'
 import { AddressNote } from './AddressNote.tsx'
 import { deviceWords } from './messages/device.ts'
@@ -170,6 +171,7 @@ export default function AppNotes({ me }: { me: Me | null }) {
       {me !== null && <OfflineStartNote />}
       {me !== null && <StrandedNote />}
       {me !== null && (me.movingTo === undefined ? <AddressNote me={me} /> : <MoveNote />)}
+      {me !== null && <AwaitedWorkNote me={me} />}
       {others.map((work) => (
         <p key={`${work.user} ${work.plan}`} className="note tone-info row app-note">
           {describe(work)}

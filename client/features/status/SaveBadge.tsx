@@ -1,21 +1,23 @@
-import { useMemo, useState, useSyncExternalStore } from 'react'
+import { useContext, useMemo, useState, useSyncExternalStore } from 'react'
+import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { refusals } from '../../i18n/refusals.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { isOutdated } from '../../sync/session/outdated.ts'
 import { debouncedStatus } from '../../sync/status/debouncedStatus.ts'
 import { type SaveStatus, withEvents } from '../../sync/status/saveStatus.ts'
+import { MeContext } from '../../ui/useMe.ts'
 import { saveWords } from './messages/save.ts'
 import './saveChip.css'
 
 /** What a listener to the screen is told: only when the connection goes, comes back, or something is wrong. */
 const isNews = (chip: SaveStatus): boolean => chip.kind !== 'writing' && chip.kind !== 'local'
 
-/** The relay does not sync with an outdated page, which is therefore not offline and cannot go on writing. */
-function asOutdated(status: SaveStatus): SaveStatus {
-  if (status.kind === 'connecting') return { kind: 'refused', code: 'old-schema', places: 0 }
+/** The relay syncs neither an outdated page nor a moving committee. Such a page is not offline, and waiting does not help. */
+function asRefused(status: SaveStatus, code: RefusalCode): SaveStatus {
+  if (status.kind === 'connecting') return { kind: 'refused', code, places: 0 }
   if (status.kind !== 'offline' && status.kind !== 'local') return status
-  return { kind: 'refused', code: 'old-schema', places: status.places }
+  return { kind: 'refused', code, places: status.places }
 }
 
 type Props = Pick<PlanSession, 'facts' | 'access'> & {
@@ -33,7 +35,9 @@ export function SaveBadge({ facts, access, events = 0, isVolatile, rest = '' }: 
   const sentences = useMessages(refusals)
   const calm = useMemo(() => debouncedStatus(facts), [facts])
   const status = withEvents(useSyncExternalStore(calm.subscribe, calm.get), events, isVolatile)
-  const chip = isOutdated(useSyncExternalStore(access.subscribe, access.get)) ? asOutdated(status) : status
+  const isOld = isOutdated(useSyncExternalStore(access.subscribe, access.get))
+  const isMoving = useContext(MeContext)?.movingTo !== undefined
+  const chip = isMoving || isOld ? asRefused(status, isMoving ? 'moving' : 'old-schema') : status
   const [told, setTold] = useState(chip)
   if (isNews(chip) && told.kind !== chip.kind) setTold(chip)
 

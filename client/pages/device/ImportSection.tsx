@@ -5,6 +5,8 @@ import { commonWords } from '../../i18n/common.ts'
 import { formatTime } from '../../i18n/dates.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { readAwaited, setAwaited } from '../../features/move/awaitedWork.ts'
+import { workMark } from '../../features/move/workMark.ts'
 import { clearNavigationState, passedFile } from '../../lib/router.ts'
 import { accountsOf } from '../../sync/account/accounts.ts'
 import { readSavedFile, type SavedFile } from '../../sync/holdings/readSavedFile.ts'
@@ -80,6 +82,11 @@ export function ImportSection({ me, hasArrived, onImported }: ImportSectionProps
   }
   const file = typeof read === 'object' ? read : null
   const isOwn = file?.account.user.id === me.user.id
+  const take = async (own: SavedFile): Promise<void> => {
+    const user = me.user.id
+    setImported(await importWork(me, own).finally(onImported))
+    if (readAwaited(user)?.mark === workMark(user, own.plans)) setAwaited(user, null)
+  }
   const whose = ({ account: { user, committee } }: SavedFile): string =>
     accountsOf(me).some((account) => account.user.id === user.id)
       ? words.otherCommittee(committee.name)
@@ -118,7 +125,7 @@ export function ImportSection({ me, hasArrived, onImported }: ImportSectionProps
         <ConfirmDialog
           title={words.importTitle}
           action={words.import}
-          onConfirm={async () => setImported(await importWork(me, file).finally(onImported))}
+          onConfirm={() => take(file)}
           onClose={() => choose()}
         >
           <Contents file={file} />

@@ -9,7 +9,7 @@ export const deviceWords = messages({
     forgetTitle: '不再保留这些内容？',
     forgetBody: (list: string) => `将从这台设备删除：${list}。删除后找不回来；服务器上的内容不受影响。`,
     arrivedTitle: '还差一步',
-    arrivedIntro: '您已登录新网址。请导入刚才保存的恢复文件，没同步的内容就会送达。',
+    arrivedIntro: '您已登录新网址。请导入在旧网址保存的恢复文件，没同步的内容就会送达。',
     movedTitle: '网址变了？',
     movedIntro:
       '浏览器按网址分开存放内容。请先打开旧网址，在这一页保存恢复文件；再在新网址登录，导入这个文件，没同步的内容就会送达。',
@@ -36,7 +36,7 @@ export const deviceWords = messages({
     forgetBody: (list) => `It is deleted from this device for good (${list}). Nothing on the server changes.`,
     arrivedTitle: 'One more step',
     arrivedIntro:
-      'You are signed in at the new address. Import the recovery file that you have just saved, which sends what had not synced.',
+      'You are signed in at the new address. Import the recovery file that you saved at the old one, which sends what had not synced.',
     movedTitle: 'Has the address changed?',
     movedIntro:
       'A browser keeps its data per address. Open the old address and save a recovery file on this page. Then sign in at the new one and import that file, which sends what had not synced.',

@@ -68,7 +68,9 @@ export class SessionManager implements OpenedPlan {
   private refused: RefusalCode | null = null
   private creating: ReturnType<typeof setTimeout> | undefined
   private stopTracking: () => void = () => undefined
-  private readonly stopWarning = warnOnLeave(() => this.facts.get().pendingPlaces > 0 || !this.isStored.get())
+  private readonly stopWarning = warnOnLeave(
+    (isPlanned) => (!isPlanned && this.facts.get().pendingPlaces > 0) || !this.isStored.get(),
+  )
   private attempted = false
   private persistenceRequested = false
 

@@ -15,7 +15,10 @@ import { databaseFile } from '../../store/sqlite/connection.ts'
 import { createDataFolder, lockExclusive } from '../../store/sqlite/folderLock.ts'
 import type { Store } from '../../store/store.ts'
 
-/** Lets the committees that were moving to `url` be edited here. */
+/**
+ * Lets the committees that were moving to `url` be edited here. It begins an epoch, because browsers may still hold
+ * edits from an earlier move to this address that was called off.
+ */
 export async function receiveMoves(store: Store, url: string): Promise<void> {
   const moves = (await store.moves.list('departure')).filter(({ to }) => to === new URL(url).origin)
   if (moves.length === 0) return
@@ -24,6 +27,7 @@ export async function receiveMoves(store: Store, url: string): Promise<void> {
       await store.moves.save('arrival', move)
       await store.moves.removeDeparture(move.committee)
     }
+    await store.meta.beginEpoch()
     await store.permissions.noteChange()
   })
 }
@@ -102,7 +106,7 @@ async function stage(
   return { moves, isHere: here === 'same-move' }
 }
 
-/** Unlike a restore it keeps the epoch, because nothing is lost. If it is cut off, the data here is the old or the new. */
+/** Unlike a restore it revokes nothing, because nothing is lost. If it is cut off, the data here is the old or the new. */
 async function take(transfer: Transfer): Promise<void> {
   const { data } = transfer
   createDataFolder(data)
