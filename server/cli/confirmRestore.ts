@@ -12,15 +12,8 @@ function describe({ kind, committee, subject, at, isVoid }: Undone): string {
       'the backup lacks this committee, so all of it goes',
     ),
     plan: tr(`${date} 新建的文档不在备份里：`, `the backup lacks a document made on ${date}: `),
-    robot: tr(
-      '已移除或更换的群机器人将重新发消息：',
-      'a group robot that was removed or replaced posts again: ',
-    ),
     adoption: tr(`${date} 通过的计划将回到未通过：`, `the adoption of ${date} is undone: `),
-    removal: tr(`${date} 移出的人将回到工会：`, `a person removed on ${date} is back: `),
     correction: tr(`${date} 的更正将被撤销：`, `the correction of ${date} is undone: `),
-    erasure: tr(`已清除的内容（写于 ${date}）将重新出现：`, `erased content, written on ${date}, is back: `),
-    anonymisation: tr('已隐去的姓名将重新出现：', 'an anonymised person’s name is back: '),
   }
   const note = isVoid ? tr('（更正后，通过已无效）', ' (a correction has made its adoption void)') : ''
   // Names and titles are users' text, and must not steer the terminal.
@@ -49,8 +42,8 @@ export async function confirmRestore(
   if (undone === null)
     console.log(
       tr(
-        '现在的数据读不出来，无法列出恢复会撤销哪些通过、移出和清除。',
-        'The current data cannot be read, so the adoptions, removals and erasures that would be undone are unknown.',
+        '现在的数据读不全，无法列出恢复会撤销什么。备份之后的移出和清除，请恢复后核对。',
+        'The current data cannot be read in full, so what would be undone is unknown. Check later removals and erasures afterwards.',
       ),
     )
   else if (undone.length > 0)

@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { printable } from '#shared/documents/export/characters.ts'
 import { backupOwner, type MissingFile } from '#shared/wire/restore.ts'
-import { revokeAllApiTokens } from '../features/people/apiTokens.ts'
+import { keepWithdrawn } from '../features/recovery/keepWithdrawn.ts'
 import { errorMessage } from '../lib/errors.ts'
 import { bilingual, tr } from '../lib/locale.ts'
 import { isUnverified, listDailies } from '../store/backup/dailyList.ts'
@@ -96,13 +96,16 @@ export const restore = command(OPTIONS, async ({ config, values, positionals: [g
       },
       unverified: values.unverified,
       folders: config.backupDir === null ? [] : [config.backupDir],
-      amend: async (store) => {
-        revoked = await revokeAllApiTokens(store, at)
+      amend: async (store, staged) => {
+        revoked = await keepWithdrawn(store, staged, at)
       },
     })
     const kept =
       aside === null ? '' : `${tr('；', '; ')}${bilingual('原来的数据在', 'the data before is in')} ${aside}`
     console.log(bilingual(`已恢复 ${name}`, 'restored') + kept)
+    console.log(
+      bilingual('邀请链接和登录链接已撤销，请重新生成', 'invitations and sign-in links were revoked'),
+    )
     if (revoked > 0)
       console.log(
         `${bilingual('脚本的令牌已撤销，请重新生成', 'tokens for scripts were revoked')}: ${revoked}`,

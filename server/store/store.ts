@@ -19,6 +19,7 @@ import { JoinRequests } from './people/joinRequests.ts'
 import { LoginLinks } from './people/loginLinks.ts'
 import { Members } from './people/members.ts'
 import { Moves } from './people/moves.ts'
+import { OpenLinks } from './people/openLinks.ts'
 import { Permissions } from './people/permissions.ts'
 import { Sessions } from './people/sessions.ts'
 import { Shares } from './people/shares.ts'
@@ -53,6 +54,7 @@ export class Store {
   readonly joinRequests: JoinRequests
   readonly startLinks: StartLinks
   readonly loginLinks: LoginLinks
+  readonly openLinks: OpenLinks
   readonly apiTokens: ApiTokens
   readonly calendarFeeds: CalendarFeeds
   readonly permissions: Permissions
@@ -93,6 +95,7 @@ export class Store {
     this.joinRequests = new JoinRequests(db)
     this.startLinks = new StartLinks(db)
     this.loginLinks = new LoginLinks(db)
+    this.openLinks = new OpenLinks(db)
     this.apiTokens = new ApiTokens(db)
     this.calendarFeeds = new CalendarFeeds(db)
     this.permissions = new Permissions(db)

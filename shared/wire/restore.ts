@@ -34,20 +34,11 @@ export type FoundBackups = z.infer<typeof FoundBackups>
 
 /** One thing that a restore takes back. */
 export const Undone = z.object({
-  kind: z.enum([
-    'committee',
-    'plan',
-    'adoption',
-    'correction',
-    'removal',
-    'erasure',
-    'anonymisation',
-    'robot',
-  ]),
+  kind: z.enum(['committee', 'plan', 'adoption', 'correction']),
   committee: z.string(),
-  /** A plan's title and id, a person's current name or a robot's service. Never erased content. */
+  /** A plan's title and id. */
   subject: z.string(),
-  /** When the plan was made, adopted or corrected, the person removed, or the erased entry written. */
+  /** When the plan was made, adopted or corrected. */
   at: z.number().nullable(),
   /** 1 if a correction has made the plan's adoption void. */
   isVoid: z.number().nullish(),

@@ -48,6 +48,35 @@ export async function listFormerMembers(store: Store, committee: CommitteeId): P
 }
 
 /** Erases a former member's name and devices. Their id stays, as the author of what they did (RULES J10). */
+export async function eraseName(
+  store: Store,
+  caller: Session,
+  person: { id: UserId; name: string },
+  at: number,
+): Promise<void> {
+  const [{ committee }, user] = [caller, person.id]
+  const name = placeholderFor(person.name)
+  const events = (
+    await readEvents(store, committee, ['founded', 'joined', 'listed', 'renamed', 'request-approved'])
+  ).flatMap((event) => {
+    const body = withoutPerson(event, user, name)
+    return body === null ? [] : [{ ...event, body }]
+  })
+  await store.journal.audit(caller, at, { kind: 'anonymised', user })
+  await store.journal.audit(caller, at, {
+    kind: 'remainder',
+    events: events.map(({ id, body }) => ({ id, body })),
+  })
+  for (const { id, author, body } of events) {
+    await store.journal.audit(caller, at, { kind: 'erase', event: id, of: body.kind, author })
+    await store.journal.erase(committeeScope(committee), id)
+  }
+  await store.members.rename(user, name)
+  await store.joinRequests.removeSettled(committee, person.name, at)
+  // With them go the descriptions of their devices, and the means to come back under this id.
+  await store.sessions.endAll(user)
+}
+
 export function anonymise(services: Services, by: Session, user: UserId): Promise<void> {
   const { store } = services
   return actAs(services, by, mayChangeRole, async (caller, at) => {
@@ -55,25 +84,6 @@ export function anonymise(services: Services, by: Session, user: UserId): Promis
     const person = (await listFormerMembers(store, committee)).people.find(({ id }) => id === user)
     if (person === undefined)
       throw new ApiError((await store.members.find(committee, user)) === null ? 'not-found' : 'not-allowed')
-    const name = placeholderFor(person.name)
-    const events = (
-      await readEvents(store, committee, ['founded', 'joined', 'listed', 'renamed', 'request-approved'])
-    ).flatMap((event) => {
-      const body = withoutPerson(event, user, name)
-      return body === null ? [] : [{ ...event, body }]
-    })
-    await store.journal.audit(caller, at, { kind: 'anonymised', user })
-    await store.journal.audit(caller, at, {
-      kind: 'remainder',
-      events: events.map(({ id, body }) => ({ id, body })),
-    })
-    for (const { id, author, body } of events) {
-      await store.journal.audit(caller, at, { kind: 'erase', event: id, of: body.kind, author })
-      await store.journal.erase(committeeScope(committee), id)
-    }
-    await store.members.rename(user, name)
-    await store.joinRequests.removeSettled(committee, person.name, at)
-    // With them go the descriptions of their devices, and the means to come back under this id.
-    await store.sessions.endAll(user)
+    await eraseName(store, caller, person, at)
   })
 }

@@ -57,12 +57,15 @@ export const eraseInTrash = (
   })
 
 /** Destroys a deleted plan's text, history, record and files. */
+export async function destroyPlan(store: Store, caller: Session, plan: PlanId, at: number): Promise<void> {
+  const files = [...(await store.files.hashesOf(plan))]
+  await store.files.removeAll(plan)
+  await store.plans.purge(plan, at)
+  await store.journal.audit(caller, at, { kind: 'plan-erasure', plan, files })
+}
+
 export const purgePlan = (services: Services, by: Session, plan: PlanId): Promise<void> =>
   actAs(services, by, trashApi.purge.role, async (caller, at) => {
-    const { store } = services
-    await requireTrashed(store, caller, plan)
-    const files = [...(await store.files.hashesOf(plan))]
-    await store.files.removeAll(plan)
-    await store.plans.purge(plan, at)
-    await store.journal.audit(caller, at, { kind: 'plan-erasure', plan, files })
+    await requireTrashed(services.store, caller, plan)
+    await destroyPlan(services.store, caller, plan, at)
   })

@@ -27,7 +27,7 @@ async function requireOtherChair(store: Store, { committee }: Session, user: Use
 }
 
 /** Returns the ids of the sessions that stop working. */
-async function deactivate(
+export async function deactivate(
   { store, relay, plugins }: EventServices,
   by: Session,
   user: UserId,

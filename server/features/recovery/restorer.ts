@@ -16,12 +16,14 @@ import { inWorker } from '../../store/backup/inWorker.ts'
 import { beginNewEpoch, type Staged } from '../../store/backup/restore.ts'
 import { stagingIn } from '../../store/backup/staging.ts'
 import { ASIDE_PREFIX, swap } from '../../store/backup/swap.ts'
+import { readWithdrawals } from '../../store/backup/withdrawals.ts'
 import { openStore } from '../../store/open.ts'
 import { databaseFile } from '../../store/sqlite/connection.ts'
 import { lockExclusive } from '../../store/sqlite/folderLock.ts'
-import { revokeAllApiTokens } from '../people/apiTokens.ts'
+import type { Store } from '../../store/store.ts'
 import { listChairs } from '../people/chairs.ts'
 import { issueLoginLink, RECOVERY_LINK_MS } from '../people/logins.ts'
+import { keepWithdrawn } from './keepWithdrawn.ts'
 
 /** How long a request waits for a check before it answers 'checking'. */
 const ANSWER_MS = 5_000
@@ -115,20 +117,26 @@ export class Restorer {
     if (job.staged.missing.length > 0 && partial !== true) return { failure: 'files-missing' }
     this.job = null
     const result: RestoreResult = { failure: null }
+    const amend = async (store: Store, staged: Staged): Promise<void> => {
+      await keepWithdrawn(store, staged, now())
+      const by = (await listChairs(store)).find(({ chair: { id } }) => id === chair)?.target
+      if (by === undefined) return
+      const link = await store.transaction(() => issueLoginLink(store, by, by.user, RECOVERY_LINK_MS, now()))
+      result.login = link.token
+    }
+    const { staging, staged } = job
     try {
-      await beginNewEpoch(job.staging, job.staged, now(), async (store) => {
-        await revokeAllApiTokens(store, now())
-        const by = (await listChairs(store)).find(({ chair: { id } }) => id === chair)?.target
-        if (by === undefined) return
-        const link = await store.transaction(() =>
-          issueLoginLink(store, by, by.user, RECOVERY_LINK_MS, now()),
-        )
-        result.login = link.token
-      })
       await whileStopped(async () => {
         const unlock = lockExclusive(data)
         if (unlock === null) throw new Error('a command is using the data folder')
-        await swap(databaseFile(job.staging), data, now()).finally(unlock)
+        try {
+          // People have gone on working since the check.
+          const { withdrawals } = readWithdrawals(databaseFile(staging), data)
+          await beginNewEpoch(staging, { ...staged, withdrawals }, now(), amend)
+          await swap(databaseFile(staging), data, now())
+        } finally {
+          unlock()
+        }
       })
       return result
     } catch (cause) {
@@ -156,13 +164,16 @@ export class Restorer {
 
   private begin(choice: BackupChoice): Job {
     this.discard()
-    const { data, onFault } = this.options
+    const { data, now, onFault } = this.options
     const staging = stagingIn(data).path
     const folders = [...new Set([...this.found].map((path) => dirname(path)))]
     const run = async (): Promise<BackupCheck> => {
       const staged = await inWorker('stageBackup', { ...choice, staging, data, folders })
       const store = openStore(staging)
-      const chairs = await listChairs(store).finally(store.maintenance.close)
+      // The chairs to choose from are those that the restore will leave.
+      const chairs = await keepWithdrawn(store, staged, now())
+        .then(() => listChairs(store))
+        .finally(store.maintenance.close)
       if (this.job !== job) return { state: 'refused', failure: 'expired' }
       job.staged = staged
       setTimeout(() => this.job === job && this.discard(), KEEP_MS).unref()

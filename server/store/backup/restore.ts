@@ -20,6 +20,7 @@ import { fillSharedFiles, type Link } from './sharedFiles.ts'
 import { stagingIn } from './staging.ts'
 import { swap } from './swap.ts'
 import { compareWithCurrent, type Comparison } from './undone.ts'
+import { readWithdrawals, type Withdrawal } from './withdrawals.ts'
 
 /** The file is not a backup, or is damaged. */
 export class InvalidBackup extends Error {}
@@ -34,7 +35,7 @@ type StageJob = {
   unverified?: boolean | undefined
 }
 /** `damage` is what the check found in an accepted backup. */
-export type Staged = Comparison & { missing: MissingFile[]; damage: string | null }
+export type Staged = Comparison & { missing: MissingFile[]; damage: string | null; withdrawals: Withdrawal[] }
 
 /** With their plans' titles, and the names that reports give them. */
 async function describeMissing(staging: string, links: readonly Link[]): Promise<MissingFile[]> {
@@ -84,7 +85,9 @@ export async function stageBackup({ file, staging, data, folders, unverified }: 
     const damage = await findDamage(openStore(staging))
     if (damage !== null && unverified !== true) throw new DamagedData(damage)
     const missing = await describeMissing(staging, links)
-    return { ...compareWithCurrent(staged, databaseFile(data)), missing, damage }
+    const { undone, signingKey } = compareWithCurrent(staged, databaseFile(data))
+    const { withdrawals, isComplete } = readWithdrawals(staged, data)
+    return { undone: isComplete ? undone : null, signingKey, missing, damage, withdrawals }
   } catch (cause) {
     if (failureCode(cause) === 'ENOSPC') throw cause
     throw Object.assign(new InvalidBackup(errorMessage(cause), { cause }), { code: failureCode(cause) })
@@ -94,7 +97,7 @@ export async function stageBackup({ file, staging, data, folders, unverified }: 
 /** Makes the staged copy ready to take the current data's place. */
 export async function beginNewEpoch(
   staging: string,
-  { signingKey }: Staged,
+  staged: Staged,
   at: number,
   amend: RestoreSteps['amend'],
 ): Promise<void> {
@@ -103,8 +106,8 @@ export async function beginNewEpoch(
     await store.meta.beginEpoch()
     await store.robots.skipEverythingBefore(at)
     // Earlier versions made the key at the first adoption, so their backups may lack it.
-    if (signingKey !== null) await store.meta.initSigningKey(signingKey)
-    await amend(store)
+    if (staged.signingKey !== null) await store.meta.initSigningKey(staged.signingKey)
+    await amend(store, staged)
     await store.maintenance.checkpoint()
   } finally {
     await store.maintenance.close()
@@ -116,7 +119,7 @@ export type RestoreSteps = {
   /** Called once the backup is checked, with null if the current data is unreadable. Throw to cancel. */
   confirm: (undone: Undone[] | null, missing: MissingFile[], damage: string | null) => Promise<void>
   /** Edits the data before it is put in place. */
-  amend: (store: Store) => Promise<void>
+  amend: (store: Store, staged: Staged) => Promise<void>
   folders?: StageJob['folders']
   unverified?: boolean
 }

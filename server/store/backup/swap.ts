@@ -1,5 +1,5 @@
 /** Takes a data folder's database out of service, and keeps it in a folder beside it. */
-import { copyFileSync, existsSync, linkSync, mkdirSync, rmSync } from 'node:fs'
+import { copyFileSync, existsSync, linkSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { databaseFile } from '../sqlite/connection.ts'
@@ -9,6 +9,14 @@ export const ASIDE_PREFIX = 'before-restore-'
 
 const asideFolder = (folder: string, at: number): string =>
   join(folder, ASIDE_PREFIX + new Date(at).toISOString().replaceAll(':', ''))
+
+/** The databases that were taken out of service, with the time of that, oldest first. */
+export function listAsides(folder: string): { file: string; at: number }[] {
+  return (existsSync(folder) ? readdirSync(folder) : []).toSorted().flatMap((name) => {
+    const at = Date.parse(name.slice(ASIDE_PREFIX.length).replace(/T(\d\d)(\d\d)/, 'T$1:$2:'))
+    return name.startsWith(ASIDE_PREFIX) && at > 0 ? { file: databaseFile(join(folder, name)), at } : []
+  })
+}
 
 /** Checkpoints a WAL left by a crash, if the database can still be read. */
 function recoverWal(file: string): void {

@@ -7,7 +7,6 @@ import { schemaVersion } from '../sqlite/migrate.ts'
 
 /** The first schema with adoption. */
 const FROZEN_TEXTS_SCHEMA = 11
-const ROBOTS_SCHEMA = 20
 const PLAN_SUMMARIES_SCHEMA = 21
 
 const COMMITTEES = `
@@ -19,12 +18,6 @@ const PLANS = `
     concat_ws(' ', s.summary ->> 'title', '/plan/' || p.id) AS subject
   FROM plans p JOIN committees c ON c.id = p.committee LEFT JOIN plan_summaries s ON s.plan = p.id
   WHERE p.deleted_at IS NULL AND p.id NOT IN (SELECT id FROM backup.plans) ORDER BY at`
-
-/** Those that were removed or replaced. */
-const ROBOTS = `
-  SELECT 'robot' AS kind, c.name AS committee, b.service AS subject, NULL AS at
-  FROM backup.robots b JOIN committees c ON c.id = b.committee
-  WHERE (b.committee, b.address) NOT IN (SELECT committee, address FROM robots)`
 
 const ADOPTED_PLAN = `
   concat_ws(' ', iif(json_valid(f.canonical), f.canonical ->> '$.plan.title', NULL), '/plan/' || p.id) AS subject,
@@ -45,27 +38,6 @@ const CORRECTIONS = `
   WHERE iif(json_valid(j.body), j.body ->> 'kind', NULL) IN (${CORRECTION_KINDS.map((kind) => `'${kind}'`).join()})
     AND NOT EXISTS (SELECT 1 FROM backup.journal b WHERE b.scope = j.scope AND b.event = j.event)
   ORDER BY j.at`
-
-const REMOVALS = `
-  SELECT 'removal' AS kind, c.name AS committee, u.name AS subject, m.removed_at AS at
-  FROM members m JOIN backup.members b USING (committee, user)
-    JOIN users u ON u.id = m.user JOIN committees c ON c.id = m.committee
-  WHERE m.removed_at IS NOT NULL AND b.removed_at IS NULL ORDER BY at`
-
-const ERASURES = `
-  SELECT 'erasure' AS kind, c.name AS committee, '/plan/' || p.id AS subject, j.at
-  FROM plans p JOIN committees c ON c.id = p.committee JOIN journal j ON j.scope = 'plan:' || p.id
-    JOIN backup.journal b ON b.scope = j.scope AND b.event = j.event
-  WHERE j.body IS NULL AND b.body IS NOT NULL ORDER BY j.at`
-
-const ANONYMISATIONS = `
-  SELECT 'anonymisation' AS kind, c.name AS committee, u.name AS subject, m.removed_at AS at
-  FROM users u JOIN backup.users b ON b.id = u.id
-    JOIN members m ON m.user = u.id JOIN committees c ON c.id = m.committee
-  WHERE u.name <> b.name AND EXISTS (
-    SELECT 1 FROM journal j WHERE j.scope = 'committee:' || c.id
-      AND iif(json_valid(j.body), j.body ->> 'kind' = 'anonymised' AND j.body ->> 'user' = u.id, 0))
-  ORDER BY at`
 
 const SIGNING_KEY = `SELECT value FROM meta WHERE key = 'signing-key'
   AND EXISTS (SELECT 1 FROM committees JOIN backup.committees USING (id))`
@@ -88,10 +60,6 @@ export function compareWithCurrent(backup: string, current: string): Comparison 
       COMMITTEES,
       ...since(PLAN_SUMMARIES_SCHEMA, PLANS),
       ...since(FROZEN_TEXTS_SCHEMA, ADOPTIONS, CORRECTIONS),
-      REMOVALS,
-      ERASURES,
-      ANONYMISATIONS,
-      ...since(ROBOTS_SCHEMA, ROBOTS),
     ].flatMap((sql) => sqlite.prepare(sql).all())
     const key = sqlite.prepare(SIGNING_KEY).get()?.['value']
     return { undone: Undone.array().parse(rows), signingKey: typeof key === 'string' ? key : null }

@@ -26,7 +26,7 @@ export type PlanRecord = z.infer<typeof PlanRecord>
 const DeletedPlan = PlanRecord.extend({ deletedAt: z.number() })
 export type DeletedPlan = z.infer<typeof DeletedPlan>
 
-const EMPTY_UPDATE = Uint8Array.of(0, 0)
+export const EMPTY_UPDATE = Uint8Array.of(0, 0)
 
 type NewPlan = {
   id: PlanId

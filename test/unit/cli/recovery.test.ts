@@ -119,7 +119,7 @@ describeEngines((databaseUrl) => {
   })
 })
 
-test('[O3] a restore lists the adoptions, removals and erasures that it undoes, and keeps the key', async () => {
+test('[O3] a restore lists the adoptions that it undoes, and keeps the key', async () => {
   const { app, chair, member, plan, comment, file, backUp } = await setUp()
   await backUp()
   {
@@ -134,10 +134,8 @@ test('[O3] a restore lists the adoptions, removals and erasures that it undoes, 
   fs.writeFileSync(databaseFile(data), app.snapshot())
   const { code, out } = await runCommand(restore, file, '--data', data)
   expect(code).toBe(0)
-  expect(out.split('\n').slice(1, -2)).toEqual([
+  expect(out.split('\n').slice(1, -3)).toEqual([
     expect.stringMatching(`2026-01-0. 通过的计划.*2026年工会工作计划 /plan/${plan}`),
-    expect.stringMatching(/青杨路小学工会.*移出的人.*李文/),
-    expect.stringMatching(`已清除的内容.*/plan/${plan}`),
   ])
   expect(out).not.toContain(REMARK)
   expect(await signingKeyAt(data)).toBe(await app.store.meta.signingKey())
@@ -162,7 +160,7 @@ test.each([
 ])('on a terminal, the answer %j restores: %s', async (answer, isRestored) => {
   vi.spyOn(console, 'log').mockReturnValue()
   const input = Object.assign(new PassThrough().end(answer), { isTTY: true })
-  const undone = [{ kind: 'removal', committee: '工会', subject: '李文', at: 0 }] as const
+  const undone = [{ kind: 'adoption', committee: '工会', subject: '计划', at: 0 }] as const
   const [result] = await Promise.allSettled([confirmRestore(undone, { input, output: new PassThrough() })])
   expect(result.status === 'fulfilled').toBe(isRestored)
 })

@@ -1,15 +1,10 @@
-import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { writeBackup } from '../../../server/store/backup/backup.ts'
-import { compareWithCurrent } from '../../../server/store/backup/undone.ts'
-import { databaseFile } from '../../../server/store/sqlite/connection.ts'
 import { committeeScope } from '../../../server/store/record/journal.ts'
 import { DownloadLink } from '#shared/documents/export/formats.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { adopt, closeBallot, identify, openBallot, vote } from '../../harness/adoption.ts'
 import { zipEntry } from '../../harness/exporting.ts'
-import { tempFolder } from '../../harness/tempFolder.ts'
 import { TestApp, type Visitor } from '../../harness/testApp.ts'
 
 const rename = async (by: Visitor, path: string, name: string) =>
@@ -27,9 +22,6 @@ test('only the chair renames a person, to a name that nobody has, and anonymisin
   const { chair, member } = await app.committee()
   const { user, committee } = await member.me()
   const path = `/members/${user.id}`
-  const backup = join(tempFolder(), 'backup.sqlite')
-  await writeBackup(app.folder, backup)
-  const undone = () => compareWithCurrent(backup, databaseFile(app.folder)).undone?.map(({ kind }) => kind)
   expect(await rename(member, path, '李雯')).toBe('403 not-allowed')
   expect(await rename(chair, path, ' 陈静 ')).toBe('409 name-taken')
   expect(await rename(chair, path, '\u200b')).toBe('400 malformed')
@@ -37,12 +29,10 @@ test('only the chair renames a person, to a name that nobody has, and anonymisin
   expect((await identify(member)).name).toBe('李雯')
   expect((await chair.send('GET', '/erasures')).body).toMatchObject({ people: [], renamed: [user.id] })
   expect(await app.store.verify()).toMatchObject({ plans: 1 })
-  expect(undone()).toEqual([])
 
   await chair.send('DELETE', path)
   expect(await rename(chair, path, '李文')).toBe('404 not-found')
   await chair.send('POST', `${path}/anonymise`)
-  expect(undone()).toEqual(['removal', 'anonymisation'])
   expect(JSON.stringify(await app.store.journal.all(committeeScope(committee.id)))).not.toMatch(/李[文雯]/u)
   expect(await app.store.verify()).toMatchObject({ plans: 1 })
 })

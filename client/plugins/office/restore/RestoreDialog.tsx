@@ -36,7 +36,7 @@ function UndoneList({ undone }: { undone: Undone[] | null }): ReactNode {
     // A plan's address helps only in a terminal.
     const name = subject.replace(/ ?\/plan\/[\w-]+$/, '') || common.untitled
     return words.undone[kind](
-      kind === 'committee' || kind === 'robot' ? committee : name,
+      kind === 'committee' ? committee : name,
       at === null ? '' : localDateTime(at).slice(0, 10),
     )
   }

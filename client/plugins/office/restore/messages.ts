@@ -18,8 +18,10 @@ export const restoreWords = messages({
     choose: '恢复…',
     confirmTitle: '恢复这份备份？',
     checking: '正在检查备份是否完好…',
-    consequences: '恢复后，正文、意见、表决、进展和成员都回到备份时的样子。现在的数据会另存在数据文件夹里。',
-    consequencesEmpty: '恢复后，正文、意见、表决、进展和成员都是备份时的样子。',
+    consequences:
+      '恢复后，正文、意见、表决、进展和成员都回到备份时的样子。已移出的人、已清除的内容不会回来；邀请链接和登录链接要重新生成。现在的数据会另存在数据文件夹里。',
+    consequencesEmpty:
+      '恢复后，正文、意见、表决、进展和成员都是备份时的样子。邀请链接和登录链接要重新生成。这里没有备份之后的数据，那以后的移出和清除请再做一次。',
     intact: '备份完好。',
     missing: (count: number) => `这份备份缺少 ${count} 个照片或附件，其余完好。`,
     damaged: '这份备份没有通过检查，里面的损坏会一同恢复，有的内容可能打不开。完好的备份都不合用时才选它。',
@@ -31,16 +33,12 @@ export const restoreWords = messages({
     unfinished: (places: string) =>
       `${places} 读得太慢，没有查完。备份在那里的，请重新查找，或在下面填写路径。`,
     undoneTitle: '恢复会撤销这些事：',
-    unknownUndone: '现在的数据读不出来，无法列出恢复会撤销什么。',
+    unknownUndone: '现在的数据读不全，无法列出恢复会撤销什么。备份之后的移出和清除，请恢复后核对。',
     undone: {
       committee: (name: string, _date: string) => `备份里没有“${name}”，它的全部内容都将撤下`,
       plan: (name: string, date: string) => `${date} 新建的“${name}”不在备份里`,
       adoption: (name: string, date: string) => `${date} 通过的“${name}”将回到未通过`,
       correction: (name: string, date: string) => `${date} 对“${name}”的更正将被撤销`,
-      removal: (name: string, date: string) => `${date} 移出的${name}将回到工会`,
-      erasure: (_name: string, date: string) => `一条已清除的内容（写于 ${date}）将重新出现`,
-      anonymisation: (name: string, _date: string) => `“${name}”已隐去的姓名将重新出现`,
-      robot: (name: string, _date: string) => `“${name}”已移除或更换的群机器人将重新发消息`,
     },
     whoAreYou: '恢复后以哪位主席的身份登录？',
     confirm: '恢复',
@@ -57,13 +55,12 @@ export const restoreWords = messages({
   },
   'zh-Hant': {
     none: '沒有找到備份。請插上存有備份的隨身碟或外接硬碟，再重新尋找。',
-    consequences: '還原後，正文、意見、表決、進展和成員都回到備份時的樣子。現在的資料會另存在資料夾裡。',
-    consequencesEmpty: '還原後，正文、意見、表決、進展和成員都是備份時的樣子。',
+    consequences:
+      '還原後，正文、意見、表決、進展和成員都回到備份時的樣子。已移出的人、已清除的內容不會回來；邀請連結和登入連結要重新產生。現在的資料會另存在資料夾裡。',
+    consequencesEmpty:
+      '還原後，正文、意見、表決、進展和成員都是備份時的樣子。邀請連結和登入連結要重新產生。這裡沒有備份之後的資料，那以後的移出和清除請再做一次。',
     undone: {
       committee: (name) => `備份裡沒有「${name}」，它的全部內容都將撤下`,
-      erasure: (_name, date) => `一則已清除的內容（寫於 ${date}）將重新出現`,
-      anonymisation: (name) => `「${name}」已隱去的姓名將重新出現`,
-      robot: (name) => `「${name}」已移除或更換的群組機器人將重新發訊息`,
     },
     failure: { 'not-replaced': '沒有還原成功，資料沒有變。請重新按兩下「启动共拟」後再試。' },
   },
@@ -86,8 +83,9 @@ export const restoreWords = messages({
     confirmTitle: 'Restore this backup?',
     checking: 'Checking the backup…',
     consequences:
-      'Texts, comments, votes, reports and members go back to how they were then. The current data is kept in the data folder.',
-    consequencesEmpty: 'Texts, comments, votes, reports and members will be as they were then.',
+      'Texts, comments, votes, reports and members go back to how they were then. Removed people and erased content do not return, and invitations and sign-in links end. The current data is kept in the data folder.',
+    consequencesEmpty:
+      'Texts, comments, votes, reports and members will be as they were then. Invitations and sign-in links end. There is no later data here, so repeat any later removal or erasure.',
     intact: 'The backup is intact.',
     missing: (count) => `The backup is intact, but for missing photos or attachments: ${count}.`,
     damaged:
@@ -101,16 +99,13 @@ export const restoreWords = messages({
     unfinished: (places) =>
       `${places} took too long to search. If the backup is there, look again, or give its path below.`,
     undoneTitle: 'Restoring it undoes this:',
-    unknownUndone: 'The current data cannot be read, so what the restore would undo is unknown.',
+    unknownUndone:
+      'The current data cannot be read in full, so what the restore would undo is unknown. Check later removals and erasures afterwards.',
     undone: {
       committee: (name) => `The backup lacks “${name}”, so all of it goes`,
       plan: (name, date) => `The backup lacks “${name}”, made on ${date}`,
       adoption: (name, date) => `“${name}”, adopted on ${date}, is no longer adopted`,
       correction: (name, date) => `The correction of ${date} to “${name}” is undone`,
-      removal: (name, date) => `${name}, removed on ${date}, is back`,
-      erasure: (_name, date) => `An erased entry, written on ${date}, is back`,
-      anonymisation: (name) => `The real name of “${name}” is back`,
-      robot: (name) => `The removed or replaced group robot of “${name}” posts again`,
     },
     whoAreYou: 'Which chair signs in afterwards?',
     confirm: 'Restore',
