@@ -20,7 +20,7 @@ async function consulted() {
   return all
 }
 
-test('V11: a meeting is not planned, recorded or corrected to before its consultation began', async () => {
+test('[V11] a meeting is not planned, recorded or corrected to before its consultation began', async () => {
   const { chair, plan, expectRefusal } = await consulted()
   await expectRefusal('date-before-consultation', () => post(chair, plan, planned({ date: '2026-01-08' })))
   await expectRefusal('date-before-consultation', () => adopt(chair, plan, { tally: on('2026-01-08') }))

@@ -62,7 +62,7 @@ async function withSuggestion() {
 }
 
 test.each(PRINTED)(
-  'J14: after %s and a consultation, its author can only reply',
+  '[J14] after %s and a consultation, its author can only reply',
   async (name, outcome, reason) => {
     const { chair, delegate, plan, thread, report, expectRefusal } = await withSuggestion()
     await post(chair, plan, ANSWERS[name](thread))
@@ -97,7 +97,7 @@ test('a writer who declines her own suggestion has declined it', async () => {
 })
 
 test.each(PRINTED)(
-  'J14: erasing a comment after %s leaves its row, answer and count',
+  '[J14] erasing a comment after %s leaves its row, answer and count',
   async (name, outcome, reason) => {
     const { app, chair, delegate, plan, thread, report } = await withSuggestion()
     await post(delegate, plan, { kind: 'comment-edited', event: thread, text: '张三家里很困难' })

@@ -49,7 +49,7 @@ test.each(['partly-accepted', 'rejected'] as const)('%s leaves the text alone', 
 describe.each([
   ['with its base', true],
   ['of an earlier release or a program', false],
-])('J15: a suggestion %s', (_, hasBase) => {
+])('[J15] a suggestion %s', (_, hasBase) => {
   /** 1500元 → 1800元 has been accepted. */
   async function accepted() {
     const { chair, plan } = await new TestApp().committee()
