@@ -1,6 +1,6 @@
 /**
- * Among equal words, the text alone may not show which are a comment's own. The page that edits knows, and stores it
- * among the plan's verdicts, where the search goes wrong or a later copy could mislead it. A correction holds no words.
+ * Reads the anchor corrections in stored plans. Each is a verdict that names which of equal words are a comment's own,
+ * or says that they are gone. None is written any more, and stored positions (anchorPositions.ts) overrule them.
  */
 import type * as Y from 'yjs'
 import { hashOf } from '#shared/plan/hash.ts'
@@ -21,21 +21,8 @@ export const correctionsOf = (doc: Y.Doc): string[] =>
 
 const prefixOf = ({ from, to }: Anchor): string => `${COMMENTED}${hashOf(`${from} ${to}`).toString(36)}_`
 
-export function correctionsFor(anchor: Anchor, corrections: readonly string[]): string[] {
-  const prefix = corrections.length === 0 ? '' : prefixOf(anchor)
-  return corrections.filter((key) => key.startsWith(prefix))
-}
-
 const nameOf = (all: readonly Occurrence[], one: Occurrence): string =>
   `${hashOf(one.block).toString(36)}_${all.filter(({ block }) => block === one.block).indexOf(one)}`
-
-/** The comment is on this one of `all` occurrences. */
-export const ownKey = (anchor: Anchor, all: readonly Occurrence[], one: Occurrence): string =>
-  `${prefixOf(anchor)}own_${nameOf(all, one)}`
-
-/** The comment's words are gone. They can come back in their own block, as by a restore, but are not `other`. */
-export const goneKey = (anchor: Anchor, all: readonly Occurrence[] = [], other?: Occurrence): string =>
-  `${prefixOf(anchor)}gone${other ? `_${nameOf(all, other)}` : ''}`
 
 /** `resolveAnchor`, with the anchor's corrections applied. */
 export function resolveCorrected(
@@ -44,13 +31,15 @@ export function resolveCorrected(
   held: SpotSpan | null,
   corrections: readonly string[],
 ): ResolvedAnchor {
-  const keys = correctionsFor(anchor, corrections)
+  const prefix = prefixOf(anchor)
+  const keys = corrections.flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []))
   const all = keys.length === 0 ? [] : occurrencesOf(text, anchor)
   // Two members who worked apart may each have named one.
-  const [own, second] = all.filter((one) => keys.includes(ownKey(anchor, all, one)))
+  const [own, second] = all.filter((one) => keys.includes(`own_${nameOf(all, one)}`))
   if (own && !second) return { kind: 'range', block: own.block, from: own.from, to: own.to, changed: false }
-  const others = keys.some((key) => key.startsWith(goneKey(anchor)))
-    ? all.filter((one) => one.block !== anchor.block || keys.includes(goneKey(anchor, all, one)))
+  // Words that are gone can come back in their own block, as by a restore, but are not the occurrence that is named.
+  const others = keys.some((key) => key.startsWith('gone'))
+    ? all.filter((one) => one.block !== anchor.block || keys.includes(`gone_${nameOf(all, one)}`))
     : []
   return resolveAnchor(text, anchor, held, (span) => others.some((one) => endsWith(one, span)))
 }

@@ -1,13 +1,45 @@
 import type * as Y from 'yjs'
 import { typedNumber, blockLabels } from '#shared/plan/numbering.ts'
 import { correctionsOf, resolveCorrected } from './anchorCorrections.ts'
-import { heldSpan, placeOfBlocks, type ResolvedAnchor } from './anchors.ts'
+import {
+  heldSpan,
+  lastBlockOf,
+  positionsKey,
+  readPositions,
+  type StoredPositions,
+  storedSpans,
+} from './anchorPositions.ts'
+import { contextOf, placeOfBlocks, resolveAnchor, type ResolvedAnchor } from './anchors.ts'
 import type { Anchor } from './anchorSchema.ts'
-import { searchTextOf } from './findQuote.ts'
+import { searchTextOf, unbroken } from './findQuote.ts'
 import { blocksOfDoc } from './fromDoc.ts'
 import { findMonth, headingWords, type MonthSection, monthSections } from './monthSections.ts'
 import { bareQuote } from './occurrences.ts'
-import type { DocPassages, Passage } from './passages.ts'
+import { type DocPassages, type Passage, type SpotSpan, wordsOfSpan } from './passages.ts'
+
+/** Runs of a comment's words are marked as one if at most so many other characters stand between them. */
+const MAX_GAP = 16
+
+/** The longest group of neighbouring runs. A number that a split has put between them does not count as a change. */
+function placeOfRuns(passages: readonly Passage[], anchor: Anchor, runs: SpotSpan[]): ResolvedAnchor | null {
+  const groups: (SpotSpan & { size: number })[] = []
+  for (const { from, to } of runs) {
+    const [last, size] = [groups.at(-1), to.offset - from.offset]
+    if (last && wordsOfSpan(passages, { from: last.to, to: from }).length <= MAX_GAP)
+      Object.assign(last, { to, size: last.size + size })
+    else groups.push({ from, to, size })
+  }
+  const [best] = groups.sort((a, b) => b.size - a.size)
+  const line = best && passages[best.from.passage]
+  if (!line) return null
+  const { from, to } = best
+  const words = wordsOfSpan(passages, best)
+  const bare = bareQuote({ ...contextOf(passages, best), quote: words }).quote
+  const changed =
+    unbroken(words) !== unbroken(anchor.quote) &&
+    (bare === '' || unbroken(bare) !== unbroken(bareQuote(anchor).quote))
+  return { kind: 'range', block: line.block, from, to, changed, ...(runs.length > 1 && { runs }) }
+}
 
 function drawnOf(doc: Y.Doc): { months: MonthSection[]; numbered: Set<string> } {
   const { front, blocks } = blocksOfDoc(doc)
@@ -40,25 +72,37 @@ export function anchorResolver(
     const [line, other] = [...passages.entries()].filter(([, { text }]) => headingWords(text) === quote)
     return line && !other ? { kind: 'section', block: line[1].block, passage: line[0] } : null
   }
-  /** A comment on nothing but 1、 or 三月份, which has left the text since. */
-  const placeOfLabel = ({ block, before, quote, after }: Anchor): ResolvedAnchor | null => {
+  /** A comment on nothing but 1、 or 三月份, which has left the text since. The month may have been retyped. */
+  const placeOfLabel = ({ before, quote, after }: Anchor, block: string): ResolvedAnchor | null => {
     const { months, numbered } = drawn()
     if ((typedNumber(before + quote + after)?.text.length ?? 0) >= (before + quote).length)
       return numbered.has(block) ? placeOfBlocks(passages, [block]) : null
-    const named = months.filter(({ heading }) => heading.includes(headingWords(quote)))
-    const isSame = ({ heading }: MonthSection): boolean =>
-      headingWords(before + quote + after).startsWith(heading)
-    const [only, other] = named.filter(isSame)
-    return placeOfMonth(
-      named.find(({ items }) => items.some(({ id }) => id === block)) ?? (other ? undefined : only),
+    const [only, other] = months.filter(
+      ({ heading }) =>
+        heading.includes(headingWords(quote)) && headingWords(before + quote + after).startsWith(heading),
     )
+    return placeOfMonth(
+      months.find(({ items }) => items.some(({ id }) => id === block)) ?? (other ? undefined : only),
+    )
+  }
+  const placeOfWords = (anchor: Anchor, stored: StoredPositions | undefined): ResolvedAnchor | null => {
+    if (stored === undefined)
+      return resolveCorrected(search, anchor, source && heldSpan(doc, source, anchor), corrections)
+    const held = source && placeOfRuns(passages, anchor, storedSpans(doc, source, stored))
+    if (held) return held
+    // Someone who did not know of the comment has given its words new items, or has restored their line.
+    const block = passages.find((line) => line.block === lastBlockOf(stored))?.block ?? anchor.block
+    const found = resolveAnchor(search, { ...anchor, block }, null)
+    if (Array.isArray(stored)) return found
+    return stored.withLine && found.kind === 'range' && found.block === stored.goneFrom ? found : null
   }
   return (anchor) => {
     const orphan = { kind: 'orphan', quote: anchor.quote } as const
     if (anchor.month !== undefined && anchor.from === null)
       return placeOfMonth(findMonth(drawn().months, anchor)) ?? placeOfLine(anchor) ?? orphan
-    const place = resolveCorrected(search, anchor, source && heldSpan(doc, source, anchor), corrections)
+    const stored = readPositions(doc, positionsKey(anchor))
+    const place = placeOfWords(anchor, stored) ?? orphan
     const isLabel = place.kind === 'orphan' && anchor.quote.trim() !== '' && bareQuote(anchor).quote === ''
-    return (isLabel ? placeOfLabel(anchor) : null) ?? place
+    return (isLabel ? placeOfLabel(anchor, (stored && lastBlockOf(stored)) ?? anchor.block) : null) ?? place
   }
 }

@@ -1,21 +1,16 @@
 /**
- * Where a comment is in a text that goes on changing (RULES J7). An Anchor holds two Yjs relative positions, the
- * block's id, the quoted words with what is on either side, and the other places where those words stood.
+ * Makes a comment's anchor, and finds its words from the anchor alone (RULES J7). That is needed until positions are
+ * stored (anchorPositions.ts), and after an edit by someone who did not know of the comment.
  *
- * Invariants:
- * 1. The relative positions count first, if they still hold the quoted words in their own block.
- * 2. Else the quote is searched. A split, a move, a paste or a new type of block deletes and re-inserts, which positions
- *    cannot follow and words can. Line breaks and labels (lineLabel.ts) do not count.
- * 3. Equal words that were elsewhere when the comment was made are never taken (followQuote.ts).
- * 4. Words edited in place stay marked (`changed`) while their surroundings or half of the quote are left,
- *    even if the old wording also occurs elsewhere (editedWords.ts).
- * 5. Everything else is an orphan, with its quote. Nothing here throws, whatever an anchor holds: anchors
- *    come from other people.
- * 6. The place depends only on the anchor and the document, so every page finds the same one.
+ * 1. The anchor's positions count first, if they still hold their first and last character in their own block.
+ * 2. Else the quote is searched, without line breaks and labels (lineLabel.ts). Equal words that were elsewhere when
+ *    the comment was made are never taken (followQuote.ts).
+ * 3. Edited words stay marked (`changed`) while their surroundings or half of the quote are left (editedWords.ts).
+ * 4. Everything else is an orphan. Nothing here throws, whatever an anchor holds: anchors come from other people.
  */
-import { fromBase64, toBase64 } from 'lib0/buffer'
-import * as Y from 'yjs'
 import type { BlockId } from '#shared/plan/ids.ts'
+import { similarity } from '#shared/plan/similarity.ts'
+import { endsOf } from './anchorPositions.ts'
 import { type Anchor, SIDE_LENGTH } from './anchorSchema.ts'
 import { editedWords, resembles } from './editedWords.ts'
 import { contextScore, findQuote, type SearchText, searchTextOf, spanOfHit, unbroken } from './findQuote.ts'
@@ -34,8 +29,18 @@ import {
 } from './passages.ts'
 
 export type ResolvedAnchor =
-  /** `changed` is about the words themselves. The editor adds `isLineEdited` for an accepted comment. */
-  | { kind: 'range'; block: BlockId; from: Spot; to: Spot; changed: boolean; isLineEdited?: true }
+  | {
+      kind: 'range'
+      block: BlockId
+      from: Spot
+      to: Spot
+      /** Whether the words differ from the quote. */
+      changed: boolean
+      /** All the runs of the words, if edits have parted them. `from` and `to` leave out those that are far away. */
+      runs?: SpotSpan[]
+      /** The editor adds this for an accepted comment. */
+      isLineEdited?: true
+    }
   | { kind: 'section'; block: BlockId; passage: number }
   /** From the passage of a month's first item to that of its last (monthSections.ts). */
   | { kind: 'month'; block: BlockId; passage: number; last: number }
@@ -49,24 +54,18 @@ const searchTexts = new WeakMap<DocPassages, SearchText>()
 
 /** An anchor on these words; null when they are only white space. */
 export function anchorOn(source: DocPassages, span: SpotSpan): Anchor | null {
-  const { passages, pieces } = source
+  const { passages } = source
   const tight = tighten(passages, span)
   if (tight === null) return null
   const { from, to } = tight
   const own = passages[from.passage]
-  const words = [...pieces]
-  const start = words.find(
-    ([, { passage, offset, length }]) => passage === from.passage && from.offset < offset + length,
-  )
-  const end = words.findLast(([, { passage, offset }]) => passage === to.passage && to.offset > offset)
-  if (own === undefined || start === undefined || end === undefined) return null
+  const ends = endsOf(source, tight)
+  if (own === undefined || ends === null) return null
   const last = passages[to.passage]?.block
   const below = passages.find(({ block }, index) => index > to.passage && block !== last)?.block
   const anchor = {
     block: own.block,
-    // Held to the first and to the last of the quoted characters: what is typed beside them stays outside.
-    from: positionIn(start[0], from.offset - start[1].offset, 0),
-    to: positionIn(end[0], to.offset - end[1].offset, -1),
+    ...ends,
     quote: wordsOfSpan(passages, tight),
     ...contextOf(passages, tight),
     ...(below && { below }),
@@ -93,9 +92,6 @@ export function isLineEdited(source: DocPassages, span: SpotSpan, anchor: Anchor
   const { before, after } = contextOf(source.passages, span)
   return anchor.before + anchor.after !== '' && (before !== anchor.before || after !== anchor.after)
 }
-
-const positionIn = (type: Y.XmlText, index: number, assoc: number): string =>
-  toBase64(Y.encodeRelativePosition(Y.createRelativePositionFromTypeIndex(type, index, assoc)))
 
 /** An anchor on the section under this heading, or on any block as a whole. */
 export const anchorOnSection = ({ block, text }: Passage): Anchor => ({
@@ -126,42 +122,6 @@ function onward(passages: readonly Passage[], { passage, offset }: Spot, units: 
   return onward(passages, { passage: passage + 1, offset: 0 }, units - rest - 1)
 }
 
-/** Where an anchor's relative positions are now, in order and not empty; null when they hold nothing. */
-export function heldSpan(doc: Y.Doc, { pieces }: DocPassages, { from, to }: Anchor): SpotSpan | null {
-  const spot = (position: string | null): Spot | null => {
-    const at = position === null ? null : absolute(doc, position)
-    const piece = at?.type instanceof Y.XmlText ? pieces.get(at.type) : undefined
-    if (at === null || piece === undefined) return null
-    return { passage: piece.passage, offset: piece.offset + Math.min(at.index, piece.length) }
-  }
-  const [start, end] = [spot(from), spot(to)]
-  if (start === null || end === null) return null
-  const isEmpty = start.passage === end.passage ? start.offset >= end.offset : start.passage > end.passage
-  return isEmpty ? null : { from: start, to: end }
-}
-
-function isPosition(encoded: string | null): boolean {
-  try {
-    return toBase64(Y.encodeRelativePosition(Y.decodeRelativePosition(fromBase64(encoded ?? '')))) === encoded
-  } catch {
-    return false
-  }
-}
-
-/** Whether `from` and `to` are Yjs relative positions, of whatever document. */
-export const hasPositions = ({ from, to }: Anchor): boolean => isPosition(from) && isPosition(to)
-
-function absolute(doc: Y.Doc, position: string): Y.AbsolutePosition | null {
-  try {
-    const relative = Y.decodeRelativePosition(fromBase64(position))
-    // Only the page that pressed Undo knows which letters stand for the deleted ones, so that is not followed.
-    return Y.createAbsolutePositionFromRelativePosition(relative, doc, false)
-  } catch {
-    // Not a position of this document, or bytes that are none at all: the quote decides.
-    return null
-  }
-}
-
 /** The whole text of the first run of these blocks; null if none is left. */
 export function placeOfBlocks(passages: readonly Passage[], ids: readonly string[]): ResolvedAnchor | null {
   if (ids.length === 0) return null
@@ -184,13 +144,15 @@ const inOwnBlock = (passages: readonly Passage[], anchor: Anchor, held: SpotSpan
 
 /** The anchor's words, if its positions leave no doubt. Of equal words in one line, Yjs may have kept the wrong ones. */
 export function certainSpan(
-  passages: readonly Passage[],
+  { passages, source }: SearchText,
   anchor: Anchor,
   held: SpotSpan | null,
 ): SpotSpan | null {
   const own = inOwnBlock(passages, anchor, held)
-  const hadEqualWords = anchor.others?.some(({ block }) => block === anchor.block)
-  return own && !hadEqualWords && holdsQuote(passages, anchor, own) ? own : null
+  if (own === null || anchor.others?.some(({ block }) => block === anchor.block)) return null
+  if (holdsQuote(passages, anchor, own)) return own
+  const ends = source && anchor.others && endsOf(source, own)
+  return ends?.from === anchor.from && ends.to === anchor.to ? own : null
 }
 
 /** Where an anchor stands now. `held` is what `heldSpan` gave, or null. `isOther` tells the words that are known not to be its own. */
@@ -211,8 +173,8 @@ export function resolveAnchor(
       ? orphan
       : { kind: 'range', block: passage.block, from, to, changed }
   }
-  const certain = certainSpan(passages, anchor, held)
-  if (certain) return range(certain, false)
+  const certain = certainSpan(text, anchor, held)
+  if (certain) return range(certain, !holdsQuote(passages, anchor, certain))
   const { others } = anchor
   const own = inOwnBlock(passages, anchor, held)
   const hit = others ? null : findQuote(text, anchor, quote)
@@ -252,8 +214,10 @@ function resolveSection(
   passages: readonly Passage[],
   { block, quote, after, others = [] }: Anchor,
 ): ResolvedAnchor {
+  const isReworded = ({ text }: Passage, index: number): boolean =>
+    after !== '' && passages[index + 1]?.text.startsWith(after) === true && similarity(text, quote) >= 0.5
   const all = passages.flatMap((one, index) =>
-    one.block === block || one.text === quote ? [{ ...one, index }] : [],
+    one.block === block || one.text === quote || isReworded(one, index) ? [{ ...one, index }] : [],
   )
   const own = all.filter((one) => one.block === block)
   const equal = all.filter(({ text }) => quote !== '' && text === quote)
@@ -268,6 +232,7 @@ function resolveSection(
   const found =
     own.find(({ text }) => after === '' || text === quote) ??
     only(same.filter(({ index }) => after !== '' && wordsAfter(passages, index) === after)) ??
+    only(all.filter((one) => others.length === 0 && isReworded(one, one.index))) ??
     own.find(({ text }) => text !== '') ??
     (moved.length === 0 ? only(same) : undefined) ??
     own[0]

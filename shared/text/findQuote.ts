@@ -16,7 +16,7 @@ export type SearchText = {
   starts: readonly number[]
   /** Later copies of a block: same id, same words. */
   twins: ReadonlySet<number>
-  /** The passages as Yjs has them, which tells pasted words from a new sentence. */
+  /** The passages as Yjs has them. */
   source: DocPassages | undefined
 }
 

@@ -51,17 +51,20 @@ export function anchorOnMonth(section: MonthSection): Anchor {
 
 /**
  * A comment stays with its month, wherever the items go. Of the headings that name that month, it takes the one with
- * the largest share of its old items, or else the only one with its wording.
+ * the largest share of its old items. If they have none, and most of the items are under another heading, its own was
+ * retyped. Otherwise it takes the only one with its wording.
  */
 export function findMonth(
   sections: readonly MonthSection[],
   { month, quote }: Anchor,
 ): MonthSection | undefined {
   const same = sections.filter(({ months }) => months.join() === month?.months.join())
-  const share = ({ items }: MonthSection): number =>
-    items.filter(({ id }) => month?.items.includes(id)).length / items.length
+  const kept = ({ items }: MonthSection): number => items.filter(({ id }) => month?.items.includes(id)).length
+  const share = (section: MonthSection): number => kept(section) / section.items.length
   const [best] = same.toSorted((a, b) => share(b) - share(a))
   if (best !== undefined && share(best) > 0) return best
+  const retyped = sections.find((one) => kept(one) * 2 > (month?.items.length ?? 0))
+  if (retyped && (same.length === 0 || share(retyped) > 0.5)) return retyped
   const worded = same.filter(({ heading }) => heading === quote)
   return worded.length === 1 ? worded[0] : undefined
 }

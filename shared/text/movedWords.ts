@@ -1,10 +1,8 @@
 /** Whether words in another block are a comment's own, which were moved there, or were written there since. */
-import * as Y from 'yjs'
 import type { Anchor } from './anchorSchema.ts'
 import { CLEAR, DISTINCTIVE_LENGTH, type SearchText, unbroken } from './findQuote.ts'
 import { lineDigests, rowOf } from './lineDigests.ts'
 import { bareQuote, bareText, likeness, type Occurrence, type Sides } from './occurrences.ts'
-import type { SpotSpan } from './passages.ts'
 
 /** So many Chinese characters say as much as DISTINCTIVE_LENGTH letters or digits. */
 const DISTINCTIVE_HAN = 5
@@ -38,38 +36,11 @@ export function hasOldSides(anchor: Anchor, now: Sides): boolean {
   )
 }
 
-/** Whether the words were written into their line in one piece, with no other new words: pasted, and not part of a new sentence. */
-function isPasted({ source, passages }: SearchText, { from, to }: SpotSpan, old: Sides): boolean {
-  const [type, piece] =
-    [...(source?.pieces ?? [])].find(
-      ([, { passage, offset, length }]) => passage === from.passage && from.offset < offset + length,
-    ) ?? []
-  if (type === undefined || piece === undefined) return false
-  const line = passages[from.passage]?.text ?? ''
-  const idAt = (offset: number): Y.ID | null =>
-    offset < piece.offset ? null : Y.createRelativePositionFromTypeIndex(type, offset - piece.offset).item
-  const continues = (offset: number): boolean => {
-    const [previous, id] = [idAt(offset - 1), idAt(offset)]
-    return id !== null && previous?.client === id.client && previous.clock + 1 === id.clock
-  }
-  const last = to.passage === from.passage ? to.offset : line.length
-  // The editor's binding may take punctuation at either end for the line's own.
-  let start = from.offset + Math.max(0, line.slice(from.offset, last).search(/[\p{L}\p{N}]/u))
-  let end = start + 1
-  while (continues(start)) start--
-  while (continues(end)) end++
-  return (
-    !/[\p{L}\p{N}]/u.test(line.slice(end, last)) &&
-    letters(old.before).endsWith(letters(line.slice(start, from.offset))) &&
-    letters(old.after).startsWith(letters(line.slice(last, end)))
-  )
-}
-
 /** Whether the quote left the rest of its line behind, as a cut does. Deleting the line takes the rest along. */
 function isRestLeft(text: SearchText, block: string, old: Sides): boolean {
-  const { flat, passages } = bareText(text)
+  const { flat } = bareText(text)
   const [before, after] = [letters(old.before).slice(-CLEAR), letters(old.after).slice(0, CLEAR)]
-  const own = letters(passages.map((one) => (one.block === block ? one.text : '')).join(''))
+  const own = letters(text.passages.map((one) => (one.block === block ? one.text : '')).join(''))
   return (
     (own.includes(before) && own.includes(after)) ||
     flat.includes(unbroken(old.before).slice(-CLEAR) + unbroken(old.after).slice(0, CLEAR))
@@ -86,7 +57,7 @@ export function hasMoved(text: SearchText, anchor: Anchor, found: Occurrence): b
   }
   if (hasOldSides(anchor, found)) return true
   // Without their sides, the words need two signs, of which one is about themselves.
-  const isSingled = standsAlone(old.quote, found) || isPasted(text, found, old)
+  const isSingled = standsAlone(old.quote, found)
   if (isSingled === isDistinctive(old.quote)) return isSingled
   return likeness(old, found) >= CLEAR || isRestLeft(text, anchor.block, old)
 }

@@ -4,6 +4,10 @@
 export const BODY = 'body'
 export const FRONT = 'front'
 
+/** Starts the keys of `front` that hold comments' positions (anchorPositions.ts), and includes their format's version. */
+export const POSITIONS_PREFIX = 'anchor.1.'
+export const isPositionsKey = (key: string): boolean => key.startsWith(POSITIONS_PREFIX)
+
 /**
  * How deep an element may appear in the body, from 1; the relay refuses what is deeper and readers pass it
  * over, because drawing recurses. A list in a list takes two, so this is some thirty of them.

@@ -140,6 +140,39 @@ test('[J7] a comment on a name goes with it when it is cut and pasted into anoth
   await expect.poll(() => markedTasks(plan)).toEqual([0, 1, 0])
 })
 
+test('[J7] a comment stays when its words are reworded, split off and pasted, and when its month is retyped', async () => {
+  const plan = await mount(
+    'Plan 2027\nNotes\nWe listen. We hold a spring walk.\nWe decide together.\nMarch:\n1. Quiz night\n2. Book sale',
+  )
+  const { comments, editor } = plan
+  await commentOn(plan.id, 'spring walk', 'Where to?')
+  const colleague = await plan.openAs('member')
+  await comments.marks.waitFor()
+  await editor.selectAfter('spring ', 'w')
+  await plan.type('t')
+  await editor.selectAfter('We listen. ')
+  await plan.press('Enter')
+  await editor.selectAfter('hold ', 'a spring talk')
+  const clipboard = await editor.copy('ControlOrMeta+x')
+  await editor.clickEnd('We decide')
+  await editor.pasteWithKeys(clipboard)
+  for (const page of [plan, colleague])
+    await expect
+      .poll(() => page.editor.block('We decide').locator('.comment-mark').allInnerTexts())
+      .toEqual(['spring talk'])
+
+  await comments.open()
+  await comments.startOnSection('March')
+  await comments.post('Too busy')
+  await editor.monthHeadings('March').click({ clickCount: 3 })
+  await plan.type('May:')
+  await editor.clickEnd('Book sale')
+  await expect
+    .poll(() => comments.listing())
+    .toEqual([expect.anything(), 'Where to?', expect.stringContaining('May'), 'Too busy'])
+  expect(await comments.orphans.count()).toBe(0)
+})
+
 test('[soak][J7] a comment on a section moves when the section is cut and pasted', async () => {
   const plan = await mount(`${PLAN}\n二、保障措施\n加强组织领导。\n未尽事宜另行通知。`)
   const { comments, editor } = plan

@@ -1,6 +1,11 @@
 /** Comments on the text of a `HeadlessEditor`, made and found by the code of the page. */
 import type * as Y from 'yjs'
-import { passagesOfEditor, samePassages, spanBetween } from '../../client/editor/comments/passages.ts'
+import {
+  passagesOfEditor,
+  positionOfSpot,
+  samePassages,
+  spanBetween,
+} from '../../client/editor/comments/passages.ts'
 import { type Anchored, PlaceCache } from '../../client/editor/comments/placeCache.ts'
 import { WordTracker } from '../../client/editor/comments/wordTracker.ts'
 import { bindingOf } from '../../client/editor/yjs/binding.ts'
@@ -16,7 +21,7 @@ export function yDocOf({ editor }: HeadlessEditor): Y.Doc {
   return binding.doc
 }
 
-/** A comment on `words` where they follow `prefix`, or without words on the selection. The cursor stays where it is. */
+/** A comment on `words` where they follow `prefix`, or without words on the selection. The page tracks it from then on. */
 export function commentOn(page: HeadlessEditor, words?: string, prefix = ''): Anchor {
   const { editor } = page
   const text = passagesOfEditor(editor.state.doc)
@@ -29,7 +34,9 @@ export function commentOn(page: HeadlessEditor, words?: string, prefix = ''): An
     to = from + words.length
   }
   const [source, span] = [samePassages(yDocOf(page), text), spanBetween(text, from, to)]
-  return Anchor.parse(source && span && anchorOn(source, span))
+  const anchor = Anchor.parse(source && span && anchorOn(source, span))
+  placeOn(page, anchor)
+  return anchor
 }
 
 const lookups = memoizeWeak((page: HeadlessEditor) => {
@@ -47,14 +54,21 @@ export function placeOn(page: HeadlessEditor, anchor: Anchor): ResolvedAnchor | 
     .get(String([...anchors].indexOf(anchor)))
 }
 
-/** `words` has a line break between lines. `line` is the whole text of their first line, and `block` its id. */
-export type Commented = { words: string; line: string; block: string; changed: boolean }
+/** `words` has a line break between lines. `line` is the whole text of their first line, `block` its id, and `from` their position. */
+export type Commented = { words: string; line: string; block: string; from: number; changed: boolean }
 
 /** The words that a page marks for a comment, or null if its card says that they are gone. */
 export function commentedWords(page: HeadlessEditor, anchor: Anchor): Commented | null {
   const place = placeOn(page, anchor)
   if (place?.kind !== 'range') return null
-  const { passages } = passagesOfEditor(page.editor.state.doc)
+  const text = passagesOfEditor(page.editor.state.doc)
+  const { passages } = text
   const line = passages[place.from.passage]?.text ?? ''
-  return { words: wordsOfSpan(passages, place), line, block: place.block, changed: place.changed }
+  return {
+    words: wordsOfSpan(passages, place),
+    line,
+    block: place.block,
+    from: positionOfSpot(text, place.from),
+    changed: place.changed,
+  }
 }

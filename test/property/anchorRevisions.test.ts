@@ -129,20 +129,31 @@ const EDITS: Record<string, Edit> = {
     select(page, random.oneOf(linesOf(page)).to)
     return () => page.paste(slice)
   },
+  pastePart(page, random, own) {
+    const { from, to } = lineFor(page, random, own)
+    const start = random.between(from, to)
+    select(page, start, random.between(start, to))
+    const slice = page.cut()
+    const line = random.oneOf(linesOf(page))
+    select(page, random.oneOf([line.from, line.to]))
+    return () => slice.size > 0 && page.paste(slice)
+  },
+  reword(page, random, own) {
+    const at = own && random.oneOf([own.from, own.to - 1])
+    if (at === null) return
+    page.editor.commands.setTextSelection({ from: at, to: at + 1 })
+    page.type('改')
+  },
   undo: ({ editor }) => editor.commands.undo(),
   redo: ({ editor }) => editor.commands.redo(),
 }
 
 /** Counted after each edit. `unique` quotes stood nowhere else. `swapped` is on the wrong one of two `tangled` quotes. */
-const noTotals = () => ({
-  there: 0,
-  followed: 0,
-  unique: 0,
-  uniqueFollowed: 0,
-  deleted: 0,
-  tangled: 0,
-  swapped: 0,
-})
+const noTotals = () => ({ there: 0, followed: 0, unique: 0, uniqueFollowed: 0, tangled: 0, swapped: 0 })
+
+function isBoldAt({ editor }: HeadlessEditor, position: number): boolean {
+  return editor.state.doc.nodeAt(position)?.marks.some(({ type }) => type.name === 'bold') === true
+}
 
 function run(seed: number, isTracked: boolean, totals: ReturnType<typeof noTotals>): void {
   const random = new Random(seed)
@@ -153,6 +164,7 @@ function run(seed: number, isTracked: boolean, totals: ReturnType<typeof noTotal
   const start = line.from + line.text.indexOf(quote)
   for (const one of [page, shadow]) select(one, start, start + quote.length)
   const anchor = commentOn(page)
+  const edits = Object.entries(EDITS).filter(([name]) => isTracked || !['pastePart', 'reword'].includes(name))
   const look = () =>
     isTracked ? placeOn(page, anchor) : anchorResolver(page.doc, passagesOfDoc(page.doc))(anchor)
   look()
@@ -163,7 +175,7 @@ function run(seed: number, isTracked: boolean, totals: ReturnType<typeof noTotal
   const hasEqualLine = page.lines().filter((text) => text === line.text).length > 1
   let isTangled = false
   for (let step = 0; step < STEPS && linesOf(page).length > 3; step++) {
-    const [name, edit] = random.oneOf(Object.entries(EDITS))
+    const [name, edit] = random.oneOf(edits)
     const own = boldIn(shadow)
     for (const one of [page, shadow]) {
       undoManagerOf(one.editor.state)?.stopCapturing()
@@ -180,15 +192,19 @@ function run(seed: number, isTracked: boolean, totals: ReturnType<typeof noTotal
     const reloaded = fork(1, yDocOf(page))
     const because = `${story.join('\n')}\nbold ${JSON.stringify(bold)} ${JSON.stringify(place)}`
     expect(anchorResolver(reloaded, passagesOfDoc(reloaded))(anchor), because).toEqual(place)
+    if (isTracked) {
+      const ends = place?.kind === 'range' && [
+        positionOfSpot(text, place.from),
+        positionOfSpot(text, place.to) - 1,
+      ]
+      expect(ends && ends.map((end) => isBoldAt(shadow, end)), because).toEqual(bold !== null && [true, true])
+      continue
+    }
     const isWhole = bold?.words === quote && page.lines().join('').includes(quote)
     // The text cannot always tell equal words apart once they have shared a line, or equal lines after a paste.
     const hasSharedLine = page.lines().some((one) => one.split(quote.replace(/。$/u, '')).length > 2)
-    isTangled ||= !isTracked && (hasSharedLine || (hasEqualLine && name === 'pasteLines'))
-    // One line's end and the next one's start may spell the quote.
-    isTangled ||=
-      isTracked && place?.kind === 'range' && place.from.passage < place.to.passage && !place.changed
+    isTangled ||= hasSharedLine || (hasEqualLine && name === 'pasteLines')
     if (isTangled) totals.tangled++
-    if (bold === null) totals.deleted++
     if (isWhole) totals.there++
     if (isWhole && anchor.others?.length === 0) totals.unique++
     if (place?.kind !== 'range') {
@@ -205,21 +221,23 @@ function run(seed: number, isTracked: boolean, totals: ReturnType<typeof noTotal
   }
 }
 
-for (const [edits, isTracked, followed, swapped] of [
-  ['her page tracks the edits', true, 0.98, 0.01],
-  ['a program or an earlier release edits', false, 0.9, 0.1],
-] as const) {
-  const totals = noTotals()
-  scenario({
-    title: `[J7] among equal words, a comment is on its own or says that they are gone, if ${edits}`,
-    test: 20,
-    soak: 2_500,
-    run: (seed) => run(seed, isTracked, totals),
-    checkTotals: () => {
-      expect(totals.deleted).toBeGreaterThan(0)
-      expect(totals.uniqueFollowed / totals.unique).toBeGreaterThan(0.97)
-      expect(totals.followed / totals.there).toBeGreaterThan(followed)
-      expect(totals.swapped / totals.tangled).toBeLessThan(swapped)
-    },
-  })
-}
+scenario({
+  title: '[J7] among equal words, a comment is on its own words, and is gone only if they all are',
+  test: 20,
+  soak: 2_500,
+  run: (seed) => run(seed, true, noTotals()),
+})
+
+const totals = noTotals()
+scenario({
+  title:
+    '[J7] if the editor does not know of a comment, the search finds its own words or says that they are gone',
+  test: 20,
+  soak: 2_500,
+  run: (seed) => run(seed, false, totals),
+  checkTotals: () => {
+    expect(totals.uniqueFollowed / totals.unique).toBeGreaterThan(0.97)
+    expect(totals.followed / totals.there).toBeGreaterThan(0.9)
+    expect(totals.swapped / totals.tangled).toBeLessThan(0.1)
+  },
+})

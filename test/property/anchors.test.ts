@@ -14,7 +14,8 @@ import {
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { BlockId } from '#shared/plan/ids.ts'
-import { heldSpan, resolveAnchor } from '#shared/text/anchors.ts'
+import { heldSpan } from '#shared/text/anchorPositions.ts'
+import { resolveAnchor } from '#shared/text/anchors.ts'
 import { DISTINCTIVE_LENGTH, searchTextOf } from '#shared/text/findQuote.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import {

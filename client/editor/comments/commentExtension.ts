@@ -129,12 +129,12 @@ class CommentView {
   private timer: ReturnType<typeof setTimeout> | undefined
 
   constructor(editor: Editor, view: EditorView, commenting: Commenting) {
-    this.tracker = new WordTracker(editor, commenting.doc)
+    this.tracker = new WordTracker(editor, commenting.doc, () => this.later(0))
     this.view = view
     this.commenting = commenting
     const soon = (): void => this.later(0)
     const { journal, active, pointed } = commenting
-    // A colleague's correction arrives after her edit.
+    // A colleague's fresh positions arrive after her edit.
     const front = commenting.doc.getMap(FRONT)
     this.stops = [journal.state, journal.conflicts, journal.drafts, active, pointed].map((source) =>
       source.subscribe(soon),
@@ -156,7 +156,7 @@ class CommentView {
   update(view: EditorView, before: EditorState): void {
     // Without places there is nothing to look up again.
     if (view.state.doc === before.doc || this.commenting.places.get().size === 0) return
-    // A colleague's typing must not put off the look at her edits, or the tracker would take two of them for one.
+    // A colleague's typing must not put off the look at her edits, which stores their positions.
     const isFromYjs = (ySyncPluginKey.getState(view.state) as { isChangeOrigin: boolean }).isChangeOrigin
     if (!isFromYjs || !this.tracker.log.hasHerEdits) this.later(PAUSE_MS)
   }

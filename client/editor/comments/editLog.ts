@@ -1,88 +1,145 @@
 /** What has changed an editor's text since its comments were last looked up. */
 import type { Editor, EditorEvents } from '@tiptap/core'
+import type { Node } from '@tiptap/pm/model'
 import type { Transaction } from '@tiptap/pm/state'
-import { Mapping } from '@tiptap/pm/transform'
+import { ReplaceStep } from '@tiptap/pm/transform'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
+import type * as Y from 'yjs'
+import { changeBetween, type Kept, type Range, type TextChange } from '#shared/text/followWords.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
 import { changeMapping } from '../yjs/changeMapping.ts'
+import { passagesOfEditor } from './passages.ts'
 
-export type Edits = {
-  /** Through everyone's changes. */
-  mapping: Mapping
-  /** If others have edited too, the ids of the blocks that she has changed, added or removed. */
-  herBlocks: Set<unknown> | null
-  isUndo: boolean
-  /** The clipboard's words, if she has cut or pasted. */
-  cut?: string | undefined
-  pasted?: string | undefined
+/** The clipboard's words at one cut, without white space, since Windows changes the line breaks. */
+export type Cut = { words: string }
+
+export type Edit = {
+  transaction: Transaction
+  /** `direct` is a command that writes to Yjs, as a table edit or an accepted suggestion does. */
+  kind: 'typed' | 'direct' | 'undo' | 'colleague'
+  cut?: Cut | undefined
+  /** A paste has the cut that it ends, or null if its words come from elsewhere. */
+  pasted?: Cut | null | undefined
 }
 
-const isUndo = (transaction: Transaction): boolean =>
-  (transaction.getMeta(ySyncPluginKey) as { isUndoRedoOperation?: boolean } | undefined)
-    ?.isUndoRedoOperation === true
-
-const isHers = (transaction: Transaction): boolean => isLocalEdit(transaction) || isUndo(transaction)
-
-/** Without white space, since Windows changes the line breaks. */
 const wordsOf = ({ clipboardData }: ClipboardEvent): string =>
   clipboardData?.getData('text/plain').replace(/\s/gu, '') ?? ''
 
-function changedBlocks({ before, doc }: Transaction): unknown[] {
-  const start = before.content.findDiffStart(doc.content)
-  const end = before.content.findDiffEnd(doc.content)
-  if (start === null || end === null) return []
-  const ids: unknown[] = []
-  for (const [text, to] of [
-    [before, end.a],
-    [doc, end.b],
-  ] as const)
-    text.nodesBetween(Math.min(start, to), Math.max(start, to), (node) => void ids.push(node.attrs['id']))
-  return ids
+function isInLine(text: Node, { from, to }: Range): boolean {
+  const $from = text.resolve(from)
+  return $from.parent.isTextblock && to <= $from.end()
+}
+
+function keptBy(transaction: Transaction): Kept[] {
+  let kept: Kept[] = [{ from: 0, to: transaction.before.content.size, shift: 0 }]
+  for (const map of changeMapping(transaction).maps) {
+    const parts: Kept[] = []
+    let [start, moved] = [0, 0]
+    const keepUpTo = (end: number): void => {
+      for (const { from, to, shift } of kept)
+        parts.push({
+          from: Math.max(from, start - shift),
+          to: Math.min(to, end - shift),
+          shift: shift + moved,
+        })
+    }
+    map.forEach((oldStart, oldEnd, _newStart, newEnd) => {
+      keepUpTo(oldStart)
+      ;[start, moved] = [oldEnd, newEnd - oldEnd]
+    })
+    keepUpTo(Infinity)
+    kept = parts.filter(({ from, to }) => from < to)
+  }
+  return kept
+}
+
+/** The texts are read only if commented words were touched, so that other typing costs next to nothing. */
+export function changeOf({ transaction, kind }: Edit): TextChange {
+  const { before, doc } = transaction
+  if (kind === 'direct' || kind === 'undo')
+    return changeBetween(passagesOfEditor(before), passagesOfEditor(doc))
+  const kept = keptBy(transaction)
+  const replaced = kept.flatMap((next, index) => {
+    const last = kept[index - 1]
+    if (last === undefined) return []
+    const old = { from: last.to, to: next.from }
+    const now = { from: last.to + last.shift, to: next.from + next.shift }
+    return isInLine(before, old) && isInLine(doc, now) ? { old, now } : []
+  })
+  return {
+    kept,
+    replaced,
+    get before() {
+      return passagesOfEditor(before)
+    },
+    get after() {
+      return passagesOfEditor(doc)
+    },
+  }
+}
+
+export function isKeystroke({ transaction: { steps, before }, kind, cut, pasted }: Edit): boolean {
+  const [step, second] = steps
+  if (kind !== 'typed' || !(step instanceof ReplaceStep) || second || cut || pasted !== undefined)
+    return false
+  const isInline = step.slice.content.content.every((node) => node.isInline)
+  return isInline && isInLine(before, step)
 }
 
 export class EditLog {
   /** Off while the text has no comments: nothing would empty the log. */
   isOn = false
-  private transactions: Transaction[] = []
-  private clipboard: Pick<Edits, 'cut' | 'pasted'> = {}
+  private edits: Edit[] = []
+  private clipboard: Pick<Edit, 'cut' | 'pasted'> = {}
+  private lastCut: Cut = { words: '' }
   private readonly listening = new AbortController()
 
-  constructor(editor: Editor) {
-    const record = ({ transaction, appendedTransactions }: EditorEvents['transaction']): void => {
-      if (this.isOn)
-        this.transactions.push(...[transaction, ...appendedTransactions].filter((one) => one.docChanged))
+  /** `onReshaped` hears of her edits that are more than a keystroke, whose positions colleagues should get at once. */
+  constructor(editor: Editor, doc: Y.Doc, onReshaped?: () => void) {
+    let isHers = false
+    const noteAuthor = ({ local }: Y.Transaction): void => void (isHers = local)
+    const kindOf = (transaction: Transaction): Edit['kind'] => {
+      if (isLocalEdit(transaction)) return 'typed'
+      const meta = transaction.getMeta(ySyncPluginKey) as { isUndoRedoOperation?: boolean } | undefined
+      return meta?.isUndoRedoOperation ? 'undo' : isHers ? 'direct' : 'colleague'
     }
-    const { dom } = editor.view
-    const { signal } = this.listening
+    const record = ({ transaction, appendedTransactions }: EditorEvents['transaction']): void => {
+      if (!this.isOn) return
+      for (const one of [transaction, ...appendedTransactions].filter(({ docChanged }) => docChanged)) {
+        const kind = kindOf(one)
+        const edit = { transaction: one, kind, ...(kind !== 'colleague' && this.clipboard) }
+        if (edit.cut) this.clipboard = {}
+        this.edits.push(edit)
+        if (kind !== 'colleague' && !isKeystroke(edit)) onReshaped?.()
+      }
+    }
     editor.on('transaction', record)
-    signal.addEventListener('abort', () => editor.off('transaction', record))
-    // The editor's own listener has filled the clipboard by then.
-    dom.addEventListener('cut', (event) => (this.clipboard.cut = wordsOf(event)), { signal })
-    dom.addEventListener('paste', (event) => (this.clipboard.pasted = wordsOf(event)), {
-      signal,
-      capture: true,
+    doc.on('beforeObserverCalls', noteAuthor)
+    const { signal } = this.listening
+    signal.addEventListener('abort', () => {
+      editor.off('transaction', record)
+      doc.off('beforeObserverCalls', noteAuthor)
     })
+    const { dom } = editor.view
+    const first = { signal, capture: true }
+    dom.addEventListener('cut', () => (this.clipboard = { cut: (this.lastCut = { words: '' }) }), first)
+    // The editor's own listener has deleted the words and filled the clipboard by then.
+    dom.addEventListener('cut', (event) => (this.lastCut.words = wordsOf(event)), { signal })
+    dom.addEventListener(
+      'paste',
+      (event) => (this.clipboard = { pasted: wordsOf(event) === this.lastCut.words ? this.lastCut : null }),
+      first,
+    )
   }
 
   get hasHerEdits(): boolean {
-    return this.transactions.some(isHers)
+    return this.edits.some(({ kind }) => kind !== 'colleague')
   }
 
-  /** Empties the log. Null if she has changed nothing. */
-  take(): Edits | null {
-    const { transactions, clipboard } = this
-    this.transactions = []
-    this.clipboard = {}
-    const hers = transactions.filter(isHers)
-    if (hers.length === 0) return null
-    const mapping = new Mapping()
-    for (const one of transactions) mapping.appendMapping(changeMapping(one))
-    return {
-      ...clipboard,
-      mapping,
-      herBlocks: hers.length < transactions.length ? new Set(hers.flatMap(changedBlocks)) : null,
-      isUndo: hers.some(isUndo),
-    }
+  /** Empties the log. */
+  take(): Edit[] {
+    if (this.hasHerEdits) this.clipboard = {}
+    return this.edits.splice(0)
   }
 
   destroy(): void {

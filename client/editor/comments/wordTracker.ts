@@ -1,194 +1,221 @@
-/** Follows commented words through her edits, and stores what the search needs to know of them (anchorCorrections.ts). */
+/** Follows commented words through her edits, and stores fresh positions where the old ones have lost them. */
 import type { Editor } from '@tiptap/core'
-import { Mapping } from '@tiptap/pm/transform'
+import type { Node } from '@tiptap/pm/model'
 import type * as Y from 'yjs'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { correctionsFor, correctionsOf, goneKey, ownKey } from '#shared/text/anchorCorrections.ts'
-import { certainSpan, heldSpan, resolveAnchor, type ResolvedAnchor } from '#shared/text/anchors.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import {
+  hasPositions,
+  heldSpan,
+  positionsKey,
+  positionsOf,
+  readPositions,
+  spansByLine,
+  storedSpans,
+  writePositions,
+} from '#shared/text/anchorPositions.ts'
+import { certainSpan, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
-import { searchTextOf } from '#shared/text/findQuote.ts'
-import { unlabelled } from '#shared/text/lineLabel.ts'
-import { endsWith, nearSides, type Occurrence, occurrencesOf } from '#shared/text/occurrences.ts'
-import { type DocPassages, passagesOfDoc, type SpotSpan } from '#shared/text/passages.ts'
-import { removeVerdicts, writeVerdicts } from '#shared/text/verdicts.ts'
-import { EditLog, type Edits } from './editLog.ts'
-import { type EditorPassages, passagesOfEditor, positionOfSpot } from './passages.ts'
+import { searchTextOf, unbroken } from '#shared/text/findQuote.ts'
+import {
+  addedBy,
+  findRemoved,
+  followWords,
+  type Range,
+  rangeOf,
+  type Removed,
+  sizeOf,
+  spanOf,
+  type TextChange,
+  united,
+} from '#shared/text/followWords.ts'
+import { bareQuote } from '#shared/text/occurrences.ts'
+import type { SpotSpan } from '#shared/text/passages.ts'
+import { FRONT } from '#shared/text/roots.ts'
+import { changeOf, type Cut, type Edit, EditLog, isKeystroke } from './editLog.ts'
+import { type EditorPassages, passagesOfEditor, samePassages } from './passages.ts'
 import type { Anchored } from './placeCache.ts'
 
 type Places = Map<string, ResolvedAnchor>
-type Look = { text: EditorPassages; places: Places }
-/** Her edits, with the text before and after them. */
-type Revision = Edits & { before: EditorPassages; after: EditorPassages }
 
-/** A comment's words were the `index`th of `count` equal ones that left the text together. */
-type Removal = { index: number; count: number; sides: string; cut: string | undefined }
+/** A comment's words in one state of the text. */
+type Track = {
+  anchor: Anchor
+  ranges: Range[]
+  /** The block where they were last. */
+  block: BlockId
+  /** What a paste or an undo can bring back. */
+  lost: (Removed & { cut: Cut | undefined })[]
+  caret?: number | undefined
+  /** Who has removed or moved some of them since the last look. */
+  touchedBy: readonly Edit['kind'][]
+}
+type Tracks = ReadonlyMap<string, Track>
 
-/** So many looks are remembered for undo. */
-const MAX_LOOKS = 50
+/** So many states of the text are remembered for undo, and so many deletions of one comment's words. */
+const MAX_STATES = 200
+const MAX_LOST = 20
 
-const searchOf = memoizeWeak(({ passages }: EditorPassages) => searchTextOf(passages))
-const searchWithSource = memoizeWeak((source: DocPassages) => searchTextOf(source.passages, source))
-const sidesOf = (one: Occurrence): string => JSON.stringify(nearSides(one))
+const isSame = (a: readonly Range[], b: readonly Range[]): boolean =>
+  a.length === b.length && a.every(({ from, to }, at) => from === b[at]?.from && to === b[at].to)
 
-const isSameText = (a: EditorPassages, b: EditorPassages): boolean =>
-  a.passages.length === b.passages.length &&
-  a.passages.every(({ block, text }, at) => block === b.passages[at]?.block && text === b.passages[at].text)
-
-const wholeAt = (all: readonly Occurrence[], place: ResolvedAnchor): Occurrence | undefined =>
-  place.kind === 'range' && !place.changed ? all.find((one) => endsWith(one, place)) : undefined
-
-/** The position after a span's last character, if that character has stayed in the text. */
-function mappedEnd({ mapping, before }: Revision, { to }: SpotSpan): number | null {
-  const { pos, deleted } = mapping.mapResult(positionOfSpot(before, to), -1)
-  return deleted ? null : pos
+/** The quote with its old sides, in words whose removal this page has not seen: they were copied, or restored. */
+function findQuoted({ anchor, block }: Track, change: TextChange, isPasted: boolean): Range[] {
+  const added = addedBy(change)
+  const { before, quote, after } = bareQuote(anchor)
+  const start = added.text.indexOf(unbroken(before + quote + after))
+  const from = start + unbroken(before).length
+  if (start < 0 || !(isPasted || [block, anchor.block].some((one) => one === added.blocks[from]))) return []
+  return added.positions.slice(from, from + unbroken(quote).length).map((at) => ({ from: at, to: at + 1 }))
 }
 
-const isUntouched = (revision: Revision, was: ResolvedAnchor, found: ResolvedAnchor): boolean =>
-  was.kind === 'range' &&
-  found.kind === 'range' &&
-  was.block === found.block &&
-  revision.before.passages[was.to.passage]?.text === revision.after.passages[found.to.passage]?.text &&
-  mappedEnd(revision, was) === positionOfSpot(revision.after, found.to)
+const shifted = ({ kept }: TextChange, at: number): number =>
+  at + (kept.findLast(({ from }) => from <= at)?.shift ?? 0)
 
-/** An occurrence by its line's id and words. */
-function nameIn({ passages }: EditorPassages, { block, to }: Occurrence): string {
-  const line = passages[to.passage]?.text ?? ''
-  return `${block} ${line.length - to.offset} ${unlabelled(line)}`
+/** The block that removed words were in. A line such as 三月份 leaves the text, and becomes the heading of the next one. */
+function blockAfterLoss(anchor: Anchor, { source, from }: Removed, change: TextChange): BlockId | undefined {
+  const { passages, starts } = change.after
+  const block = source.blocks[from]
+  if (bareQuote(anchor).quote !== '' || passages.some((line) => line.block === block)) return block
+  const position = shifted(change, source.positions[from] ?? 0)
+  return passages[starts.findIndex((start) => start >= position)]?.block
 }
 
-/** What has become of each old occurrence. A line that was moved, or redrawn by Yjs, is known by its id and words. */
-function follow(
-  revision: Revision,
-  old: readonly Occurrence[],
-  now: readonly Occurrence[],
-): (Occurrence | undefined)[] {
-  const { before, after } = revision
-  const byEnd = new Map<number | null, Occurrence>(now.map((one) => [positionOfSpot(after, one.to), one]))
-  const mapped = old.map((one) => byEnd.get(mappedEnd(revision, one)))
-  const rest = new Map(now.filter((one) => !mapped.includes(one)).map((one) => [nameIn(after, one), one]))
-  return old.map((one, at) => mapped[at] ?? rest.get(nameIn(before, one)))
+function advance(track: Track, { kind, cut, pasted }: Edit, change: TextChange): Track {
+  const { ranges, lost, caret, isTouched } = followWords(change, track)
+  const mayReturn = ({ source, from, cut: own }: Track['lost'][number]): boolean =>
+    kind === 'undo'
+      ? addedBy(change).blocks.some((block) => block === source.blocks[from])
+      : !!own && own === pasted
+  const stillLost = track.lost.flatMap((one) => {
+    const found = mayReturn(one) ? findRemoved(one, addedBy(change)) : null
+    ranges.push(...(found ?? []))
+    // A second paste is a copy, but undoing the cut can still bring the words back.
+    return found === null ? one : kind === 'undo' ? [] : { ...one, cut: undefined }
+  })
+  if (ranges.length === 0 && (pasted === null || kind === 'undo' || kind === 'direct'))
+    ranges.push(...findQuoted(track, change, pasted === null))
+  return {
+    anchor: track.anchor,
+    ranges: united(ranges),
+    block: (lost[0] && blockAfterLoss(track.anchor, lost[0], change)) ?? track.block,
+    lost: [...stillLost, ...lost.map((one) => ({ ...one, cut }))].slice(-MAX_LOST),
+    caret:
+      kind === 'colleague'
+        ? track.caret && shifted(change, track.caret)
+        : kind === 'typed' && !cut
+          ? caret
+          : undefined,
+    touchedBy: isTouched ? [...track.touchedBy, kind] : track.touchedBy,
+  }
 }
 
-const isHerWork = (
-  { herBlocks }: Revision,
-  { passages }: EditorPassages,
-  all: readonly SpotSpan[],
-): boolean =>
-  herBlocks === null ||
-  all.some(({ from, to }) =>
-    passages.slice(from.passage, to.passage + 1).some(({ block }) => herBlocks.has(block)),
-  )
+const rangesOf = (text: EditorPassages, spans: readonly SpotSpan[]): Range[] =>
+  united(spans.map((span) => rangeOf(text, span)))
+
+const shownRanges = (text: EditorPassages, place: ResolvedAnchor | undefined): Range[] =>
+  place?.kind === 'range' ? rangesOf(text, place.runs ?? spansByLine(text.passages, place)) : []
 
 export class WordTracker {
   readonly log: EditLog
   private readonly editor: Editor
   private readonly doc: Y.Doc
-  private readonly looks: Look[] = []
-  /** By comment, while its words are gone. Null if equal words left after them: a paste then brings those. */
-  private readonly removals = new Map<string, Removal | null>()
+  private readonly states: { text: Node; tracks: Tracks }[] = []
+  private tracks: Tracks = new Map()
+  /** By key, the stored positions at the last look. */
+  private stored = new Map<string, unknown>()
 
-  constructor(editor: Editor, doc: Y.Doc) {
+  constructor(editor: Editor, doc: Y.Doc, onReshaped?: () => void) {
     this.editor = editor
     this.doc = doc
-    this.log = new EditLog(editor)
+    this.log = new EditLog(editor, doc, onReshaped)
   }
 
-  /** Returns the places that `resolve` gives once the corrections are stored. It writes only after her edit (RULES T3). */
+  /** Returns the places that `resolve` gives once positions are stored. It writes only after her edit (RULES T3). */
   look(anchors: readonly Anchored[], resolve: () => Places): Places {
-    const text = passagesOfEditor(this.editor.state.doc)
+    const isEdited = this.log.hasHerEdits && this.editor.isEditable
     const edits = this.log.take()
     this.log.isOn = anchors.length > 0
-    // Yjs redraws what an undo restores, so the steps tell little. But the text may be one that was looked at before.
-    const same = edits?.isUndo ? this.looks.findLast((look) => isSameText(look.text, text)) : undefined
-    const last = same ?? this.looks.at(-1)
+    const tracked = anchors.flatMap(([id, anchor, moved = []]) =>
+      moved.length === 0 && hasPositions(anchor) ? { id, anchor, key: positionsKey(anchor) } : [],
+    )
     let places = resolve()
-    if (edits && last && this.editor.isEditable) {
-      const revision = { ...edits, before: last.text, after: text, ...(same && { mapping: new Mapping() }) }
-      if (this.correct(revision, anchors, last.places, places)) places = resolve()
-    }
-    if (this.looks.at(-1)?.text === text) this.looks.pop()
-    if (this.looks.push({ text, places: new Map(places) }) > MAX_LOOKS) this.looks.shift()
+    if (isEdited && this.store(edits, new Map(tracked.map(({ id, key }) => [key, places.get(id)]))))
+      places = resolve()
+    const { doc } = this.editor.state
+    const tracks = tracked.map(({ id, anchor, key }): [string, Track] => {
+      const [place, last] = [places.get(id), this.tracks.get(key)]
+      const block = place && place.kind !== 'orphan' ? place.block : (last?.block ?? anchor.block)
+      const caret = isEdited || edits.length === 0 ? last?.caret : undefined
+      const ranges = shownRanges(passagesOfEditor(doc), place)
+      return [key, { anchor, ranges, block, lost: last?.lost ?? [], caret, touchedBy: [] }]
+    })
+    this.remember(doc, new Map(tracks))
+    this.stored = new Map(tracked.map(({ key }) => [key, this.doc.getMap(FRONT).get(key)]))
     return places
   }
 
-  /** Brings the stored corrections up to date. False if it wrote nothing. */
-  private correct(revision: Revision, anchors: readonly Anchored[], before: Places, after: Places): boolean {
-    const all = correctionsOf(this.doc)
-    let source: DocPassages | undefined
-    const updates = anchors.flatMap(([id, anchor, moved = []]) => {
-      const [was, found] = [before.get(id), after.get(id)]
-      if (!was || !found || anchor.to === null || moved.length > 0) return []
-      const stored = correctionsFor(anchor, all)
-      if (stored.length === 0 && isUntouched(revision, was, found)) return []
-      const [old, now] = [
-        occurrencesOf(searchOf(revision.before), anchor),
-        occurrencesOf(searchOf(revision.after), anchor),
-      ]
-      // What a colleague has done to these words meanwhile, his own page knows better.
-      const isHers = isHerWork(revision, revision.before, old) || isHerWork(revision, revision.after, now)
-      if (!isHers) return []
-      source ??= passagesOfDoc(this.doc)
-      const held = heldSpan(this.doc, source, anchor)
-      const guess = resolveAnchor(searchWithSource(source), anchor, held)
-      const hit = wholeAt(now, guess)
-      const own = this.ownAmong(now, { id, anchor, was, old, hit }, revision)
-      const isLost = guess.kind === 'orphan' && (was.kind === 'range' || stored.length > 0)
-      const isGone = !own && (hit !== undefined || isLost)
-      // A search that is right now may be misled by a colleague's merge.
-      const isCertain = own === hit && certainSpan(source.passages, anchor, held) !== null
-      const wanted =
-        own && !isCertain ? [ownKey(anchor, now, own)] : isGone ? [goneKey(anchor, now, hit)] : []
-      return wanted.join() === stored.join() ? [] : [{ stored, wanted }]
-    })
-    this.doc.transact(() => {
-      for (const { stored, wanted } of updates) {
-        removeVerdicts(this.doc, stored)
-        writeVerdicts(this.doc, Object.fromEntries(wanted.map((key) => [key, 'right'])))
-      }
-    })
-    return updates.length > 0
+  private remember(text: Node, tracks: Tracks): void {
+    this.tracks = tracks
+    if (this.states.at(-1)?.text === text) this.states.pop()
+    if (this.states.push({ text, tracks }) > MAX_STATES) this.states.shift()
   }
 
-  /** Which of the occurrences is a comment's own, given where it `was` among the `old` ones, and the search's `hit`. */
-  private ownAmong(
-    now: readonly Occurrence[],
-    {
-      id,
-      anchor,
-      was,
-      old,
-      hit,
-    }: {
-      id: string
-      anchor: Anchor
-      was: ResolvedAnchor
-      old: readonly Occurrence[]
-      hit: Occurrence | undefined
-    },
-    revision: Revision,
-  ): Occurrence | undefined {
-    const { cut, pasted, isUndo } = revision
-    const own = wholeAt(old, was)
-    const kept = follow(revision, old, now)
-    const removed = old.filter((_, at) => !kept[at])
-    const added = now.filter((one) => !kept.includes(one))
-    if (own && !removed.includes(own)) {
-      this.removals.delete(id)
-      return kept[old.indexOf(own)]
-    }
-    if (own)
-      this.removals.set(id, { index: removed.indexOf(own), count: removed.length, sides: sidesOf(own), cut })
-    else if (removed.length > 0) this.removals.set(id, null)
+  private replay(edit: Edit): void {
+    const { doc } = edit.transaction
+    const change = changeOf(edit)
+    // Yjs redraws what an undo restores, so the change tells little. But the text may be one that was seen before.
+    const seen = edit.kind === 'undo' ? this.states.findLast(({ text }) => text.eq(doc))?.tracks : undefined
+    const tracks = [...this.tracks].map(([key, track]): [string, Track] => {
+      const old = seen?.get(key)
+      return [
+        key,
+        old ? { ...old, caret: undefined, touchedBy: track.touchedBy } : advance(track, edit, change),
+      ]
+    })
+    this.remember(doc, new Map(tracks))
+  }
 
-    const removal = this.removals.get(id)
-    const isPut = pasted !== undefined || isUndo
-    const put = removal && added.length === removal.count ? added[removal.index] : undefined
-    const isHerCut = pasted !== undefined && pasted === removal?.cut
-    // Words that she has not cut may have been copied, and then have their old sides.
-    if (put && (own || isHerCut || (isPut && sidesOf(put) === removal?.sides))) return put
-    if (!hit || !added.includes(hit) || (put && put !== hit)) return undefined
-    // Words that are gone or reworded do not come back by typing in another line.
-    const mayBeOwn = isPut ? removal !== null : hit.block === (was.kind === 'range' ? was : anchor).block
-    return own || mayBeOwn ? hit : undefined
+  /** Follows each comment through the edits. `found` is where it is without fresh positions. False if none were needed. */
+  private store(edits: readonly Edit[], found: ReadonlyMap<string, ResolvedAnchor | undefined>): boolean {
+    const { doc, tracks: before } = this
+    for (const edit of edits) this.replay(edit)
+    const text = passagesOfEditor(this.editor.state.doc)
+    const isReshaped = edits.some((edit) => edit.kind !== 'colleague' && !isKeystroke(edit))
+    // An undo can bring back old positions, but not their items.
+    const isUndone = edits.some(({ kind }) => kind === 'undo')
+    const doubtful = [...this.tracks].filter(([key, { ranges, block, touchedBy }]) => {
+      const place = found.get(key)
+      const shown = shownRanges(text, place)
+      // Whoever else has moved the words, or has stored their positions, knows better.
+      const isStored = doc.getMap(FRONT).get(key) !== this.stored.get(key) && !isUndone
+      if (isStored || touchedBy.includes('colleague')) return false
+      // Of a line that a command rewrote in several places, Yjs keeps more than its common start and end.
+      const isInLine = place?.kind === 'range' && place.changed && place.block === block
+      if (touchedBy.includes('direct') && isInLine && sizeOf(shown) > sizeOf(ranges)) return false
+      if (ranges.length === 0)
+        return sizeOf(before.get(key)?.ranges ?? []) > 0 || (isReshaped && shown.length > 0)
+      return isReshaped || touchedBy.length > 0 || !isSame(shown, ranges)
+    })
+    const source = doubtful.length === 0 ? null : samePassages(doc, text)
+    if (source === null) return false
+    const search = searchTextOf(source.passages, source)
+    const heldBy = (key: string, anchor: Anchor): SpotSpan[] => {
+      const stored = readPositions(doc, key)
+      if (stored) return storedSpans(doc, source, stored)
+      const span = certainSpan(search, anchor, heldSpan(doc, source, anchor))
+      return span ? spansByLine(source.passages, span) : []
+    }
+    const stale = doubtful.flatMap(([key, { anchor, ranges, block }]) => {
+      const spans = ranges.flatMap((range) => spansByLine(text.passages, spanOf(text, range)))
+      const isHeld = spans.length > 0 && isSame(rangesOf(text, heldBy(key, anchor)), rangesOf(text, spans))
+      return isHeld && isSame(shownRanges(text, found.get(key)), rangesOf(text, spans))
+        ? []
+        : { key, spans, block }
+    })
+    if (stale.length === 0) return false
+    doc.transact(() => {
+      for (const { key, spans, block } of stale) writePositions(doc, key, positionsOf(source, spans, block))
+    })
+    return true
   }
 }

@@ -1,5 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import type * as Y from 'yjs'
+import { carryPositions, commentedText } from '#shared/text/carryPositions.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
@@ -20,4 +21,5 @@ export function restoreText(editor: Editor, doc: Y.Doc, then: Y.Doc): void {
     writeTree(doc, { front: Object.fromEntries([...settings, ...verdicts]), body })
     writePeriod(doc, periodOfText(blocksOfDoc(then)))
   })
+  doc.transact(() => carryPositions(doc, commentedText(then)))
 }

@@ -1,9 +1,11 @@
 import * as Y from 'yjs'
 import type { PlanEventBody } from '#shared/record/events.ts'
+import { commentedText, hasStoredPositions, mergePositions } from '#shared/text/carryPositions.ts'
 import { type Conflict, MAX_CLIENTS } from '#shared/text/merge/merging/conflict.ts'
 import { changedKeys, sameList, sameNode } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
+import { FRONT } from '#shared/text/roots.ts'
 import { isVerdictKey } from '#shared/text/verdicts.ts'
 import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { followsWords } from '#shared/text/period.ts'
@@ -26,6 +28,7 @@ export function mergeBacklog(
   client: number,
 ): MergedBacklog {
   const baseTree = readTree(base)
+  const baseFront = base.getMap(FRONT).toJSON()
   const baseClocks = Y.decodeStateVector(Y.encodeStateVector(base))
   for (const update of updates) Y.applyUpdate(base, update)
   const known = lastReading.get(ours)?.()
@@ -38,13 +41,17 @@ export function mergeBacklog(
       (key) => !followsWords(key, tree.front[key]) && (conflicts.length === 0 || !isVerdictKey(key)),
     )
   const written = conflicts.length === 0 ? [] : itemsSince(base, baseClocks)
+  const commented = [base, ours].some(hasStoredPositions) ? [base, ours].map(commentedText) : []
 
   // With our edits too, the document is what Yjs alone would give.
   Y.applyUpdate(base, Y.encodeStateAsUpdate(ours, Y.encodeStateVector(base)))
   const repairs: Uint8Array[] = []
   base.clientID = client
   base.on('update', (update: Uint8Array) => repairs.push(update))
-  base.transact(() => writeTree(base, tree))
+  base.transact(() => {
+    writeTree(base, tree)
+    mergePositions(base, baseFront, commented)
+  })
   return {
     repair: repairs.length === 0 ? null : Y.mergeUpdates(repairs),
     hasMerged,

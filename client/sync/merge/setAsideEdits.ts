@@ -16,6 +16,7 @@ import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { listChanges } from '#shared/writing/merge/pending.ts'
 import { splitTokens } from '#shared/text/merge/tokens.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
+import { carryPositions, commentedText, keepingPositions } from '#shared/text/carryPositions.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
@@ -169,9 +170,11 @@ const has = ({ body }: Tree, change: Change): boolean => applyChanges([change], 
  */
 export function mergeUnsynced(synced: Uint8Array, { mine }: SetAsideRecord, current: Y.Doc): Uint8Array {
   const rest = docOf(synced, { gc: false })
-  const [base, ours, before] = [readTree(rest), readTree(docOf(mine)), readTree(current)]
+  const own = docOf(mine)
+  const [base, ours, before] = [readTree(rest), readTree(own), readTree(current)]
   const { tree, conflicts } = mergePlans(base, ours, before)
-  writeTree(current, tree)
+  keepingPositions(current, () => writeTree(current, tree))
+  carryPositions(current, commentedText(own))
 
   const changes = changesBetween(base.body, ours.body)
   const clashing = new Set(conflicts.flatMap(({ patch, block }) => [block, ...blocksOf(patch)]))

@@ -8,6 +8,7 @@ import { hashOf } from '#shared/plan/hash.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { PlanEventBody } from '#shared/record/events.ts'
 import type { BodyOf } from '#shared/record/subject.ts'
+import { keepingPositions } from '#shared/text/carryPositions.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { FRONT } from '#shared/text/schema.ts'
@@ -76,11 +77,12 @@ export function edit(request: Request): Edited {
   const written = writeRequests(blocksOfDoc(base), request.operations, newId)
   if ('faults' in written) return { kind: 'wrong', ...written }
   let clashes: Clash[] = []
+  const write = (): void => {
+    if (current === base) applyToDoc(current, written.change, newId)
+    else clashes = mergeChange(base, current, written.change, newId)
+  }
   const update = updateOf(current, client, () =>
-    keepingPeriod(current, () => {
-      if (current === base) applyToDoc(current, written.change, newId)
-      else clashes = mergeChange(base, current, written.change, newId)
-    }),
+    keepingPositions(current, () => keepingPeriod(current, write)),
   )
   if (clashes.length > 0) return { kind: 'clash', clashes }
   return update === null

@@ -20,6 +20,8 @@ import { seesAllPlans } from '#shared/record/visibility.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
+import { commentedText, mergePositions } from '#shared/text/carryPositions.ts'
+import { FRONT } from '#shared/text/roots.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import type { TitledLoss } from '#shared/wire/routes/recovery.ts'
@@ -48,11 +50,16 @@ const syncedText = (copies: readonly Copy[]): Y.Doc => docOf(...copies.map(({ te
 function addUnsynced(doc: Y.Doc, { text, unsynced }: Copy): Conflict[] {
   if (unsynced === undefined) return []
   const before = Y.snapshot(doc)
-  const [base, ours, theirs] = [readTree(docOf(text)), readTree(docOf(unsynced)), readTree(doc)]
+  const [old, own] = [docOf(text), docOf(unsynced)]
+  const [base, ours, theirs] = [readTree(old), readTree(own), readTree(doc)]
+  const commented = [doc, own].map(commentedText)
   applyAll(doc, [fromBase64(unsynced)])
   if (Y.equalSnapshots(before, Y.snapshot(doc))) return []
   const { tree, conflicts } = mergePlans(base, ours, theirs)
-  doc.transact(() => writeTree(doc, tree))
+  doc.transact(() => {
+    writeTree(doc, tree)
+    mergePositions(doc, old.getMap(FRONT).toJSON(), commented)
+  })
   return conflicts
 }
 

@@ -1,4 +1,5 @@
 import * as Y from 'yjs'
+import { isPositionsKey } from '../roots.ts'
 import { ATTRIBUTES, BODY, FRONT, NODE_DEPTH, NODES } from '../schema.ts'
 import { containerItem, firstItem } from '../yjsInternals.ts'
 import { flattenLists } from './lists.ts'
@@ -68,13 +69,17 @@ export function readElement(element: Y.XmlElement, depth = 1): Node {
   }
 }
 
+/** Without comments' positions. They name one document's items, so they are neither merged nor copied. */
+export const readFront = (doc: Y.Doc): Attrs =>
+  Object.fromEntries(Object.entries(doc.getMap(FRONT).toJSON()).filter(([key]) => !isPositionsKey(key)))
+
 export function readTree(doc: Y.Doc): Tree {
   const elements = doc
     .getXmlFragment(BODY)
     .toArray()
     .filter((child) => child instanceof Y.XmlElement)
   return {
-    front: doc.getMap(FRONT).toJSON(),
+    front: readFront(doc),
     body: flattenLists(elements.map((element) => readElement(element))),
   }
 }

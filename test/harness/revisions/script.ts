@@ -1,10 +1,8 @@
 /** A seeded script of revisions. Each is made with keys in the editor, and by hand in the outline. */
 import * as Y from 'yjs'
 import { undoManagerOf } from '../../../client/editor/yjs/binding.ts'
+import { mergeBacklog } from '../../../client/sync/merge/backlog.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
-import { readTree } from '#shared/text/merge/tree.ts'
-import { writeTree } from '#shared/text/merge/write.ts'
-import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { commentedWords, commentOn } from '../commentsOn.ts'
 import { typedPlanOf } from '../merge/clientModules.ts'
 import { HeadlessEditor } from '../merge/headlessEditor.ts'
@@ -36,6 +34,7 @@ const CHINESE = {
     '组织健康体检。',
   ],
   colleague: { goals: '建好母婴室。', month: '放映电影。', rules: '做好宣传报道。' },
+  rewordings: ['好', '认真', '继续做实'],
   rules: ['加强组织领导。', '落实工作责任。', '听取职工意见。', '严格财务纪律。'],
 }
 const ENGLISH = {
@@ -51,8 +50,22 @@ const ENGLISH = {
     'Plant the orchard.',
   ],
   colleague: { goals: 'Reopen our library.', month: 'Screen a film.', rules: 'Minutes are public.' },
+  rewordings: ['o', 'er', 'ably so'],
   rules: ['We listen to members.', 'We keep open books.', 'We decide together.'],
 }
+
+/** The revisions that a script with `rewords` makes more often. */
+const REWORDING = [
+  'reword',
+  'reword',
+  'reword',
+  'reword',
+  'reword',
+  'cutAndPasteWords',
+  'split',
+  'join',
+  'cutAndPaste',
+]
 
 type Place = { list: List; at: number }
 const squeezed = (text: string): string => text.replace(/\s/gu, '')
@@ -62,15 +75,16 @@ export class Script {
   private outline: Outline
   private page: HeadlessEditor
   private readonly words: typeof CHINESE
-  /** `atDeletion` has the phrases that were left when the commented one was deleted. */
-  readonly comments = new Map<Phrase, { anchor: Anchor; atDeletion?: Set<Phrase> | undefined }>()
-  /** The phrases whose comment said that they were gone, although they were not. */
-  readonly lost = new Set<Phrase>()
-  private readonly written = new Map<string, number>()
+  /** `atDeletion` has the phrases that were left when the commented one was deleted, and `on` the one that replaced it. */
+  readonly comments = new Map<Phrase, { anchor: Anchor; atDeletion?: Set<Phrase> | undefined; on?: Phrase }>()
   private state: number
   private target = 10
 
-  constructor(seed: number) {
+  private readonly rewords: boolean
+
+  /** With `rewords`, the plan has a comment from the start, and commented words are reworded and moved as well. */
+  constructor(seed: number, rewords = false) {
+    this.rewords = rewords
     this.state = (Math.imul(seed, 2_654_435_761) >>> 1) % 2_147_483_646 || 1
     const style = STYLES[seed % 4] ?? ''
     this.words = /[-.]/u.test(style) && this.below(2) === 0 ? ENGLISH : CHINESE
@@ -94,6 +108,7 @@ export class Script {
     this.page = new HeadlessEditor(isTyped ? '' : printed(this.outline).join('\n'))
     this.log.push(`${isTyped ? 'typed' : 'imported'} ${printed(this.outline).join('¶')}`)
     if (isTyped) this.typePlan()
+    if (rewords) this.revise(['comment'])
   }
 
   private below(count: number): number {
@@ -108,7 +123,6 @@ export class Script {
   private line(kind: List['kind']): Line {
     return Array.from({ length: 1 + this.below(2) }, (): Phrase => {
       const text = this.pick(this.words[kind === 'month' ? 'tasks' : kind]) ?? ''
-      this.written.set(text, (this.written.get(text) ?? 0) + 1)
       return text.includes('N')
         ? { text: text.replace('N', `${++this.target}`), target: this.target }
         : { text }
@@ -278,7 +292,9 @@ export class Script {
     undo: () => {
       const before = copyOf(this.outline)
       const depth = undoManagerOf(this.page.editor.state)?.undoStack.length ?? 0
-      this.revise(['deleteLines', 'split', 'join', 'move', 'cutAndPaste', 'pasteFromElsewhere'])
+      const texts = before.lists.flatMap(({ lines }) => lines.flat()).map((one) => [one, one.text] as const)
+      const more = this.rewords ? Object.keys(this.rewordings) : []
+      this.revise(['deleteLines', 'split', 'join', 'move', 'cutAndPaste', 'pasteFromElsewhere', ...more])
       this.pause()
       const isRedone = this.below(3) === 0
       let steps = 0
@@ -286,7 +302,10 @@ export class Script {
         this.page.editor.commands.undo()
       this.pause()
       if (isRedone) for (; steps > 0; steps--) this.page.editor.commands.redo()
-      else this.outline = before
+      else {
+        this.outline = before
+        for (const [phrase, text] of texts) phrase.text = text
+      }
     },
     reload: () => this.reload(),
     comment: (place, line) => {
@@ -296,10 +315,10 @@ export class Script {
       this.comments.set(phrase, { anchor: commentOn(this.page) })
     },
     colleagueInsertsOffline: (place, anchor) => {
-      const [base, colleague] = [readTree(this.page.doc), this.page.reopened()]
+      const [base, colleague] = [new Y.Doc(), this.page.reopened()]
+      Y.applyUpdate(base, Y.encodeStateAsUpdate(this.page.doc))
       // Two members who add the same words are asked whether they mean one line.
       const text = this.words.colleague[place.list.kind]
-      this.written.set(text, (this.written.get(text) ?? 0) + 1)
       const added = this.insertAfter(place, colleague, [{ text }])
       // Of two lines at one place, either may come first.
       const own = this.pick(this.places(place.list.kind).filter(({ list, at }) => list.lines[at] !== anchor))
@@ -310,22 +329,77 @@ export class Script {
         )
       this.page.leave()
       this.pause()
-      const { tree, conflicts } = mergePlans(base, readTree(colleague.doc), readTree(this.page.doc))
+      const { repair, conflicts } = mergeBacklog(
+        base,
+        colleague.doc,
+        [Y.encodeStateAsUpdate(this.page.doc)],
+        base.clientID,
+      )
       if (conflicts.length > 0)
         throw new Error(`a needless conflict: ${JSON.stringify(conflicts[0]).slice(0, 300)}`)
-      Y.applyUpdate(colleague.doc, Y.encodeStateAsUpdate(this.page.doc))
-      writeTree(colleague.doc, tree)
-      Y.applyUpdate(this.page.doc, Y.encodeStateAsUpdate(colleague.doc), 'remote')
+      const backlog = [Y.encodeStateAsUpdate(colleague.doc), ...(repair ? [repair] : [])]
+      Y.applyUpdate(this.page.doc, Y.mergeUpdates(backlog), 'remote')
       place.list.lines.splice(place.list.lines.indexOf(anchor) + 1, 0, added)
     },
   }
 
-  revise(names = [...Object.keys(this.revisions), 'comment', 'comment']): void {
+  /** A phrase of the line, if possible one with a comment. */
+  private phraseIn(line: Line): number {
+    const commented = line.findIndex((phrase) => this.comments.has(phrase))
+    return commented < 0 ? this.below(line.length) : commented
+  }
+
+  private readonly rewordings: Script['revisions'] = {
+    /** She types over some or all of a phrase, deletes and retypes that, types inside it, or deletes a part. */
+    reword: (place, line) => {
+      const index = this.phraseIn(line)
+      const { text = '', target } = line[index] ?? {}
+      // Other words could change what the reader takes for a goal.
+      if (target !== undefined) return false
+      const [start, size, how] = [this.position(place, index), text.length - 1, this.below(5)]
+      const from = how === 4 ? 0 : this.below(size)
+      const to = how === 4 ? size : how === 2 ? from : from + 1 + this.below(Math.min(3, size - from))
+      const typed = how === 3 ? '' : (this.pick(this.words.rewordings) ?? '')
+      const reworded = text.slice(0, from) + typed + text.slice(to)
+      if (to + from === 0 || !/^\S.+\S.$/u.test(reworded) || reworded.includes('  ')) return false
+      const isKeyByKey = how === 1 || (how === 4 && this.below(2) === 0)
+      this.select(start + (isKeyByKey ? to : from), start + to)
+      for (let left = isKeyByKey ? to - from : Number(how === 3); left > 0; left--)
+        this.page.press('Backspace')
+      for (const character of typed) {
+        if (this.below(3) === 0) this.pause()
+        this.page.type(character)
+      }
+      this.log.push(`  ${text} to ${reworded}`)
+      return void Object.assign(line[index] ?? {}, { text: reworded })
+    },
+    cutAndPasteWords: (place, line) => {
+      const target = this.pick(this.places(place.list.kind)) ?? place
+      const [index, into] = [this.phraseIn(line), target.list.lines[target.at] ?? []]
+      if (line.length < 2 || into.length > 2) return false
+      this.select(this.position(place, index), this.position(place, index + 1))
+      const [slice, moved] = [this.page.cut(), line.splice(index, 1)]
+      if (this.below(2) === 0) this.pause()
+      const at = this.below(into.length + 1)
+      this.click(target, at)
+      this.page.paste(slice)
+      return void into.splice(at, 0, ...moved)
+    },
+  }
+
+  revise(
+    names = [...Object.keys(this.revisions), 'comment', 'comment', ...(this.rewords ? REWORDING : [])],
+  ): void {
+    const revisions = { ...this.revisions, ...this.rewordings }
+    const isCommented = ({ list, at }: Place): boolean =>
+      list.lines[at]?.some((one) => this.comments.has(one)) === true
     for (let tries = 0; tries < 50; tries++) {
-      const [name = '', place] = [this.pick(names), this.pick(this.places())]
+      const [name = '', anywhere] = [this.pick(names), this.pick(this.places())]
+      const place =
+        (this.rewords && this.below(3) > 0 && this.pick(this.places().filter(isCommented))) || anywhere
       if (!place) return
       this.log.push(`${name} at line ${place.at + 1} of ${place.list.lead.at(-1)}`)
-      if (this.revisions[name]?.(place, place.list.lines[place.at] ?? []) !== false) break
+      if (revisions[name]?.(place, place.list.lines[place.at] ?? []) !== false) break
       this.log.pop()
     }
     this.page.leave()
@@ -334,24 +408,27 @@ export class Script {
   /** What the page shows, and what the outline says that it should. */
   compare(): Record<'actual' | 'expected', Record<string, unknown>> {
     const plan = typedPlanOf(this.page.editor.state)?.plan
-    const blockOf = (place: Place): unknown =>
-      this.page.editor.state.doc.resolve(this.position(place)).parent.attrs['id']
+    const present = this.outline.lists.flatMap((list) => list.lines.flat())
+    const starts = this.places().flatMap((place) =>
+      (place.list.lines[place.at] ?? []).map((_, at) => this.position(place, at)),
+    )
     const comments = [...this.comments].map(([phrase, comment]) => {
       const found = commentedWords(this.page, comment.anchor)
-      const present = this.outline.lists.flatMap((list) => list.lines.flat())
-      comment.atDeletion = present.includes(phrase) ? undefined : (comment.atDeletion ?? new Set(present))
+      const under = found && present[starts.indexOf(found.from)]
       // Words that she deletes, and then pastes from elsewhere, have moved.
-      const isOwn = (one: Phrase): boolean =>
-        one === phrase || (one.text === phrase.text && comment.atDeletion?.has(one) === false)
-      const isOnOwn = this.places().some(
-        (place) => place.list.lines[place.at]?.some(isOwn) && blockOf(place) === found?.block,
+      if (
+        under &&
+        comment.atDeletion?.has(under) === false &&
+        under.text === `${comment.anchor.quote}${under.text.at(-1)}`
       )
-      const words = phrase.text.slice(0, -1)
-      const actual = found ? `${found.words}${isOnOwn ? '' : ' in another line'}` : 'gone'
-      // Of equal words, a comment may say that it cannot tell its own.
-      const mayBeGone = comment.atDeletion !== undefined || (this.written.get(phrase.text) ?? 0) > 1
-      if (!found && !comment.atDeletion) this.lost.add(phrase)
-      return { actual, expected: !found && mayBeGone ? 'gone' : words }
+        comment.on = under
+      const own = present.includes(phrase) ? phrase : comment.on
+      const isThere = own !== undefined && present.includes(own)
+      comment.atDeletion = isThere ? undefined : (comment.atDeletion ?? new Set(present))
+      return {
+        actual: found ? `${found.words} at ${found.from}` : 'gone',
+        expected: isThere ? `${own.text.slice(0, -1)} at ${starts[present.indexOf(own)]}` : 'gone',
+      }
     })
     return {
       actual: {

@@ -185,6 +185,7 @@ test('[J7] a section comment follows its section when it is cut and pasted, and 
   expect(passageIn('', '下一步', '存在问题', '经费仍然不足。')).toBe(2)
   expect(passageIn('下一步', '存在问题', '人手不够。', '存在问题', '经费不足。')).toBe(3)
   expect(passageIn('主要困难', '经费不足。', '存在问题', '人手不够。')).toBe(0)
+  expect(passageIn('下一步', '存在的问题', '经费不足。')).toBe(1)
   expect(passageIn('', '下一步')).toBe(0)
 })
 

@@ -1,5 +1,5 @@
 /**
- * Revisions among equal words. A model wrote them, with what it expects, without sight of the code. Five have `instead`:
+ * Revisions among equal words. A model wrote them, with what it expects, without sight of the code. Six have `instead`:
  * words that are typed over stay marked as changed, and a cut is forgotten by a reload, so the comment says `gone`.
  */
 import type { Slice } from '@tiptap/pm/model'

@@ -55,6 +55,7 @@ test.each<[string, Edit, string[]]>([
     all(addBlock('走访困难', '植树活动'), deleteBlock('举办女'), deleteBlock('走访困难')),
     ['植树活动', '植树活动'],
   ],
+  ['its heading is retyped', all(toMonth('举办女', 2), toMonth('走访困难', 2)), ['举办女职', '走访困难']],
   ['the month is emptied', all(toMonth('举办女', 4), deleteBlock('走访困难')), []],
 ])('[J7] a comment on a month stays with that month, or has no place, when %s', (_, edit, items) => {
   const doc = planDoc()

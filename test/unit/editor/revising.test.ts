@@ -4,9 +4,6 @@ import { blockLabels } from '#shared/plan/numbering.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { TYPED_PLANS } from '../../fixtures/typedPlans.ts'
-import { correctionsOf } from '#shared/text/anchorCorrections.ts'
-import { readTree } from '#shared/text/merge/tree.ts'
-import { listChanges } from '#shared/writing/merge/pending.ts'
 import { commentedWords, commentOn } from '../../harness/commentsOn.ts'
 import { findCommands, toggleList, typedPlanOf } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
@@ -311,20 +308,6 @@ test.each([
     expect(shown(text)).toContain(expected)
   },
 )
-
-test('[J7] the correction that keeps a comment off equal words is no edit to review', () => {
-  const text = new HeadlessEditor(lines('3月¶1、走访困难职工¶2、植树¶7月¶1、送清凉'))
-  const anchor = commentOn(text, '走访困难职工')
-  text.selectAfter('送清凉')
-  type(text, '¶走访困难职工')
-  commentedWords(text, anchor)
-  text.selectAfter('', '走访困难职工')
-  text.press('Backspace', 'Backspace')
-  const before = readTree(text.doc)
-  commentedWords(text, anchor)
-  expect(correctionsOf(text.doc)).toHaveLength(1)
-  expect(listChanges(before, readTree(text.doc), before)).toEqual([])
-})
 
 test('[J7] a comment does not move to equal words that were added before its own were deleted', () => {
   const text = new HeadlessEditor(lines('3月¶1、走访困难职工¶2、植树¶7月¶1、送清凉'))

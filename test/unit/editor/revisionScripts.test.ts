@@ -2,14 +2,14 @@
 import { setTimeout } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { scenario } from '../../harness/cases.ts'
-import { faultOf } from '../../harness/revisions/script.ts'
+import { faultOf, Script } from '../../harness/revisions/script.ts'
 
 scenario({
-  title: '[T2][T11] a revised plan has the numbers, months, rows and comments of its outline',
+  title: '[T2][T11][J7] a revised plan has the numbers, months, rows and comments of its outline',
   test: 24,
   soak: 5000,
   run: async (seed) => {
-    expect(faultOf(seed)).toBeNull()
+    expect(faultOf(seed, new Script(seed, true))).toBeNull()
     // Pending timers hold on to the editors.
     await setTimeout()
   },

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { RawEvent } from '#shared/record/events.ts'
 import { CommentFields } from '#shared/record/threads.ts'
-import { hasPositions } from '#shared/text/anchors.ts'
+import { hasPositions } from '#shared/text/anchorPositions.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { applySuggestion } from '#shared/writing/merge/accept.ts'
 import { createPlan, programOf } from '../../harness/program.ts'

@@ -1,9 +1,8 @@
 /** A suggested wording replaces a quote. Its base is the block around the quote, as its author saw it. */
 import type * as Y from 'yjs'
-import { correctionsOf, resolveCorrected } from '../../anchorCorrections.ts'
-import { heldSpan } from '../../anchors.ts'
+import { heldSpan } from '../../anchorPositions.ts'
+import { anchorResolver } from '../../anchorResolver.ts'
 import type { Anchor } from '../../anchorSchema.ts'
-import { searchTextOf } from '../../findQuote.ts'
 import { passagesOfDoc } from '../../passages.ts'
 import { type Leaf, leavesOf } from './leaves.ts'
 import { at, type Node, ownText } from '../node.ts'
@@ -38,7 +37,7 @@ export function findWording(
 ): { leaf: Leaf; from: number; to: number; isOwn: boolean; isHeld: boolean } | null {
   const source = passagesOfDoc(doc)
   const held = heldSpan(doc, source, anchor)
-  const place = resolveCorrected(searchTextOf(source.passages), anchor, held, correctionsOf(doc))
+  const place = anchorResolver(doc, source)(anchor)
   if (place.kind !== 'range' || place.from.passage !== place.to.passage) return null
   const leaf = leavesOf(body)[place.from.passage]
   const isOwn = place.block === anchor.block || held?.from.passage === place.from.passage
