@@ -5,6 +5,7 @@ import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { findBlocks } from '#shared/text/merge/applying/findBlocks.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
+import { joinLoneEntries, startNewLists } from '#shared/text/merge/merging/newLines.ts'
 import { idsOf, sameList, sameNode, type Versions } from '#shared/text/merge/node.ts'
 import { type Body, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
@@ -198,7 +199,13 @@ export function applyToPlan(stored: readonly Change[], current: Tree, options: O
   const result = applyToWords(stored, theirs, versioner, options)
   // Only a conflict's choice comes with verdicts, and with its author's marks.
   const how = { keepsLines: options.verdicts === undefined }
+  const finish = (tree: Tree): Tree => {
+    const { front, body } = close(tree, how)
+    const joined = joinLoneEntries(current.body, body)
+    // A suggestion's new list starts with the number that its author typed.
+    return { front, body: options.isSuggestion ? joined : startNewLists(current.body, joined) }
+  }
   if ('tree' in result)
-    return { ...result, tree: result.outcome === 'unchanged' ? current : close(result.tree, how) }
-  return { ...result, forced: result.forced && close(result.forced, how) }
+    return { ...result, tree: result.outcome === 'unchanged' ? current : finish(result.tree) }
+  return { ...result, forced: result.forced && finish(result.forced) }
 }

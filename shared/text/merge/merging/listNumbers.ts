@@ -41,7 +41,7 @@ const blockOf = memoizeWeak((node: Node): Block => {
   }
 })
 
-const linesOf = memoizeWeak((body: Body): BlockLine[] => listLines(body.map(blockOf)))
+export const linesOf = memoizeWeak((body: Body): BlockLine[] => listLines(body.map(blockOf)))
 
 /** The lines whose numbers are stored, by id. */
 const storedIn = memoizeWeak((body: Body): Map<unknown, NumberedLine & Pick<BlockLine, 'source'>> => {
@@ -75,7 +75,7 @@ function withMarkers(body: Body, markers: ReadonlyMap<number, string>): Body {
   })
 }
 
-function withNumbers(body: Body, numbers: Numbers): Body {
+export function withNumbers(body: Body, numbers: Numbers): Body {
   const markers = new Map<number, string>()
   for (const line of storedIn(body).values()) {
     const value = numbers.get(line.id) ?? line.value
