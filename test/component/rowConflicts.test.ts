@@ -99,6 +99,31 @@ test('two values of one field are one card, which names the row, the field and b
     )
 })
 
+test('a card shows the present figure once another choice has changed it, and Keep keeps that', async () => {
+  const chair = await mount(docOfFile(PLAN))
+  const others = [await chair.openAs('member'), await chair.openAs('member', PHONE)]
+  for (const { table } of [chair, ...others]) await table.openTab()
+  for (const [index, { tab, table }] of others.entries()) {
+    await tab.setOffline(true)
+    await table.row('写春联').set('budget', `${index + 2}000`)
+  }
+  await chair.table.row('写春联').set('budget', '1000')
+  await chair.status('saved').waitFor()
+  for (const { tab, conflicts } of others) {
+    await tab.setOffline(false)
+    await conflicts.summary('需要确认').click()
+  }
+  const cards = others.at(-1)?.conflicts ?? expect.unreachable()
+  await cards.card('2000元').click('采用')
+  const card = cards.card('3000元')
+  await expect.poll(() => card.labels.allInnerTexts()).toEqual(['当前正文', '您的修改'])
+  expect(await card.inserted.allInnerTexts()).toEqual(['2000元', '3000元'])
+  await card.click('保留')
+  await expect
+    .poll(() => chair.editor.lines())
+    .toContainEqual(expect.stringContaining('写春联（经费：2000元）'))
+})
+
 test('a deletion against an edit names the deleted row and not its neighbour, the field and who deleted', async () => {
   const { chair, cards } = await editApart(
     async (table) => {

@@ -6,8 +6,8 @@ import { redlineOf } from '#shared/plan/wordDifference.ts'
 import type { Choice } from '#shared/record/conflicts.ts'
 import type { Conflict, Patch } from '#shared/text/merge/merging/conflict.ts'
 import type { ChoiceResult } from '#shared/writing/merge/resolve.ts'
-import { readTree } from '#shared/text/merge/tree.ts'
-import { isAboutSum, sumChoiceOf } from '#shared/writing/merge/sumChoice.ts'
+import { presentVersions } from '#shared/writing/merge/present.ts'
+import { sumChoiceOf } from '#shared/writing/merge/sumChoice.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
@@ -24,8 +24,10 @@ import { fieldChangeWords } from '../fieldChanges/messages.ts'
 import { movedWords } from './conflictPlace.ts'
 import { contestedRow } from './contestedRow.ts'
 import { describeConflict } from './describeConflict.ts'
+import { describePresent } from './describePresent.ts'
 import { rowDifferences } from './rowDifferences.ts'
 import { unshownValues } from './unshownValues.ts'
+import { usePassage } from './usePassage.ts'
 import './review.css'
 
 type VersionsCardProps = {
@@ -74,19 +76,21 @@ export function VersionsCard({
   const id = useId()
   const [failed, setFailed] = useState<{ choice: Choice | 'both'; outcome: ChoiceResult } | null>(null)
   const task = useTask({ concurrent: true })
-  const sum = useMemo(
-    () => (isAboutSum(conflict) ? sumChoiceOf(readTree(doc), conflict) : null),
-    [doc, conflict],
-  )
+  const { passage, refresh } = usePassage(doc, conflict)
+  const sum = useMemo(() => sumChoiceOf(passage.tree, conflict), [passage, conflict])
+  const present = useMemo(() => presentVersions(passage.tree, conflict), [passage, conflict])
   const language = useLanguage()
-  const shown = describeConflict(conflict, language, sum)
+  const shown = present
+    ? describePresent(conflict, present, language)
+    : describeConflict(conflict, language, sum)
   const { subject, isField, before, after, ...versions } = shown
-  const differences = useMemo(() => rowDifferences(doc, conflict), [doc, conflict])
+  const differences = useMemo(() => rowDifferences(passage.doc, conflict), [passage, conflict])
   const rowKey = onGoToRow && differences.find(({ theirs }) => theirs)?.theirs?.key
   const { entry, fields } = useMemo(() => readVersions(doc, conflict.patch, onScreen()), [doc, conflict])
   // Without a changed field, `entry` is only what the blocks hold, which may be a deleted row's neighbour.
   const row = fields.length === 0 ? contestedRow(differences, conflict) : null
-  const both = useMemo(() => keepBoth?.(doc, conflict), [keepBoth, doc, conflict])
+  // The change that keeps both is made of the stored versions.
+  const both = useMemo(() => (present ? null : keepBoth?.(doc, conflict)), [present, keepBoth, doc, conflict])
   const changed =
     conflict.kind === 'text' || subject === '' ? fields.slice(0, 1).map(({ field }) => field) : []
   const moved = useMemo(() => movedWords(doc, conflict), [doc, conflict])
@@ -99,6 +103,8 @@ export function VersionsCard({
   const { block } = conflict
   const decide = (choice: Choice | 'both', force: boolean): void =>
     task.run(async () => {
+      // Keep keeps what the card shows, so an edit that has only just arrived is shown first.
+      if (choice === 'theirs' && presentVersions(refresh().tree, conflict)?.theirs !== present?.theirs) return
       const outcome = await (choice === 'both'
         ? choose('ours', { force, patch: both ?? undefined })
         : choose(choice, { force }))
@@ -130,15 +136,18 @@ export function VersionsCard({
         )}
         {(['theirs', 'ours'] as const).map((choice) => (
           <div key={choice}>
-            <dt id={`${id}-${choice}`}>{labels[choice]}</dt>
+            <dt id={`${id}-${choice}`}>{choice === 'theirs' && present ? words.current : labels[choice]}</dt>
             {wording(versions[choice])}
-            {unshownValues({ patch: conflict.patch, differences }, shown, choice, language).map(
-              (line, index) => (
-                <dd key={index} className="review-value">
-                  {line}
-                </dd>
-              ),
-            )}
+            {unshownValues(
+              { patch: present ? null : conflict.patch, differences },
+              shown,
+              choice,
+              language,
+            ).map((line, index) => (
+              <dd key={index} className="review-value">
+                {line}
+              </dd>
+            ))}
             {actions[choice] !== undefined && (
               <dd className="review-choice">
                 <Button

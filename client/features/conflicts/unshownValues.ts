@@ -56,14 +56,18 @@ function rowValues(
   })
 }
 
-/** The values of rows, and then the labels that only this choice has and that no row reads, such as a goal's 频次：每周一次. */
+/**
+ * The values of rows, and then the labels that only this choice has and that no row reads, such as a goal's 频次：每周一次.
+ * `patch` is null once the text has moved on from it.
+ */
 export function unshownValues(
-  { patch, differences }: { patch: Patch; differences: readonly RowDifference[] },
+  { patch, differences }: { patch: Patch | null; differences: readonly RowDifference[] },
   shown: Shown,
   choice: Choice,
   language: Language,
 ): string[] {
   const lines = rowValues(differences, shown, choice, language)
+  if (patch === null) return lines
   const texts = { theirs: describe(patch.from), ours: describe(patch.to) }
   const own = texts[choice]
   const known = [texts[choice === 'ours' ? 'theirs' : 'ours'], wordsOf(shown, choice), ...lines].join('\n')

@@ -3,7 +3,7 @@ import { sumVerdicts } from '#shared/plan/verdicts.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import { type Conflict, describeValue } from '#shared/text/merge/merging/conflict.ts'
 import type { Side } from '#shared/text/merge/node.ts'
-import { readTree } from '#shared/text/merge/tree.ts'
+import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { withVerdicts, writeVerdicts } from '#shared/text/verdicts.ts'
 import { applyToPlan, type PlanChange } from './applyToPlan.ts'
@@ -38,15 +38,16 @@ function applyToSum(doc: Y.Doc, conflict: Conflict): ChoiceResult {
   return 'applied'
 }
 
+/** What a conflict's patch makes of the text. */
+export const applyOurPatch = (tree: Tree, { patch, verdicts = {}, before, after }: Conflict): PlanChange =>
+  applyToPlan([patch], tree, { verdicts, isPhrase: before + after !== '' })
+
 function applyOurs(doc: Y.Doc, conflict: Conflict, force: boolean): ChoiceResult {
   if (isAboutSum(conflict) && conflict.ours === 'right') return applyToSum(doc, conflict)
   if (conflict.kind === 'front' && conflict.field !== null)
     return applyToFront(doc, conflict.field, conflict, force)
   const { verdicts = {} } = conflict
-  const result = applyToPlan([conflict.patch], readTree(doc), {
-    verdicts,
-    isPhrase: conflict.before + conflict.after !== '',
-  })
+  const result = applyOurPatch(readTree(doc), conflict)
   if (result.outcome === 'unchanged') return result.outcome
   const tree = 'tree' in result ? result.tree : result.forced
   if (tree === null) return 'missing'
