@@ -11,9 +11,12 @@ import { readPlanJson } from '#shared/reading/inputs/planJson.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { withSourceOffsets } from '#shared/reading/reader/lines.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
+import type { OpenConflict } from '#shared/record/conflicts.ts'
 import { searchableText, type SearchableText } from '#shared/record/search/entries.ts'
 import { wasDrafted } from '#shared/text/draftedFrom.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { presentVersions } from '#shared/writing/merge/present.ts'
 import { type ApplyResult, validateAndApply } from '../../relay/validate/validateUpdate.ts'
 import type { PlanSummary } from '../../store/text/planSummaries.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
@@ -55,6 +58,18 @@ export function typedPlan(source: EncodedText | { canonical: string }): Plan {
   if ('canonical' in source) return parseFrozen(source.canonical).plan
   const { front, blocks } = blocksOfDoc(decode(source))
   return withSourceOffsets(readPlan(front, blocks), front, blocks)
+}
+
+/** The conflicts with the versions that the text has now. */
+export function presentConflicts({
+  text,
+  open,
+}: {
+  text: EncodedText
+  open: OpenConflict[]
+}): OpenConflict[] {
+  const tree = readTree(decode(text))
+  return open.map((conflict) => ({ ...conflict, ...presentVersions(tree, conflict) }))
 }
 
 export const searchable = (text: EncodedText): SearchableText => searchableText(decode(text))

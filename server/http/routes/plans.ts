@@ -92,7 +92,14 @@ export function planRoutes(deps: Deps): Hono {
     const typed = await typedPlan(deps, plan.id, seq, by.user)
     // Events have no log position, so only the current text is marked.
     const isMarked = seq === plan.seq && maySeeHistory(by.role)
-    const conflicts = isMarked ? [...(await readRecordState(store, plan.id)).conflicts.values()] : []
+    const open = isMarked ? [...(await readRecordState(store, plan.id)).conflicts.values()] : []
+    const conflicts =
+      open.length === 0
+        ? open
+        : await runPlanJob('presentConflicts', { plan: plan.id, user: by.user }, async () => ({
+            text: await store.texts.encoded(plan.id, seq),
+            open,
+          }))
     return { id: plan.id, seq, plan: withConflicts(typed, conflicts) }
   })
 

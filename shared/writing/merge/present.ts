@@ -76,19 +76,22 @@ function inPlaceOf({ ours, before, after }: Conflict, current: string, chosen: s
   return undefined
 }
 
+const differing = (nodes: Node[], others: Node[]): Node[] =>
+  nodes.filter((node) => !others.some((one) => idOf(one) === idOf(node) && textOf(one) === textOf(node)))
+
 /** Compares the text with what Use would make of it, so that the two versions are what the two buttons give. */
 function wordsIn(tree: Tree, conflict: Conflict): Present | null {
   const { base, ours, theirs, patch } = conflict
   const passage = passageOf(tree.body, conflict)
   const [merged, now] = [describe(blocksIn(patch.from)), describe(passage)]
-  if (merged === now) return null
+  // A patch in a cell holds only some of its lines.
+  if (merged === now || (patch.cell !== null && merged !== '' && `\n${now}\n`.includes(`\n${merged}\n`)))
+    return null
   const result = applyOurPatch(tree, conflict)
   const chosen = 'tree' in result ? result.tree : result.forced
   if (chosen === null)
     return theirs === '' || (now.includes(theirs) && merged.includes(theirs)) ? null : { theirs: '' }
   const wanted = passageOf(chosen.body, conflict)
-  const differing = (nodes: Node[], others: Node[]): Node[] =>
-    nodes.filter((node) => !others.some((one) => idOf(one) === idOf(node) && textOf(one) === textOf(node)))
   const [from, to] =
     result.outcome === 'unchanged'
       ? [passage, wanted]

@@ -54,8 +54,9 @@ describe.each([
   })
 })
 
+const wording = (old: string, words: string): Edit => retype(`活动${old}次`, `活动${words}次`)
+
 test('[L7] a card shows reworded prose as it stands', () => {
-  const wording = (old: string, words: string): Edit => retype(`活动${old}次`, `活动${words}次`)
   const { card } = editedAfterMerge(
     '## 总体要求\n坚持服务职工，去年共有活动5次。',
     wording('5', '6'),
