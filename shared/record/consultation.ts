@@ -1,6 +1,7 @@
 import { z } from 'zod'
-import { dayAt, isoDate } from '#shared/plan/calendar/days.ts'
+import { dayAt, dayNumber, isoDate } from '#shared/plan/calendar/days.ts'
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
+import { parseDate } from '#shared/plan/calendar/spans.ts'
 import { EventId, type UserId } from '#shared/plan/ids.ts'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
@@ -101,8 +102,9 @@ const LATEST_ZONE_MS = DAY_MS / 2
 
 /** The chair's date at a time. The deadline, which is a midnight there, tells her time zone. */
 function dayOf(at: number, deadline: Deadline | null): string {
-  const offset = deadline === null ? -LATEST_ZONE_MS : Date.parse(deadline.date) + DAY_MS - deadline.closesAt
-  return isoDate(dayAt(at + offset))
+  if (deadline === null) return isoDate(dayAt(at - LATEST_ZONE_MS))
+  const daysToClose = dayNumber(parseDate(deadline.date)) + 1 - dayNumber(dayAt(0))
+  return isoDate(dayAt(at + daysToClose * DAY_MS - deadline.closesAt))
 }
 
 const omitted = ({ omitsReplies }: { omitsReplies?: true | undefined }) => omitsReplies && { omitsReplies }

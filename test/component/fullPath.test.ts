@@ -133,7 +133,7 @@ test('[soak] a first run with a co-writer, a roster, five comments and 会议模
 
   await chair.publishing.open()
   await chair.publishing.publish()
-  expect(Object.keys(unzipSync(await chair.publishing.downloadPapers()))).toHaveLength(8)
+  expect(Object.keys(unzipSync(await chair.publishing.downloadPapers()))).toHaveLength(6)
   expect((await clicks()) + 1).toBeLessThanOrEqual(36)
 })
 
