@@ -52,6 +52,10 @@ const checkSpan = (
   )
 }
 
+/** A corrected report has only the time of its correction, and keeps its place. */
+const arrivedAfter = ({ firstAt, at, correctedBy }: Report, time: number): boolean =>
+  (firstAt ?? (correctedBy === undefined ? at : null) ?? time) > time
+
 const REPORT_FIELDS = {
   text: ['content.note', 'content.sentence', 'content.honour', 'content.adds.title'],
   files: 'content.files',
@@ -124,8 +128,17 @@ export const progress: Subject<ProgressState, typeof ProgressEvent> = {
     const change = (row: string, fields: RowChange): void =>
       void state.progress.changes.set(row, { ...state.progress.changes.get(row), ...fields })
     // A chosen id must not replace someone's ticked row.
-    const add = (report: Report): unknown =>
-      state.progress.reports.has(report.id) || state.progress.reports.set(report.id, report)
+    const add = (report: Report, firstAt?: number): void => {
+      const { reports } = state.progress
+      if (reports.has(report.id)) return
+      reports.set(report.id, firstAt === undefined ? report : { ...report, firstAt })
+      if (firstAt === undefined) return
+      // The order decides which figure of a day is the latest, and devices reconnect in any order.
+      for (const later of [...reports.values()].filter((one) => arrivedAfter(one, firstAt))) {
+        reports.delete(later.id)
+        reports.set(later.id, later)
+      }
+    }
     switch (body?.kind) {
       case 'row-added': {
         const { title, section, span, unplanned, goal } = body
@@ -150,11 +163,14 @@ export const progress: Subject<ProgressState, typeof ProgressEvent> = {
           change(body.row, { into: body.into })
         break
       case 'progress-reported':
-        add({ id, author, at, ...body.content })
+        add({ id, author, at, ...body.content }, body.firstAt)
         break
       case 'work-ticked':
         for (const [index, tick] of body.done.entries())
-          add({ ...tick, id: tickId(id, index), author, at, status: 'done', asPlanned: true, batch: id })
+          add(
+            { ...tick, id: tickId(id, index), author, at, status: 'done', asPlanned: true, batch: id },
+            body.firstAt,
+          )
         break
       case 'report-corrected':
       case 'report-withdrawn':
@@ -167,6 +183,7 @@ export const progress: Subject<ProgressState, typeof ProgressEvent> = {
             author: old.author,
             at,
             correctedBy: author,
+            ...(old.firstAt !== undefined && { firstAt: old.firstAt }),
           })
         }
         break

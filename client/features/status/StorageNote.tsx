@@ -30,7 +30,8 @@ const requestPersistence = async (): Promise<boolean> => (await navigator.storag
 /** Says what the browser's storage puts at risk, and offers a copy that is made from memory. */
 export function StorageNote({ session, title }: { session: PlanSession; title: string }) {
   const words = useMessages(storageWords)
-  const author = useMe().user.id
+  const { user, movingTo } = useMe()
+  const author = user.id
   const { access, facts, journal, setAsideEdits } = session
   const hasVolatileEvents = useVolatileEvents(journal) > 0
   const risk = useSyncExternalStore(facts.subscribe, () => riskOf(facts.get(), hasVolatileEvents))
@@ -41,8 +42,8 @@ export function StorageNote({ session, title }: { session: PlanSession; title: s
     if (risk === 'evictable') requestPersistence().then(setPersistent, () => setPersistent(false))
   }, [risk])
   if (risk === null || dismissed.includes(risk)) return null
-  // An outdated page is not offline, and its own note says what to do.
-  if (risk === 'evictable' && (isPersistent !== false || needsReload)) return null
+  // An outdated page or a moving committee is not offline, and its own note says what to do.
+  if (risk === 'evictable' && (isPersistent !== false || needsReload || movingTo !== undefined)) return null
   const getText = (): string => {
     const { front, blocks } = blocksOfDoc(session.doc)
     const others = [

@@ -32,6 +32,11 @@ const withReason = (body: PlanEventBody): PlanEventBody =>
     ? { ...body, content: { ...body.content, note: ERASED_TEXT } }
     : body
 
+const withFirstTime = ({ at, body }: LostEvent): PlanEventBody =>
+  body.kind === 'progress-reported' || body.kind === 'work-ticked'
+    ? { ...body, firstAt: body.firstAt ?? at }
+    : body
+
 export class LostRecord {
   private readonly context: EventContext
   /** The time that each first had. */
@@ -119,7 +124,7 @@ export class LostRecord {
       ({ id, at }) => id !== key && (this.resent.get(id) ?? at ?? 0) > event.at,
     )
     if (isSuperseded || parentsOf(event.body).some((id) => this.taken.has(id))) return false
-    const isAppended = await this.tryAppend({ id: event.id, body: withReason(event.body) })
+    const isAppended = await this.tryAppend({ id: event.id, body: withReason(withFirstTime(event)) })
     if (isAppended) this.resent.set(event.id, event.at)
     return isAppended
   }

@@ -147,9 +147,16 @@ export const RowEvent = z.discriminatedUnion('kind', [
 ])
 export type RowEvent = z.infer<typeof RowEvent>
 
+const firstAt = z
+  .number()
+  .optional()
+  .describe(
+    'For a report that returns after a restore: when it first arrived, which gives its place among the others.',
+  )
+
 export const ProgressEvent = z.discriminatedUnion('kind', [
   ...RowEvent.options,
-  z.object({ kind: z.literal('progress-reported'), content: ReportContent }),
+  z.object({ kind: z.literal('progress-reported'), content: ReportContent, firstAt }),
   /** Many reports of "done as planned" at once. Withdrawing the event withdraws them all. */
   z.object({
     kind: z.literal('work-ticked'),
@@ -157,6 +164,7 @@ export const ProgressEvent = z.discriminatedUnion('kind', [
       .array(z.object({ work: Key, date: z.iso.date() }))
       .min(1)
       .max(MAX_TICKS),
+    firstAt,
   }),
   z.object({ kind: z.literal('report-corrected'), report: EventId, content: ReportContent }),
   z.object({ kind: z.literal('report-withdrawn'), report: EventId }),

@@ -8,6 +8,8 @@ export type Report = ReportContent & {
   author: UserId
   /** Server time; null while it or its correction is in the outbox. */
   at: number | null
+  /** When it first arrived, if a restore took it away since. */
+  firstAt?: number
   /** The `work-ticked` event that made it, unless it was corrected since. */
   batch?: EventId
   correctedBy?: UserId
@@ -42,7 +44,7 @@ export type AddedRow = {
 export type ProgressState = {
   changes: ReadonlyMap<string, RowChange>
   added: ReadonlyMap<string, AddedRow>
-  /** In journal order. */
+  /** In the order of their first arrival. */
   reports: ReadonlyMap<string, Report>
   scores: ReadonlyMap<string, ScoreCells>
   sheet: ReadonlyMap<string, RowEdits>

@@ -271,6 +271,20 @@ test.each(['member', 'chair'] as const)(
   },
 )
 
+test('[J13] a day’s latest figure stays the latest, whichever author reconnects first', async () => {
+  const { app, chair, member, plan, goal, figures, backup, writer } = await trackedYear()
+  const desk = await deviceOf(chair)
+  await post(member, plan, { kind: 'goal-counted', row: goal, counting: 'latest' })
+  await post(member, plan, reported({ date, goal, value: 12 }))
+  app.clock += 1_000
+  await post(chair, plan, reported({ date, goal, value: 20 }))
+  for (const device of [writer, desk]) await device.open(app, plan)
+  const restored = app.restored(backup)
+  for (const device of [desk, writer]) await device.visit(restored)
+  expect((await readRecordState(restored.store, plan)).progress.reports.size).toBe(2)
+  expect((await figures(restored)).actual).toBe(20)
+})
+
 test('[J13] an old change to the tracking list does not replace one made after the restore', async () => {
   const { app, chair, member, plan, goal, backup, writer } = await trackedYear()
   await post(member, plan, { kind: 'goal-counted', row: goal, counting: 'latest' })
