@@ -44,7 +44,8 @@ export const lostApi = {
   offer: {
     method: 'POST',
     path: '/plans/:plan/lost-events',
-    summary: 'Offer events that a restore took away; the caller’s comments and reports are appended again',
+    summary:
+      'Offer events that a restore took away; the caller’s comments and reports, and changes to the tracking list, are appended again',
     auth: 'session',
     params: PlanParams,
     body: z.object({ events: z.array(LostEvent).max(MAX_LOST_AT_ONCE) }),

@@ -13,7 +13,7 @@ export type ClockFault = z.infer<typeof ClockFault>
 export const ServerStatus = z.object({
   /** With these two, a signed-out device can tell a removal from a restore and from another server. */
   installation: z.string().describe('The installation’s id, which a restore keeps.'),
-  epoch: z.string().describe('Changes when a backup is restored.'),
+  epoch: z.string().describe('Changes when a backup is restored, or a move arrives.'),
   now: z.number(),
   clockFault: ClockFault.nullable(),
   /** The database file was replaced or deleted under the running server, which saves nothing more. */
