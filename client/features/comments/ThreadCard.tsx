@@ -12,6 +12,7 @@ import { useCardId } from '../../editor/comments/cardId.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import { takeBackWording } from '../../editor/comments/takeBackWording.ts'
 import { commentWords } from './messages.ts'
+import { disagreementWords } from '../../i18n/disagreements.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { CommentForm } from './CommentForm.tsx'
 import type { Names } from './mentions.ts'
@@ -59,6 +60,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const { isListed, isShort } = props
   const { journal } = commenting
   const words = useMessages(commentWords)
+  const disagrees = useMessages(disagreementWords)
   const lang = usePlanLang()
   const card = useRef<HTMLElement>(null)
   const report = useMessages(REPORT_WORDS)
@@ -291,7 +293,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
       </div>
       {disagreement && (
         <p className="warning-note" role="status">
-          {words.disagrees[disagreement.text](report.decisions[disagreement.decision])}
+          {disagrees[disagreement.text](report.decisions[disagreement.decision])}
         </p>
       )}
       {remark(thread)}

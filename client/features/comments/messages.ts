@@ -21,11 +21,6 @@ export const commentWords = messages({
     sectionGone: '这一节的标题已被删除，您可以另选一部分。',
     unanswered: (count: number) => `待答复 ${count}`,
     awaitsEdit: '正文还没有改',
-    disagrees: {
-      lacks: (answer: string) => `答复是“${answer}”，但正文里没有建议的写法。`,
-      has: (answer: string) => `答复是“${answer}”，但正文仍是建议的写法。`,
-      'not-restored': (answer: string) => `答复是“${answer}”，但这里后来又改过，没能改回原文。`,
-    },
     begin: '提意见',
     tools: '更多意见选项',
     answerMany: '批量答复',
@@ -167,12 +162,6 @@ export const commentWords = messages({
     sectionGone: 'This section’s heading was deleted. You can choose another part.',
     unanswered: (count: number) => `To answer ${count}`,
     awaitsEdit: 'Text not changed yet',
-    disagrees: {
-      lacks: (answer) => `The answer is “${answer}”, but the text does not have the suggested wording.`,
-      has: (answer) => `The answer is “${answer}”, but the text has the suggested wording.`,
-      'not-restored': (answer) =>
-        `The answer is “${answer}”, but the wording could not be taken back, because it was edited since.`,
-    },
     begin: 'Comment',
     tools: 'More comment options',
     answerMany: 'Answer several',

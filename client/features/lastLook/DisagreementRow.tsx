@@ -5,8 +5,8 @@ import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { suggestedText } from '#shared/record/threads.ts'
 import { anchorResolver } from '#shared/text/anchorResolver.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
+import { disagreementWords } from '../../i18n/disagreements.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { commentWords } from '../comments/messages.ts'
 import { lastLookWords } from './messages.ts'
 import { excerpt, Row } from './Row.tsx'
 
@@ -20,7 +20,7 @@ type Props = {
 /** The first suggestion whose answer disagrees with the text. */
 export function DisagreementRow({ doc, disagreements, onGo, onPanel }: Props) {
   const words = useMessages(lastLookWords)
-  const { disagrees } = useMessages(commentWords)
+  const disagrees = useMessages(disagreementWords)
   const report = useMessages(REPORT_WORDS)
   const [first] = disagreements
   if (first === undefined) return null
