@@ -112,7 +112,7 @@ export class Store {
     this.planSummaries = new PlanSummaries(db)
     this.clientIds = new ClientIds(db, limits)
     this.versions = new Versions(db, this.log)
-    this.autoVersions = new AutoVersions(db, this.log, this.versions)
+    this.autoVersions = new AutoVersions(this.log, this.versions)
     this.texts = new Texts(db, this.log, this.versions)
     const appender = new Appender(db, this)
     // Detached, because a relay timer started during a transaction inherits its async context.

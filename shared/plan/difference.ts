@@ -131,16 +131,3 @@ export function difference(
   removedUpTo(before.length)
   return changes
 }
-
-const lengthOf = (blocks: readonly Block[]): number => blocks.reduce((sum, { text }) => sum + text.length, 0)
-
-/** How many characters of `before` were deleted, and how many it had. Moved text does not count as deleted. */
-export function struck(before: readonly Block[], after: readonly Block[]): { gone: number; letters: number } {
-  let gone = 0
-  for (const change of difference(before, after)) {
-    if (change.kind === 'removed') gone += change.before.text.length
-    else if (change.kind === 'changed')
-      for (const { kind, text } of change.pieces) if (kind === 'removed') gone += text.length
-  }
-  return { gone, letters: lengthOf(before) }
-}

@@ -1,8 +1,12 @@
 import { z } from 'zod'
 import { BlockId, UserId } from '#shared/plan/ids.ts'
 import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_QUERY_LENGTH } from '#shared/record/search/hits.ts'
 
-/** Versions are saved automatically for each hour of editing and before large changes. Named ones never expire. */
+/**
+ * Versions are saved for each hour of editing, and before an import or a restore. Named ones never expire. A `deletion`
+ * is the text just before one.
+ */
 export const VersionKind = z.enum(['hourly', 'named', 'import', 'restore', 'deletion'])
 export type VersionKind = z.infer<typeof VersionKind>
 
@@ -20,7 +24,7 @@ export const VersionRow = z.object({
 })
 export type VersionRow = z.infer<typeof VersionRow>
 
-/** Saves the current text as a version or, with `seq`, names an existing version. */
+/** Saves the current text as a version or, with `seq`, names the text at that log position. */
 export const KeepVersionBody = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('named'),
@@ -34,6 +38,40 @@ export type KeepVersionBody = z.infer<typeof KeepVersionBody>
 /** `state` is the version's full text as a base64 Yjs update. */
 export const Version = VersionRow.extend({ state: z.string() })
 export type Version = z.infer<typeof Version>
+
+export const MAX_DELETIONS = 1_000
+
+export const DeletionQuery = z.object({
+  query: z.string().trim().max(MAX_QUERY_LENGTH).optional().describe('Words that the passages must contain.'),
+  since: z.int().min(0).optional().describe('Only deletions after this log position.'),
+  seq: z.int().min(1).optional().describe('Only the deletion with this `seq`.'),
+  blocks: z.array(BlockId).max(MAX_DELETIONS).optional().describe('Only deletions of these whole blocks.'),
+  limit: z.int().min(1).max(MAX_DELETIONS).default(20),
+})
+export type DeletionQuery = z.infer<typeof DeletionQuery>
+
+/** The `text` that stood at `from` in a block. An image has none. */
+export const DeletedPassage = z.object({
+  block: z.string(),
+  /** The block's place among those of the text before the deletion. */
+  index: z.int(),
+  from: z.int(),
+  text: z.string(),
+  /** A few words on each side. Both are empty for a whole block. */
+  before: z.string(),
+  after: z.string(),
+})
+export type DeletedPassage = z.infer<typeof DeletedPassage>
+
+/** What one edit or one run of Backspace deleted, as far as it has not come back. */
+export const Deletion = z.object({
+  /** The log position of the text just before it. */
+  seq: z.int().min(1),
+  author: z.string(),
+  at: z.number(),
+  passages: z.array(DeletedPassage),
+})
+export type Deletion = z.infer<typeof Deletion>
 
 export const MAX_TRACED_CHANGES = 2_000
 

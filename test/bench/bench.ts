@@ -6,6 +6,7 @@
  * `merge --plans DIR --release DIR` times merges of those plans, beside a checkout of an earlier release.
  * `fields --plans DIR [--out DIR]` sets and clears their fields, and saves the changed sentences for reading.
  * `age --sizes 500,5000` measures plans with these numbers of updates.
+ * `month --release DIR` compares the database after a month of editing with that of an earlier release.
  * `--quick` runs at toy size with the client in dist/, and judges no limit.
  */
 import { spawnSync } from 'node:child_process'

@@ -27,4 +27,5 @@ export const BENCHES: Record<string, (options: Options) => Promise<void>> = {
   backup: async () => (await import('./backup.ts')).backup(),
   recovery: async () => (await import('./recovery.ts')).recovery(),
   age: async (options) => (await import('./age.ts')).age(options),
+  month: async (options) => (await import('./month.ts')).month(options),
 }

@@ -28,7 +28,9 @@ test('[W15][J7] a member deletes most of the plan by mistake, and the chair rest
   const damaged = await editor.lines()
   await comments.orphans.waitFor()
 
-  await history.showAutomaticVersion('李老师大段删除之前')
+  await history.open()
+  await history.deletions.shows('删除：李老师')
+  await history.deletions.click('删除前的全文')
   await history.changes.item('教工书画展').text('删去').waitFor()
   await expect.poll(() => history.deleted.filter({ hasText: '——年底考核' }).count()).toBe(1)
   await expectAccessible(history)

@@ -5,6 +5,7 @@ import { writeBlocks } from '#shared/text/toDoc.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { testId } from '../harness/ids.ts'
 import { fork } from '../harness/merge/replicas.ts'
+import { paragraphOf } from '../harness/rawClient.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { mount, PHONE } from './harness/mount.ts'
 import { asChair, storedText } from './harness/setup.ts'
@@ -62,6 +63,44 @@ test('[W15] history names who deleted words, and restores them alone as one undo
   await expect.poll(() => member.editor.content()).toMatch(/加强队伍建设.*节日慰问/su)
   await chair.toolbar.button('撤销').click()
   await expect.poll(() => member.editor.content()).toMatch(/加强建设.*节日慰问/su)
+})
+
+test('[W15] a deleted paragraph is found in history and restored in its last wording, also from an older version', async () => {
+  const chair = await mount(PLAN)
+  const { id, history } = chair
+  await asChair('POST', `/plans/${id}/versions`, { kind: 'named', name: '初稿' })
+  await chair.replace('办好', '职工', '教工')
+  await expect.poll(() => storedText(id)).toContain('教工书屋')
+  const body = (await chair.backend.connect(id, 'member')).doc.getXmlFragment(BODY)
+  body.insert(3, [paragraphOf('举办摄影展。')])
+  await expect.poll(() => storedText(id)).toContain('摄影')
+  for (const [index, words] of [
+    [3, '摄影'],
+    [4, '书屋'],
+    [4, '慰问'],
+    [3, '队伍'],
+  ] as const) {
+    body.delete(index)
+    await expect.poll(() => storedText(id)).not.toContain(words)
+  }
+
+  await history.open()
+  const { deletions } = history
+  await deletions.item('教工书屋').shows('删除：李老师')
+  await deletions.button('显示更早的').waitFor()
+  await expectAccessible(history)
+  await deletions.field('查找删去的文字').fill('摄影')
+  await deletions.click('查找')
+  await deletions.item('举办摄影展').click('恢复这处')
+  await deletions.shows('删去的内容里没有这些字')
+  await expect.poll(() => chair.editor.content()).toMatch(/坚持服务职工.*举办摄影展/su)
+
+  await history.version('初稿').click()
+  await history.changes.item('职工书屋').shows('办好教工书屋')
+  await history.click('恢复连续 3 处')
+  await expect
+    .poll(async () => (await chair.editor.lines()).filter((line) => !line.includes('摄影')))
+    .toEqual(LINES.with(4, '办好教工书屋。'))
 })
 
 test('[soak][W15] one clause of a paragraph is restored, and a later figure in it stays', async () => {

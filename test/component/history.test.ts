@@ -80,7 +80,8 @@ test('[W15] importing into a plan saves the previous text as a version', async (
   await editor.block('新建职工书屋').waitFor()
   // The text takes the focus a frame later, which would close an open menu.
   await expect.poll(() => editor.hasFocus()).toBe(true)
-  await history.showAutomaticVersion('王敏导入之前')
+  await history.open()
+  await history.version('王敏导入之前').click()
   await history.inserted.filter({ hasText: '新建职工书屋2个' }).waitFor()
   await expect.poll(() => history.deleted.count()).toBe(1)
   await expect.poll(async () => (await editor.lines()).toSpliced(-4, 2)).toEqual(before)

@@ -1,10 +1,9 @@
 import type { Locator, Page } from 'playwright-core'
-import { expect } from 'vitest'
 import { Confirmation } from './dialogs.ts'
 import { Screen } from './screen.ts'
 import { Shell } from './shell.ts'
 
-/** 历史: the list of versions, and one version compared with the current text. */
+/** 历史: the deleted passages, the list of versions, and one version compared with the current text. */
 export class HistoryPanel extends Screen {
   readonly versions = this.root.locator('.history-list').getByRole('button')
   readonly versionView = this.root.locator('.history-version')
@@ -12,6 +11,7 @@ export class HistoryPanel extends Screen {
   readonly noChanges = this.versionView.locator('.panel-empty')
   readonly changes = new Screen(this.root.locator('.history-changes'))
   readonly lines = this.changes.root.getByRole('listitem')
+  readonly deletions = new Screen(this.root.locator('.history-deletions'))
   readonly inserted = this.root.locator('ins')
   readonly deleted = this.root.locator('del')
   /** Reports the last action. */
@@ -27,20 +27,6 @@ export class HistoryPanel extends Screen {
 
   version(name: string): Locator {
     return this.versions.filter({ hasText: name })
-  }
-
-  /** Shows a version that the server saves in the background. The list only loads when the panel opens. */
-  async showAutomaticVersion(name: string): Promise<void> {
-    await expect
-      .poll(async () => {
-        await new Shell(this.page).openPanel('意见')
-        await this.open()
-        await this.button('保存当前版本').waitFor()
-        await this.root.locator('.history-list, .panel-empty').first().waitFor()
-        return this.version(name).count()
-      })
-      .toBe(1)
-    await this.version(name).click()
   }
 
   async rename(name: string): Promise<void> {

@@ -2,7 +2,8 @@
 import { expect } from 'vitest'
 import * as Y from 'yjs'
 import { tracedChange } from '../../client/features/history/tracedChange.ts'
-import { recordChunks, traceChanges } from '../../server/store/history/traceJob.ts'
+import { recordChunks } from '../../server/store/history/blockLog.ts'
+import { traceChanges } from '../../server/store/history/traceJob.ts'
 import type { Block } from '#shared/plan/block.ts'
 import { difference } from '#shared/plan/difference.ts'
 import { PlanId, UserId } from '#shared/plan/ids.ts'
@@ -80,6 +81,7 @@ scenario({
       start: { plan: PlanId.parse(newId()), updates: [Y.encodeStateAsUpdate(first)] },
       updates,
       authors: turns.map(({ user }) => user),
+      times: [],
     })
     const blames = traceChanges({ chunks, changes: changes.map(tracedChange) })
     for (const [index, change] of changes.entries()) {
@@ -95,6 +97,10 @@ scenario({
         suspects.map(({ user }) => user),
         `who cut from ${text}`,
       ).toEqual(expect.arrayContaining(named ?? []))
+      if (change.kind === 'removed') {
+        expect(blames[index]?.deleted, `who deleted ${text}`).toHaveLength(1)
+        continue
+      }
       for (const word of words.filter((one) => !remaining.has(one))) {
         const turn = deleters.get(word)
         // A word that had left for another block counts as taken out by whoever split, joined or converted this one.

@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import type { Block } from '#shared/plan/block.ts'
-import { difference, struck } from '#shared/plan/difference.ts'
+import { difference } from '#shared/plan/difference.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
 import { redlineOf, wordDifference } from '#shared/plan/wordDifference.ts'
@@ -102,7 +102,7 @@ test('equal states have no changes, and moved blocks do not count as deleted', (
   fc.assert(
     fc.property(fc.uniqueArray(block, { selector: ({ id }) => id }), (before) => {
       expect(difference(before, before).filter(({ kind }) => kind !== 'same')).toEqual([])
-      expect(struck(before, before.toReversed()).gone).toBe(0)
+      expect(difference(before, before.toReversed()).filter(({ kind }) => kind === 'removed')).toEqual([])
     }),
   )
 })

@@ -89,11 +89,13 @@ const contentOf = (updates: readonly Uint8Array[]): string[] => {
 
 /** Checks that a row's metadata matches its frames. */
 function expectRow(row: BatchRow): void {
-  const { user, session, clients, update, deletes } = toAppend(row)
+  const { user, session, clients, update } = toAppend(row)
   for (const { item } of row.frames)
     expect(item.state.connection.person).toMatchObject({ user: { id: user }, session })
   expect(new Set(clients)).toEqual(new Set(Y.parseUpdateMeta(update).to.keys()))
-  expect(deletes).toBe(row.frames.reduce((sum, frame) => sum + frame.deletes, 0))
+  // History must see the text just before each deletion.
+  const written = row.frames.findIndex((frame) => frame.clients.length > 0)
+  expect(written < 0 ? [] : row.frames.slice(written + 1).filter(({ deletes }) => deletes > 0)).toEqual([])
 }
 
 test('[W1][W2][W4] a batch’s merged rows are equivalent to its frames', () => {

@@ -5,7 +5,7 @@ import { restore as restoreCommand } from '../../server/cli/restore.ts'
 import { verifyLog } from '../../server/cli/verifyLog.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { BODY } from '#shared/text/schema.ts'
-import { Version, VersionRow } from '#shared/wire/history.ts'
+import { Deletion, Version } from '#shared/wire/history.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { runCommand } from '../harness/runCommand.ts'
 import { type TestServer, startTestServer } from '../harness/testServer.ts'
@@ -18,8 +18,8 @@ beforeAll(async () => {
 })
 afterAll(() => fixture.server.remove())
 
-const listed = async (person: Person, plan: PlanId): Promise<VersionRow[]> =>
-  VersionRow.array().parse(await (await person.request('GET', `/plans/${plan}/versions`)).json())
+const listed = async (person: Person, plan: PlanId): Promise<Deletion[]> =>
+  Deletion.array().parse(await (await person.request('POST', `/plans/${plan}/deletions`, {})).json())
 
 /** Deletes most of the text in one edit and waits until that is acknowledged. */
 async function deleteMost(client: RawClient): Promise<void> {
@@ -28,29 +28,28 @@ async function deleteMost(client: RawClient): Promise<void> {
   await client.until(() => client.acked === client.sent)
 }
 
-async function textOf(person: Person, plan: PlanId, { seq }: VersionRow): Promise<string> {
+async function textOf(person: Person, plan: PlanId, { seq }: { seq: number }): Promise<string> {
   const answer = await (await person.request('GET', `/plans/${plan}/versions/${seq}`)).json()
   const doc = new Y.Doc()
   Y.applyUpdate(doc, new Uint8Array(Buffer.from(Version.parse(answer).state, 'base64')))
   return doc.getXmlFragment(BODY).toJSON()
 }
 
-test('[W15] a large deletion saves the previous text as a version, with its author', async () => {
+test('[W15] the text before a deletion can be read and named', async () => {
   const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const client = await openRaw(member, plan)
   const before = client.text()
   await deleteMost(client)
-  await expect.poll(() => listed(chair, plan), { timeout: 20_000 }).toHaveLength(1)
-  const [version] = await listed(chair, plan)
-  expect(version).toMatchObject({ seq: 1, kind: 'deletion', author: '李老师', writers: ['周主席'] })
-  if (version !== undefined) expect(await textOf(chair, plan, version)).toBe(before)
-  const metrics = await (await fetch(`${fixture.server.url}/metrics`)).text()
-  expect(Number(/^gongni_history_bytes (\d+)/mu.exec(metrics)?.[1])).toBeGreaterThan(0)
+  expect(await listed(chair, plan)).toMatchObject([{ seq: 1, author: '李老师' }])
+  expect(await textOf(chair, plan, { seq: 1 })).toBe(before)
+  await chair.request('POST', `/plans/${plan}/versions`, { kind: 'named', name: '删除之前', seq: 1 })
+  const metrics = async (): Promise<string> => (await fetch(`${fixture.server.url}/metrics`)).text()
+  await expect.poll(metrics, { timeout: 20_000 }).toMatch(/^gongni_history_bytes [1-9]/mu)
   client.close()
 })
 
-test('[W15][P1] a deletion’s version survives an immediate kill, and a backup and restore', async () => {
+test('[W15][P1] a deletion stays listed after an immediate kill, and a backup and restore', async () => {
   const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const client = await openRaw(member, plan)
@@ -58,9 +57,8 @@ test('[W15][P1] a deletion’s version survives an immediate kill, and a backup 
   await deleteMost(client)
   await server.stop('SIGKILL')
   await server.start()
-  await expect.poll(() => listed(chair, plan), { timeout: 20_000 }).toHaveLength(1)
-  const [version] = await listed(chair, plan)
-  if (version !== undefined) expect(await textOf(chair, plan, version)).toBe(before)
+  const [deletion = expect.unreachable()] = await listed(chair, plan)
+  expect(await textOf(chair, plan, deletion)).toBe(before)
 
   expect(await runCommand(verifyLog, '--data', server.data)).toMatchObject({ code: 0 })
   const backup = `${server.data}/backup.sqlite`
@@ -68,5 +66,5 @@ test('[W15][P1] a deletion’s version survives an immediate kill, and a backup 
   await server.stop()
   expect(await runCommand(restoreCommand, backup, '--data', server.data)).toMatchObject({ code: 0 })
   await server.start()
-  expect(await listed(chair, plan)).toEqual([version])
+  expect(await listed(chair, plan)).toEqual([deletion])
 })

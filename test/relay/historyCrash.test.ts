@@ -14,7 +14,7 @@ import { tempFolder } from '../harness/tempFolder.ts'
 
 const NOW = Date.UTC(2026, 0, 8, 9)
 
-test('[W15] a crash keeps both a deletion and its version or neither, and the next start materializes it', async () => {
+test('[W15] a crash keeps both an update and its version or neither, and the next start materializes it', async () => {
   const folder = tempFolder()
   const db = new SqliteConnection(folder)
   const store = storeOn(db)
@@ -30,14 +30,14 @@ test('[W15] a crash keeps both a deletion and its version or neither, and the ne
   const first = Y.encodeStateAsUpdate(doc)
   const text = body.toJSON()
   await store.transaction(() =>
-    store.plans.create({ id: plan, committee, author: user, first, at: NOW, session }),
+    store.plans.create({ id: plan, committee, author: user, first, at: NOW - 3_600_000, session }),
   )
 
   const before = imageOf(folder)
   const known = Y.encodeStateVector(doc)
   body.delete(0, 50)
   const update = Y.encodeStateAsUpdate(doc, known)
-  const row = { user, session, update, clients: [], deletes: 1_000 }
+  const row = { user, session, update, clients: [] }
   const [outcome] = await store.forRelay.append([{ plan, base: 1, rows: [row] }], NOW + 1)
   expect(outcome).toEqual({ kind: 'appended', seq: 2 })
   const recorded = imageOf(folder)
@@ -51,17 +51,17 @@ test('[W15] a crash keeps both a deletion and its version or neither, and the ne
     writeImage(image, crashed)
     const after = new SqliteConnection(crashed)
     const store = storeOn(after)
-    const kinds = (await store.versions.all(plan)).map(({ kind }) => kind)
-    seen.add(`${await store.log.head(plan)} ${kinds.join()}`)
+    const states = (await store.versions.all(plan)).map(({ writers }) => (writers ? 'complete' : 'pending'))
+    seen.add(`${await store.log.head(plan)} ${states.join()}`)
     for (const pending of await store.versions.pendingPlans())
       await materializeVersions(store, pending, NOW + 3)
     const versions = await store.versions.list(plan)
     expect(versions.map(({ upto, kind }) => [upto, kind])).toEqual(
-      (await store.log.head(plan)) === 1 ? [] : [[1, 'deletion']],
+      (await store.log.head(plan)) === 1 ? [] : [[1, 'hourly']],
     )
     for (const { upto } of versions)
       expect((await store.texts.load(plan, upto)).doc.getXmlFragment(BODY).toJSON()).toBe(text)
     after.close()
   }
-  expect([...seen]).toEqual(['1 ', '2 doubted', '2 deletion'])
+  expect([...seen]).toEqual(['1 ', '2 pending', '2 complete'])
 })

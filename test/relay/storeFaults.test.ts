@@ -27,12 +27,14 @@ function openStore() {
 /** Replaces a new plan's text, which claims a client id, appends a row and records a version. */
 async function rewriteBatch(local: InProcessRelay, who: Member): Promise<PlanAppends> {
   const plan = await local.plan(`${'全年新建兴趣小组。'.repeat(9)}\n`)
+  // The first text is an hour old, so a version is due.
+  local.db.run('UPDATE log SET at = ? WHERE plan = ?', NOW - 3_600_000, plan)
   const { doc } = await local.store.texts.load(plan)
   const [body, known] = [doc.getXmlFragment(BODY), Y.encodeStateVector(doc)]
   body.delete(0, body.length)
   body.insert(0, [paragraphOf('重写')])
   const update = Y.encodeStateAsUpdate(doc, known)
-  return { plan, base: 1, rows: [{ ...who, update, clients: [doc.clientID], deletes: 81 }] }
+  return { plan, base: 1, rows: [{ ...who, update, clients: [doc.clientID] }] }
 }
 
 /** How many of the client id, the row and the version are stored. */
@@ -116,7 +118,7 @@ test.each(FAULTS)(
       first,
       '<paragraph>重写</paragraph>',
     ])
-    expect(await store.versions.list(plan)).toMatchObject([{ upto: 1, kind: 'deletion' }])
+    expect(await store.versions.list(plan)).toMatchObject([{ upto: 1, kind: 'hourly' }])
     expect(await store.versions.pendingPlans()).toEqual([])
   },
 )

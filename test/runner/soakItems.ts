@@ -193,6 +193,13 @@ export const ITEMS: readonly Item[] = [
     weight: 14,
   },
   {
+    item: 36,
+    what: 'restoring every deleted passage of random histories',
+    files: ['property/deletedPassages'],
+    scenarios: 1,
+    weight: 4,
+  },
+  {
     item: 18,
     what: 'an office with devices, lost databases, restores and swapped sticks',
     files: ['property/office/office'],

@@ -3,13 +3,14 @@ import { endOfText, startOfText } from '#shared/plan/splitTokens.ts'
 import { redlineOf } from '#shared/plan/wordDifference.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
 import type { Change as Part } from '#shared/text/merge/storedChange.ts'
-import type { ChangeAuthors } from '#shared/wire/history.ts'
+import type { ChangeAuthors, Deletion } from '#shared/wire/history.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { Pieces } from '../../ui/Redline.tsx'
 import { authorWords } from './authorMessages.ts'
+import { deletionWords } from './deletionMessages.ts'
 import './history.css'
 
 /** Deleted blocks form a run, and so do blocks that were only moved. */
@@ -35,6 +36,8 @@ export function runsOf(changes: readonly Change[]): Map<Change, Change[]> {
 type ChangeFooterProps = {
   change: Change
   authors: ChangeAuthors | undefined
+  /** How a deleted block last stood, if not as the diff shows it. */
+  last: Deletion | undefined
   /** The run that starts with this change. */
   run: readonly Change[] | undefined
   /** What restores each of its edited clauses. */
@@ -58,9 +61,10 @@ function PartText({ part: { from, to } }: { part: Part }) {
 }
 
 /** Who deleted, wrote or moved a block, and the buttons that take it back. */
-export function ChangeFooter({ change, authors, run = [], parts = [], onRestore }: ChangeFooterProps) {
+export function ChangeFooter({ change, authors, last, run = [], parts = [], onRestore }: ChangeFooterProps) {
   const words = useMessages(authorWords)
   const { list } = useMessages(readingWords)
+  const { lastWording } = useMessages(deletionWords)
   const lang = usePlanLang()
   const credits = (['deleted', 'wrote', 'moved'] as const).flatMap((action) => {
     const names = (authors?.[action] ?? []).map((author) => author?.name || words.unknown)
@@ -76,6 +80,12 @@ export function ChangeFooter({ change, authors, run = [], parts = [], onRestore 
   const clauses = parts.length > 1 ? parts : []
   return (
     <>
+      {last && (
+        <div className="change-footer">
+          <span>{lastWording}</span>
+          <del lang={lang}>{last.passages[0]?.text}</del>
+        </div>
+      )}
       {clauses.map((part, index) => (
         <div key={index} className="row gap-1 change-footer change-part">
           <span className="grow" lang={lang}>

@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { useEffect, useRef, useState } from 'react'
 import type { Block } from '#shared/plan/block.ts'
 import type { VersionRow } from '#shared/wire/history.ts'
-import { listVersions, saveVersion, whenSaved } from './versions.ts'
+import { listVersions, POLLING, saveVersion, whenSaved } from './versions.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { historyWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -13,23 +13,16 @@ import { Button } from '../../ui/Button.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { formatDay, formatTime, formatReason, formatWriters } from './versionLabels.ts'
+import { Deletions } from './Deletions.tsx'
 import { NameVersion } from './NameVersion.tsx'
 import { VersionView } from './VersionView.tsx'
 import './history.css'
-
-/** Other members create versions too. */
-const POLL_MS = 20_000
 
 /** `rows` is null until loaded, and keeps the last list after an error. */
 type Versions = { rows: readonly VersionRow[] | null; error: unknown; reload: () => void }
 
 function useVersions(plan: PlanId): Versions {
-  const { data, error, mutate } = useServerData(`versions ${plan}`, () => listVersions(plan), {
-    refreshInterval: POLL_MS,
-    // SWR pauses polling after an error.
-    shouldRetryOnError: true,
-    onErrorRetry: (_error, _key, _config, retry) => setTimeout(() => void retry(), POLL_MS),
-  })
+  const { data, error, mutate } = useServerData(`versions ${plan}`, () => listVersions(plan), POLLING)
   return { rows: data ?? null, error: error ?? null, reload: () => void mutate() }
 }
 
@@ -75,7 +68,7 @@ type HistoryPanelProps = {
   editable: boolean
 }
 
-/** 历史: lists the plan's versions and compares the selected one with the current text. */
+/** 历史: lists the plan's deleted passages and its versions, and compares the selected one with the current text. */
 export function HistoryPanel({ session, typed, editor, editable }: HistoryPanelProps) {
   const me = useMe()
   const words = useMessages(historyWords)
@@ -97,7 +90,10 @@ export function HistoryPanel({ session, typed, editor, editable }: HistoryPanelP
     if (wasRestored.current) status.current?.focus()
     wasRestored.current = false
     if (lastViewed.current === null) return
-    panel.current?.querySelector<HTMLElement>(`[data-version="${lastViewed.current}"]`)?.focus()
+    // The text before a deletion has no row among the versions.
+    const row =
+      panel.current?.querySelector<HTMLElement>(`[data-version="${lastViewed.current}"]`) ?? status.current
+    row?.focus()
     lastViewed.current = null
   }, [selected])
 
@@ -158,6 +154,18 @@ export function HistoryPanel({ session, typed, editor, editable }: HistoryPanelP
             <Button small onClick={reload}>
               {words.retry}
             </Button>
+          )}
+          {(rows !== null || error === null) && (
+            <Deletions
+              session={session}
+              editor={editable ? editor : null}
+              now={now}
+              onDone={(said) => {
+                setMessage(said)
+                status.current?.focus({ preventScroll: true })
+              }}
+              onChoose={choose}
+            />
           )}
           {rows === null && error === null && <p className="soft">{common.loading}</p>}
           {rows?.length === 0 && (

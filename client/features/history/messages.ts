@@ -7,14 +7,13 @@ export const historyWords = messages({
     today: '今天',
     yesterday: '昨天',
     empty: '还没有历史版本。',
-    emptyHint:
-      '每写满一小时，以及导入、还原和大段删除之前，会自动保存一个版本。也可以现在就给正文起个版本名。',
+    emptyHint: '每写满一小时，以及导入和还原之前，会自动保存一个版本。也可以现在就给正文起个版本名。',
     kinds: {
       hourly: () => '自动保存',
       named: (who: string) => `${who}命名`,
       import: (who: string) => `${who}导入之前`,
       restore: (who: string) => `${who}还原之前`,
-      deletion: (who: string) => `${who}大段删除之前`,
+      deletion: (who: string) => `${who}删除之前`,
     },
     someone: '某位同事',
     writers: (names: string) => `撰写：${names}`,
@@ -51,8 +50,7 @@ export const historyWords = messages({
     notNow: '现在不能修改正文，所以不能还原。',
   },
   'zh-Hant': {
-    emptyHint:
-      '每寫滿一小時，以及匯入、還原和大段刪除之前，會自動儲存一個版本。也可以現在就為內文取個版本名稱。',
+    emptyHint: '每寫滿一小時，以及匯入和還原之前，會自動儲存一個版本。也可以現在就為內文取個版本名稱。',
     someone: '某位同仁',
     nameLabel: '版本名稱',
     nameHint: '例如：初稿、送審稿',
@@ -70,13 +68,13 @@ export const historyWords = messages({
     yesterday: 'Yesterday',
     empty: 'No earlier versions yet.',
     emptyHint:
-      'One is kept after each hour of writing, and before an import, a restore or a large deletion. You can also name the text as it is now.',
+      'One is kept after each hour of writing, and before an import or a restore. You can also name the text as it is now.',
     kinds: {
       hourly: () => 'Kept automatically',
       named: (who: string) => `Named by ${who}`,
       import: (who: string) => `Before ${who} imported`,
       restore: (who: string) => `Before ${who} restored`,
-      deletion: (who: string) => `Before a large deletion by ${who}`,
+      deletion: (who: string) => `Before a deletion by ${who}`,
     },
     someone: 'a colleague',
     writers: (names: string) => `Written by ${names}`,

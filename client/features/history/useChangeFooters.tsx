@@ -16,10 +16,14 @@ import { editDirectly } from '../../editor/yjs/editDirectly.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { useTask } from '../../ui/useTask.ts'
 import { authorWords } from './authorMessages.ts'
 import { ChangeFooter, runsOf } from './ChangeFooter.tsx'
+import { restoreDeletions } from './deletions.ts'
 import { tracedChange } from './tracedChange.ts'
 import { type Since, useChangeAuthors } from './useChangeAuthors.ts'
+import { type LastWordingOf, useLastWordings } from './useLastWordings.ts'
 
 /**
  * `changed`: somebody edited the place after it was shown. `contested`: it would repeat words of another block.
@@ -32,19 +36,22 @@ type Request = { chosen: readonly Change[]; part?: Part | undefined; force?: boo
 /** Dividing costs a few merges for each block. The others are divided once these are restored. */
 const MAX_DIVIDED = 40
 
-/** Takes back changes that were made since `earlier`, as one undoable edit. */
+/** Takes back changes that were made since `earlier`, as one undoable edit. It leaves out blocks with a later wording. */
 function restoreChanges(
   editor: Editor,
   doc: Y.Doc,
   earlier: Y.Doc,
   { chosen, part, force }: Request,
+  lastWordingOf: LastWordingOf,
 ): RestoreOutcome {
   const texts = new Map(blocksWithImages(doc).map(({ id, text }) => [id, text]))
   const isOutdated = (change: Change): boolean =>
     change.kind === 'removed' ? texts.has(change.before.id) : texts.get(change.after.id) !== change.after.text
   if (chosen.some(isOutdated)) return 'changed'
+  const shown = chosen.filter((change) => lastWordingOf(change) === undefined)
+  if (shown.length === 0) return 'restored'
   const tree = readTree(doc)
-  const changes = part ? [part] : restoringChanges(readTree(earlier).body, tree.body, chosen)
+  const changes = part ? [part] : restoringChanges(readTree(earlier).body, tree.body, shown)
   if (!force && changes.some(({ isContested }) => isContested)) return 'contested'
   const result = applyToPlan(
     changes.map((change) => ({ ...change, isContested: false })),
@@ -126,40 +133,52 @@ export function useChangeFooters({ session, editor, changes, earlier, since, onR
     [earlier, session.doc, changes],
   )
   const { authorsOf, hasFailed } = useChangeAuthors(session, traced, since)
+  const { lastWordingOf, loading } = useLastWordings(session, changes, since.since)
+  const task = useTask()
   const [last, setLast] = useState<(Request & { outcome: RestoreOutcome }) | null>(null)
   const line = useRef<HTMLParagraphElement>(null)
-  const restore = (chosen: readonly Change[], part?: Part, force = false): void => {
-    if (editor === null) return
-    const result = restoreChanges(editor, session.doc, earlier, { chosen, part, force })
+  const write = async (target: Editor, request: Request): Promise<void> => {
+    const { chosen, part } = request
+    const lookUp = loading && chosen.some(({ kind }) => kind === 'removed') ? await loading() : lastWordingOf
+    const result = restoreChanges(target, session.doc, earlier, request, lookUp)
+    const later = chosen.flatMap((change) => lookUp(change) ?? [])
+    if (result === 'restored' && later.length > 0) await restoreDeletions(session, target, later)
     setLast({ chosen, part, outcome: result })
     onRestore()
     // The button goes with its change. A failure is brought into view.
     line.current?.focus({ preventScroll: result === 'restored' })
+  }
+  const restore = (chosen: readonly Change[], part?: Part, force = false): void => {
+    if (editor !== null) task.run(() => write(editor, { chosen, part, force }))
   }
   return {
     footer: (change) => (
       <ChangeFooter
         change={change}
         authors={authorsOf(tracedChange(change))}
+        last={lastWordingOf(change)}
         run={runs.get(change)}
         parts={parts.get(change)}
         onRestore={renumbered.has(change) ? null : editor && restore}
       />
     ),
     status: (
-      <p
-        ref={line}
-        tabIndex={-1}
-        className={`status-line change-status${last && last.outcome !== 'restored' ? ' text-warn' : ''}`}
-        role="status"
-      >
-        {[last && words.outcomes[last.outcome], hasFailed && words.noAuthors].filter(Boolean).join(' ')}
-        {last?.outcome === 'contested' && (
-          <Button small onClick={() => restore(last.chosen, last.part, true)}>
-            {words.restoreAnyway}
-          </Button>
-        )}
-      </p>
+      <>
+        <p
+          ref={line}
+          tabIndex={-1}
+          className={`status-line change-status${last && last.outcome !== 'restored' ? ' text-warn' : ''}`}
+          role="status"
+        >
+          {[last && words.outcomes[last.outcome], hasFailed && words.noAuthors].filter(Boolean).join(' ')}
+          {last?.outcome === 'contested' && (
+            <Button small onClick={() => restore(last.chosen, last.part, true)}>
+              {words.restoreAnyway}
+            </Button>
+          )}
+        </p>
+        <ErrorNote error={task.error} />
+      </>
     ),
   }
 }

@@ -1,3 +1,4 @@
+import type { SWRConfiguration } from 'swr'
 import * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { KeepVersionBody, VersionRow } from '#shared/wire/history.ts'
@@ -7,11 +8,21 @@ import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
 
+const POLL_MS = 20_000
+
+/** For lists that colleagues add to. */
+export const POLLING = {
+  refreshInterval: POLL_MS,
+  // SWR pauses polling after an error.
+  shouldRetryOnError: true,
+  onErrorRetry: (_error, _key, _config, retry) => setTimeout(() => void retry(), POLL_MS),
+} satisfies SWRConfiguration
+
 /** A plan's versions, newest first. */
 export const listVersions = (plan: PlanId): Promise<VersionRow[]> =>
   call(versionApi.list, { params: { plan } })
 
-/** Loads a version into a detached document. */
+/** Loads the text at a log position into a detached document. */
 export async function openVersion(plan: PlanId, seq: number): Promise<Y.Doc> {
   const { state } = await call(versionApi.get, { params: { plan, seq } })
   const doc = new Y.Doc()

@@ -5,29 +5,26 @@ import type { ChangeAuthors, TraceBody, TracedChange } from '#shared/wire/histor
 import { ApiError, malformed } from '../../lib/apiError.ts'
 import { LruCache } from '../../lib/lruCache.ts'
 import { workerModule } from '../../lib/workers/jobs.ts'
-import { type Chunk, CHUNK_UPDATES } from '../../store/history/blockLog.ts'
+import type { Chunk } from '../../store/history/blockLog.ts'
 import type { Blame } from '../../store/history/changeTracker.ts'
 import type * as TraceJob from '../../store/history/traceJob.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import type { Store } from '../../store/store.ts'
+import { chunkStart, type LogChunks, type LogReader } from './logChunks.ts'
 
 const runJob = workerModule<typeof TraceJob>(new URL('../../store/history/traceJob.ts', import.meta.url))
 
 /** How many of the latest updates are traced at least, until every change has an author. A key is one update. */
 const SPANS = [2_000, 50_000]
-/** With chunks cached, a later request replays only the last. Each answer is kept until its block changes again. */
-const MAX_CHUNK_BYTES = 32 * 1024 * 1024
+/** Each answer is kept until its block changes again. */
 const MAX_ANSWER_BYTES = 8 * 1024 * 1024
-/** Estimates. */
-const BLOCK_ID_BYTES = 80
+/** An estimate. */
 const ANSWER_BYTES = 400
 
 /** A request about the log positions (earliest, head]. */
-type Query = { plan: PlanId; user: UserId; earliest: number; head: number }
+type Query = LogReader & { earliest: number }
 /** A change's authors, as traced up to the log position `head`. */
 type Answer = { blame: Blame; head: number }
-
-const chunkStart = (position: number): number => position - (position % CHUNK_UPDATES)
 
 /** Where each span starts, the shortest first. */
 const spanStarts = ({ earliest, head }: Query): number[] => [
@@ -49,14 +46,15 @@ function stillHolds({ head }: Answer, { before, after }: TracedChange, chunks: r
   return chunks.some(({ from }) => from <= head) && !chunks.some(changedLater)
 }
 
-/** Names who made changes. The log only grows, so what was replayed or answered before is kept and used again. */
+/** Names who made changes. The log only grows, so what was answered before is kept and used again. */
 export class ChangeAuthorFinder {
   private readonly store: Store
-  private readonly chunks = new LruCache<string, Chunk>(MAX_CHUNK_BYTES)
+  private readonly log: LogChunks
   private readonly answers = new LruCache<string, Answer>(MAX_ANSWER_BYTES)
 
-  constructor(store: Store) {
+  constructor(store: Store, log: LogChunks) {
     this.store = store
+    this.log = log
   }
 
   /** The authors of each change, in order. What lies before the longest span has an unknown author. */
@@ -75,7 +73,7 @@ export class ChangeAuthorFinder {
   /** The log position of a snapshot; null if it may lie before the longest span. */
   private async positionOf(seen: Uint8Array, query: Query): Promise<number | null> {
     for (const from of spanStarts(query)) {
-      const load = async () => ({ updates: await this.readUpdates(query.plan, from, query.head), seen })
+      const load = async () => ({ updates: await this.log.updates(query.plan, from, query.head), seen })
       const count = await runJob('countSeen', query, load)
       if (count === null) throw malformed('seen', 'Expected a Yjs snapshot in base64')
       if (count > 0 || from === query.head) return from + count
@@ -98,7 +96,7 @@ export class ChangeAuthorFinder {
     let open = entries
     for (const from of starts) {
       if (open.length === 0) break
-      const chunks = await this.readChunks(query, from)
+      const chunks = await this.log.read(query, from)
       open = open.filter((entry) => {
         const answer = this.answers.get(entry.key)
         if (answer === undefined || answer.head > head || !stillHolds(answer, entry.change, chunks))
@@ -114,49 +112,6 @@ export class ChangeAuthorFinder {
     }
     for (const { key, blame } of entries) this.answers.set(key, { blame, head }, ANSWER_BYTES)
     return entries.map(({ blame }) => blame)
-  }
-
-  /** The chunks from a log position to the head. Only those that are not cached are replayed. */
-  private async readChunks(query: Query, start: number): Promise<Chunk[]> {
-    const endOf = (from: number): number => Math.min(query.head, chunkStart(from) + CHUNK_UPDATES)
-    const cached = (from: number): Chunk[] => {
-      const chunk = this.chunks.get(`${query.plan} ${from}`)
-      return chunk?.to === endOf(from) ? [chunk] : []
-    }
-    const chunks: Chunk[] = []
-    let from = start
-    do {
-      let to = endOf(from)
-      let found = cached(from)
-      if (found.length === 0) {
-        while (to < query.head && cached(to).length === 0) to = endOf(to)
-        found = await this.replay(query, from, to)
-      }
-      chunks.push(...found)
-      from = to
-    } while (from < query.head)
-    return chunks
-  }
-
-  /** Compaction keeps the log's rows, so any position can be rebuilt, from the nearest stored version. */
-  private async replay({ plan, user }: Query, from: number, to: number): Promise<Chunk[]> {
-    const chunks = await runJob('recordChunks', { plan, user }, async () => ({
-      from,
-      start: from === 0 ? { plan, updates: [] } : await this.store.texts.encoded(plan, from),
-      updates: await this.readUpdates(plan, from, to),
-      authors: await this.store.log.authorsOf(plan, from, to),
-    }))
-    for (const chunk of chunks) {
-      const bytes = chunk.start.length + chunk.steps.length + chunk.changedAt.size * BLOCK_ID_BYTES
-      this.chunks.set(`${plan} ${chunk.from}`, chunk, bytes)
-    }
-    return chunks
-  }
-
-  private async readUpdates(plan: PlanId, from: number, to: number): Promise<Uint8Array[]> {
-    const updates = await this.store.log.updates(plan, from, to)
-    if (updates.length !== to - from) throw new Error(`plan ${plan} lacks log rows between ${from} and ${to}`)
-    return updates
   }
 
   private async named(blames: readonly Blame[]): Promise<ChangeAuthors[]> {

@@ -33,10 +33,13 @@ export async function listVersions(store: Store, plan: PlanId): Promise<VersionR
   return rows
 }
 
+/** A listed version, or else any earlier text of the log, under the name of whoever changed it next. */
 export async function requireVersion(store: Store, plan: PlanId, seq: number): Promise<VersionRow> {
   const version = (await listVersions(store, plan)).find((row) => row.seq === seq)
-  if (version === undefined) throw new ApiError('not-found')
-  return version
+  if (version !== undefined) return version
+  const [[author], at] = [await store.log.authorsOf(plan, seq, seq + 1), await store.log.timeOf(plan, seq)]
+  if (author === undefined || at === null) throw new ApiError('not-found')
+  return { seq, kind: 'deletion', name: null, author: await store.members.nameOf(author), writers: [], at }
 }
 
 /** A version's text as one Yjs update. */

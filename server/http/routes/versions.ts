@@ -4,7 +4,9 @@ import { MAX_VERSIONS_PER_MINUTE } from '#shared/plan/limits.ts'
 import { versionApi } from '#shared/wire/routes/versions.ts'
 import type { Deps } from '../../features/deps.ts'
 import { ChangeAuthorFinder } from '../../features/plans/changeAuthors.ts'
+import { listDeletions } from '../../features/plans/deletions.ts'
 import { listVersions, requireVersion, saveVersion, versionState } from '../../features/plans/history.ts'
+import { LogChunks } from '../../features/plans/logChunks.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import { withReadQuota } from '../../ops/limits/readQuota.ts'
@@ -21,7 +23,13 @@ export function versionRoutes(deps: Deps): Hono {
 
   handle(versionApi.authors, async ({ by, plan }) => (by.guest ? [] : store.clientIds.authors(plan.id)))
 
-  const authors = new ChangeAuthorFinder(store)
+  const log = new LogChunks(store)
+  handle(versionApi.deletions, async ({ c, by, plan, body }) => {
+    acquireResponseSlot(deps, c, by.user, by.session, plan.id)
+    return listDeletions(store, log, { plan: plan.id, user: by.user }, await body())
+  })
+
+  const authors = new ChangeAuthorFinder(store, log)
   handle(versionApi.trace, async ({ by, plan, body }) => authors.find(plan.id, by, await body()))
 
   handle(versionApi.get, async ({ c, by, plan, params }) => {

@@ -14,8 +14,10 @@ export type BatchRow = { frames: AcceptedFrame[]; update: Uint8Array }
 /**
  * Merging is safe for one client id, whose structs keep their order, if nothing is inserted into deleted content.
  * Yjs applies insertions before deletions, so content that was discarded unvalidated could otherwise throw.
+ * A deletion does not join the insertions before it, or History would miss a passage's last words (RULES W15).
  */
-function canMerge({ clients, isLive }: AcceptedFrame, run: readonly AcceptedFrame[]): boolean {
+function canMerge({ clients, deletes, isLive }: AcceptedFrame, run: readonly AcceptedFrame[]): boolean {
+  if (deletes > 0 && run.some((one) => one.clients.length > 0)) return false
   const before = run.find((one) => one.clients.length > 0)?.clients ?? clients
   return isLive && before.length <= 1 && clients.every((client) => client === before[0])
 }
@@ -69,7 +71,6 @@ export function toAppend({ frames, update }: BatchRow): Append {
     session,
     update,
     clients: frames.length === 1 ? first.clients : [...new Set(frames.flatMap(({ clients }) => clients))],
-    deletes: frames.reduce((sum, { deletes }) => sum + deletes, 0),
     exclusive: frames.some(isExclusive),
   }
 }

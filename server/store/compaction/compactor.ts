@@ -44,10 +44,7 @@ export class Compactor {
 
   /** Requests that the plan's pending versions be completed. */
   materialize(plan: PlanId): void {
-    this.enqueue(plan, 'materialized', async () => {
-      const evaluation = await materializeVersions(this.store, plan, Date.now())
-      if (evaluation !== null) await this.store.autoVersions.evaluated(plan, evaluation)
-    })
+    this.enqueue(plan, 'materialized', () => materializeVersions(this.store, plan, Date.now()))
   }
 
   /** Abandons its tasks. Nothing is lost: they are requested again after the next start. */

@@ -1,4 +1,4 @@
-/** The update log as changes of blocks. It is made by one replay in Yjs, and then serves any question about authors. */
+/** The update log as changes of blocks. It is made by one replay in Yjs, and then serves any question about authors and deletions. */
 import { deserialize, serialize } from 'node:v8'
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib'
 import * as Y from 'yjs'
@@ -10,16 +10,23 @@ import { blockReader, type BlockState, type LoggedBlock } from './blockStates.ts
 /** Chunks end at multiples of this log position, so that different replays yield the same chunks. */
 export const CHUNK_UPDATES = 1_000
 
-/** `updates` follow `start`, the text at log position `from`, and `authors` has the author of each. */
+/** `updates` follow `start`, the text at log position `from`, and `authors` and `times` have those of each. */
 export type Replay = {
   from: number
   start: EncodedText
   updates: readonly Uint8Array[]
   authors: readonly UserId[]
+  times: readonly number[]
 }
 
-/** A run of one author's updates: how many blocks there are after it, and those that differ, by index. */
-type Step = { author: UserId; length: number; changed: [number, LoggedBlock][] }
+/** An update's author, time and log position. */
+export type Origin = { author: UserId; at: number; seq: number }
+
+/**
+ * One update that deletes, or a run of one author's that do not: how many blocks there are after it, and those that
+ * differ, by index.
+ */
+type Step = Origin & { length: number; changed: [number, LoggedBlock][] }
 
 /** The log positions (from, to]. `start` is the packed blocks at `from`, and `steps` the packed steps. */
 export type Chunk = {
@@ -34,11 +41,15 @@ export type Chunk = {
 const pack = (value: Step[] | LoggedBlock[]): Uint8Array => new Uint8Array(zstdCompressSync(serialize(value)))
 const unpack = (packed: Uint8Array): unknown => deserialize(zstdDecompressSync(packed))
 
-const deletes = (update: Uint8Array | undefined): boolean =>
-  update !== undefined && Y.decodeUpdate(update).ds.clients.size > 0
+const deletes = (update: Uint8Array): boolean => Y.decodeUpdate(update).ds.clients.size > 0
 
 const isSame = (a: LoggedBlock, b: LoggedBlock | undefined): boolean =>
-  a === b || (a.id === b?.id && a.text === b.text && a.shape === b.shape && a.element === b.element)
+  a === b ||
+  (a.id === b?.id &&
+    a.text === b.text &&
+    a.shape === b.shape &&
+    a.element === b.element &&
+    a.monthHeading === b.monthHeading)
 
 /** The ids of the blocks that were added, removed or edited, and not merely shifted. */
 function changedIds(before: readonly LoggedBlock[], after: readonly LoggedBlock[]): string[] {
@@ -50,10 +61,11 @@ function changedIds(before: readonly LoggedBlock[], after: readonly LoggedBlock[
 }
 
 /** Worker job. Without updates it returns one chunk, which has no steps. */
-export function recordChunks({ from, start, updates, authors }: Replay): Chunk[] {
+export function recordChunks({ from, start, updates, authors, times }: Replay): Chunk[] {
   const doc = decode(start)
   const read = blockReader(doc)
   const chunks: Chunk[] = []
+  const deleting = updates.map(deletes)
   let blocks = read()
   let applied = 0
   do {
@@ -62,16 +74,16 @@ export function recordChunks({ from, start, updates, authors }: Replay): Chunk[]
     const steps: Step[] = []
     for (let next = applied + 1; next <= end; next++) {
       const author = authors[next - 1]
-      // An author can write words and delete them later, so the text is also read before each deletion.
-      if (author === undefined || (next < end && authors[next] === author && !deletes(updates[next])))
-        continue
+      // An author can write words and delete them later, so the text is also read around each deletion.
+      const isInRun = next < end && authors[next] === author && !deleting[next - 1] && !deleting[next]
+      if (author === undefined || isInRun) continue
       applyAll(doc, updates.slice(applied, next))
       applied = next
       const before = blocks
       blocks = read()
       const changed: Step['changed'] = []
       blocks.forEach((block, index) => isSame(block, before[index]) || changed.push([index, block]))
-      steps.push({ author, length: blocks.length, changed })
+      steps.push({ author, at: times[next - 1] ?? 0, seq: from + next, length: blocks.length, changed })
       for (const id of changedIds(before, blocks)) chunk.changedAt.set(id, from + next)
     }
     applied = end
@@ -85,19 +97,19 @@ const stateOf = (blocks: readonly LoggedBlock[]): BlockState => ({
   indexes: new Map(blocks.map(({ id }, index) => [id, index])),
 })
 
-/** The blocks at the start of consecutive chunks, without an author, and after each of their steps. */
+/** The blocks at the start of consecutive chunks, without an origin, and after each of their steps. */
 export function* playChunks(
   chunks: readonly Chunk[],
-): Generator<{ state: BlockState; author: UserId | null }> {
+): Generator<{ state: BlockState; origin: Origin | null }> {
   let state = stateOf(chunks[0] === undefined ? [] : (unpack(chunks[0].start) as LoggedBlock[]))
-  yield { state, author: null }
+  yield { state, origin: null }
   for (const chunk of chunks)
-    for (const { author, length, changed } of unpack(chunk.steps) as Step[]) {
+    for (const { length, changed, ...origin } of unpack(chunk.steps) as Step[]) {
       const { blocks: before, indexes } = state
       const blocks = before.slice(0, length)
       for (const [index, block] of changed) blocks[index] = block
       const isSameOrder = length === before.length && changed.every(([at, { id }]) => before[at]?.id === id)
       state = isSameOrder ? { blocks, indexes } : stateOf(blocks)
-      yield { state, author }
+      yield { state, origin }
     }
 }

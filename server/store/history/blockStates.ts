@@ -6,7 +6,15 @@ import { BODY } from '#shared/text/schema.ts'
 import { containerItem } from '#shared/text/yjsInternals.ts'
 
 /** `element` names the Yjs element that holds the block. Yjs cannot move an element, so a moved block has a new one. */
-export type LoggedBlock = { id: string; text: string; shape: string; element: string }
+export type LoggedBlock = {
+  id: string
+  text: string
+  shape: string
+  element: string
+  monthHeading: string
+  /** The hash of its first image. */
+  image: string
+}
 
 /** The blocks at one log position. */
 export type BlockState = { blocks: readonly LoggedBlock[]; indexes: ReadonlyMap<string, number> }
@@ -17,12 +25,15 @@ export const blockIn = ({ blocks, indexes }: BlockState, id: string): LoggedBloc
 function readBlocks(top: Y.XmlElement): LoggedBlock[] {
   const inner = [...top.createTreeWalker(() => true)].filter((type) => type instanceof Y.XmlElement)
   const items = new Map([top, ...inner].map((type) => [type.getAttribute('id'), containerItem(type)?.id]))
-  return comparableBlocks([nodeOf(top)])
-    .filter(isNamed)
-    .map((block) => {
-      const { id, text } = block
-      return { id, text, shape: ownShape(block), element: JSON.stringify(items.get(id) ?? null) }
-    })
+  return comparableBlocks([nodeOf(top)]).map((block) => ({
+    // A program may write a block without an id.
+    id: isNamed(block) ? block.id : `${block.id} ${JSON.stringify(containerItem(top)?.id)}`,
+    text: block.text,
+    shape: ownShape(block),
+    element: JSON.stringify(items.get(block.id) ?? null),
+    monthHeading: block.monthHeading ?? '',
+    image: block.images?.[0]?.file ?? '',
+  }))
 }
 
 /** Returns a function that reads the document's blocks. It decodes only the top-level elements that have changed. */

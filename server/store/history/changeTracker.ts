@@ -93,6 +93,7 @@ export class ChangeTracker {
   private last: Sighting | null = null
   private isAbsent = true
   private remover: UserId | null = null
+  private emptier: UserId | null = null
   private mover: UserId | null = null
   private shaper: UserId | null = null
 
@@ -107,7 +108,8 @@ export class ChangeTracker {
     const { last, change } = this
     const block = this.find(state, created)
     if (block === undefined) {
-      if (!this.isAbsent) this.remover = author
+      // The deleter of a line's last words comes before whoever tidies away the empty line.
+      if (!this.isAbsent) this.remover = this.emptier ?? author
       this.isAbsent = true
       return
     }
@@ -115,6 +117,7 @@ export class ChangeTracker {
     if (old === undefined || old.shape !== block.shape) this.shaper = author
     if (last !== null && hasMoved(last, { state, block })) this.mover = author
     if (block.text !== old?.text) {
+      this.emptier = old !== undefined && block.text.trim() === '' ? author : null
       const edit = tokenDifference(old?.text ?? '', block.text)
       for (const authors of [this.removals, this.additions]) {
         if (old === undefined) authors.restart('', author !== null && change.before === null)
@@ -131,16 +134,10 @@ export class ChangeTracker {
 
   result(): Blame {
     const { before, after, moved, reshaped } = this.change
-    const deleted = after === null ? this.blockDeleters() : this.removals.against(after.text)
+    const deleted = after === null ? [this.isAbsent ? this.remover : null] : this.removals.against(after.text)
     const wrote = this.additions.against(before?.text ?? '')
     if (reshaped === true || (before === null && wrote.length === 0)) wrote.push(this.shaper)
     return { deleted: [...new Set(deleted)], wrote: [...new Set(wrote)], moved: moved ? [this.mover] : [] }
-  }
-
-  /** Whoever deleted some of its words first, and whoever deleted the block. */
-  private blockDeleters(): (UserId | null)[] {
-    const rest = this.last?.block.text ?? ''
-    return [...this.removals.against(rest), this.isAbsent ? this.remover : null]
   }
 
   private find(state: BlockState, created: readonly LoggedBlock[]): LoggedBlock | undefined {

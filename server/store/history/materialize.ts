@@ -1,55 +1,26 @@
 import type { PlanId } from '#shared/plan/ids.ts'
-import { workerModule } from '../../lib/workers/jobs.ts'
 import type { Store } from '../store.ts'
 import { runTextJob } from '../text/texts.ts'
-import type { Evaluation } from './autoVersions.ts'
-import type * as HistoryJobs from './historyJobs.ts'
 import { applyRetention, retentionTime } from './retention.ts'
 import type { StoredVersion } from './versions.ts'
-
-const runJob = workerModule<typeof HistoryJobs>(new URL('./historyJobs.ts', import.meta.url))
 
 /** New states by log position; null where the row already has one. */
 type States = Map<number, Uint8Array | null>
 
 /**
- * Completes a plan's pending versions (RULES W15): evaluates candidate deletions, stores states and authors, and
- * applies retention. It writes in one final transaction, so it can be repeated after a crash. Returns null if
- * nothing was pending.
+ * Completes a plan's pending versions (RULES W15): stores states and authors, and applies retention. It writes in one
+ * final transaction, so it can be repeated after a crash.
  */
-export async function materializeVersions(
-  store: Store,
-  plan: PlanId,
-  now: number,
-): Promise<Evaluation | null> {
+export async function materializeVersions(store: Store, plan: PlanId, now: number): Promise<void> {
   const { versions, texts } = store
   const pending = (await versions.all(plan)).filter(({ writers }) => writers === null)
-  if (pending.length === 0) return null
-  const owner = { plan, user: null }
-  const current = await texts.encoded(plan)
-  const letters = await runJob('countLetters', owner, () => current)
-  let large: boolean | null = null
+  if (pending.length === 0) return
   const states: States = new Map()
-  const rejected: number[] = []
-  for (const { upto, kind, bytes } of pending) {
-    if (kind !== 'doubted' && bytes > 0) {
-      states.set(upto, null)
-      continue
-    }
-    const before = await texts.encoded(plan, upto)
-    if (kind === 'doubted') large = await runJob('isLargeDeletion', owner, () => ({ before, after: current }))
-    if (kind === 'doubted' && large === false) rejected.push(upto)
-    else states.set(upto, await runTextJob('snapshot', owner, () => before))
+  for (const { upto, bytes } of pending) {
+    const load = () => texts.encoded(plan, upto)
+    states.set(upto, bytes > 0 ? null : await runTextJob('snapshot', { plan, user: null }, load))
   }
-  await store.transaction(
-    async () => {
-      for (const upto of rejected)
-        if ((await versions.find(plan, upto))?.kind === 'doubted') await versions.remove(plan, upto)
-      await writeVersions(store, plan, states, now)
-    },
-    { plans: [plan] },
-  )
-  return { letters, large }
+  await store.transaction(() => writeVersions(store, plan, states, now), { plans: [plan] })
 }
 
 async function writeVersions(

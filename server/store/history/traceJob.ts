@@ -5,17 +5,15 @@ import { type Chunk, playChunks } from './blockLog.ts'
 import { blockIn, type BlockState } from './blockStates.ts'
 import { type Blame, ChangeTracker } from './changeTracker.ts'
 
-export { recordChunks } from './blockLog.ts'
-
 type Trace = { chunks: readonly Chunk[]; changes: readonly TracedChange[] }
 
 export function traceChanges({ chunks, changes }: Trace): Blame[] {
   const trackers = changes.map((change) => new ChangeTracker(change))
   let known: BlockState['indexes'] | undefined
-  for (const { state, author } of playChunks(chunks)) {
+  for (const { state, origin } of playChunks(chunks)) {
     const old = known ?? state.indexes
     const created = state.indexes === old ? [] : state.blocks.filter(({ id }) => !old.has(id))
-    for (const tracker of trackers) tracker.step(state, created, author)
+    for (const tracker of trackers) tracker.step(state, created, origin?.author ?? null)
     known = state.indexes
   }
   return trackers.map((tracker) => tracker.result())

@@ -8,7 +8,7 @@ import { prepare } from '../prepare.ts'
 import { Repository } from '../repository.ts'
 import type { UpdateLog } from '../text/updateLog.ts'
 
-/** The stored kind `doubted` marks a candidate: the state before a deletion that is not yet evaluated. */
+/** A database may hold a pending row of the kind `doubted`, which materializing turns into a `deletion`. */
 export const StoredVersion = z.object({
   upto: z.number(),
   kind: z.enum([...VersionKind.options, 'doubted']),
@@ -25,7 +25,7 @@ export const StoredVersion = z.object({
 })
 export type StoredVersion = z.infer<typeof StoredVersion>
 
-type NewVersion = { kind: StoredVersion['kind']; name?: string; author: UserId | null }
+type NewVersion = { kind: VersionKind; name?: string; author: UserId | null }
 
 const MAX_LISTED = 2_000
 
@@ -45,9 +45,7 @@ export class Versions extends Repository {
   private readonly log: UpdateLog
 
   private readonly maxSeq = prepare(this.db, (plan: PlanId) =>
-    this.of(plan)
-      .select(({ fn }) => fn.max<number | null>('upto').as('seq'))
-      .where('kind', '<>', 'doubted'),
+    this.of(plan).select(({ fn }) => fn.max<number | null>('upto').as('seq')),
   )
 
   constructor(db: Database, log: UpdateLog) {
@@ -55,7 +53,7 @@ export class Versions extends Repository {
     this.log = log
   }
 
-  /** Newest first, without candidates. */
+  /** Newest first. */
   async list(plan: PlanId): Promise<(StoredVersion & { kind: VersionKind })[]> {
     return (await this.all(plan))
       .flatMap(({ kind, ...row }) => (kind === 'doubted' ? [] : [{ ...row, kind }]))
@@ -63,7 +61,7 @@ export class Versions extends Repository {
       .slice(0, MAX_LISTED)
   }
 
-  /** Oldest first, with candidates. */
+  /** Oldest first. */
   async all(plan: PlanId): Promise<StoredVersion[]> {
     return (await this.summaries(plan).orderBy('upto').execute()).map((row) => StoredVersion.parse(row))
   }
@@ -101,10 +99,10 @@ export class Versions extends Repository {
     return (await this.maxSeq(plan)).rows[0]?.seq ?? 0
   }
 
-  /** A position has one version. A named one replaces any other; other kinds replace only a candidate. */
+  /** A position has one version. Only a named one replaces another. */
   async save(plan: PlanId, upto: number, { kind, name, author }: NewVersion): Promise<void> {
     const existing = await this.find(plan, upto)
-    if (existing !== null && kind !== 'named' && existing.kind !== 'doubted') return
+    if (existing !== null && kind !== 'named') return
     const at = existing?.at ?? (await this.log.timeOf(plan, upto))
     if (at === null) throw new RangeError(`plan ${plan} has no log position ${upto}`)
     const version = { upto, kind, name: name ?? null, author, writers: existing?.writers ?? null, at }

@@ -54,7 +54,6 @@ export class Appender {
         isWriting = true
         await this.repos.permissions.validateCache()
         const { writes, outcomes } = await this.write(batch, at)
-        // Last, so that a refusal does not discard the tracked deletions.
         isTracked = true
         await this.repos.autoVersions.track(writes, at)
         isWriting = false

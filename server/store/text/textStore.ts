@@ -10,8 +10,6 @@ export type Append = {
   update: Uint8Array
   /** Yjs client ids that the update writes under. */
   clients: readonly number[]
-  /** The amount of live content it deletes, in Yjs clock units. */
-  deletes?: number
   /** Whether concurrent edits must merge with it first (RULES L7). */
   exclusive?: boolean
 }

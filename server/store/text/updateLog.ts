@@ -77,6 +77,11 @@ export abstract class UpdateLog extends Repository {
     return this.authors(plan, after, upto)
   }
 
+  /** The time of each update in (after, upto], in order. */
+  timesOf(plan: PlanId, after: number, upto: number): Promise<number[]> {
+    return this.times(plan, after, upto)
+  }
+
   /** The distinct authors in (after, upto]. */
   async writers(plan: PlanId, after: number, upto: number): Promise<UserId[]> {
     return [...new Set(await this.authors(plan, after, upto))].toSorted()

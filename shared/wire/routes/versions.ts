@@ -1,7 +1,15 @@
 import { z } from 'zod'
 import { maySeeHistory } from '#shared/record/permissions.ts'
 import { PlanParams } from '../fields.ts'
-import { ChangeAuthors, KeepVersionBody, TraceBody, Version, VersionRow } from '../history.ts'
+import {
+  ChangeAuthors,
+  Deletion,
+  DeletionQuery,
+  KeepVersionBody,
+  TraceBody,
+  Version,
+  VersionRow,
+} from '../history.ts'
 import type { RouteGroup } from '../route.ts'
 
 export const versionApi = {
@@ -17,11 +25,23 @@ export const versionApi = {
   get: {
     method: 'GET',
     path: '/plans/:plan/versions/:seq',
-    summary: 'Get a version with its text as a Yjs update',
+    summary: 'Get a version, or the text before a deletion, as a Yjs update',
     auth: 'session-or-token',
     role: maySeeHistory,
     params: PlanParams.extend({ seq: z.coerce.number().int().min(1) }),
     response: Version,
+  },
+  deletions: {
+    // POST keeps the query out of proxies' access logs.
+    method: 'POST',
+    path: '/plans/:plan/deletions',
+    summary: 'List deleted passages in their last wording, with who deleted them, newest first',
+    auth: 'session-or-token',
+    role: maySeeHistory,
+    params: PlanParams,
+    whileMoving: true,
+    body: DeletionQuery,
+    response: z.array(Deletion),
   },
   authors: {
     method: 'GET',

@@ -47,7 +47,7 @@ it('writes five past midnight as 00:05, also in browsers whose 24-hour clock run
 
 it('describes why a version was saved and who wrote it, shortening long lists', () => {
   expect(formatReason(row({}))).toBe('自动保存')
-  expect(formatReason(row({ kind: 'deletion', author: '李老师' }))).toBe('李老师大段删除之前')
+  expect(formatReason(row({ kind: 'deletion', author: '李老师' }))).toBe('李老师删除之前')
   expect(formatReason(row({ kind: 'restore', author: null }))).toBe('某位同事还原之前')
   expect(formatWriters(row({}))).toBe('')
   expect(formatWriters(row({ writers: ['甲', '乙'] }))).toBe('撰写：甲、乙')

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { recordChunks, traceChanges } from '../../../server/store/history/traceJob.ts'
+import { recordChunks } from '../../../server/store/history/blockLog.ts'
+import { traceChanges } from '../../../server/store/history/traceJob.ts'
 import { PlanId, UserId } from '#shared/plan/ids.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { docOfFile } from '../../fixtures/formattedPlan.ts'
@@ -26,7 +27,7 @@ test('[W15] every run of a block that was rewritten many times has an author', (
     }
     const [after = null] = blocksOfDoc(doc).blocks
     const authors = updates.map(() => writer.oneOf(USERS))
-    const chunks = recordChunks({ from: 1, start, updates, authors })
+    const chunks = recordChunks({ from: 1, start, updates, authors, times: [] })
     const [blame] = traceChanges({ chunks, changes: [{ before, after }] })
     return [blame?.wrote, blame?.deleted].some((users) => !users?.length || users.includes(null))
   })

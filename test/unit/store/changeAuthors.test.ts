@@ -70,6 +70,13 @@ test('[W15] names an author who deleted their own words with nobody writing in b
   expect(await authors()).toEqual(['加强队伍, deleted 王敏'])
 })
 
+test('[W15] a deleted block names only whoever deleted it, not who edited it before', async () => {
+  const { li, zhao, write, authors } = await setUp()
+  await write(li, replace('加强', '壮大'))
+  await write(zhao, deleteBlock('壮大队伍'))
+  expect(await authors()).toEqual(['加强队伍, deleted 赵老师'])
+})
+
 test('[L7] a merge’s repair is blamed on nobody', async () => {
   const { li, zhao, base, write, authors } = await setUp()
   await write(li, replace('20家', '25家'))

@@ -1,6 +1,4 @@
 import { expect, test } from 'vitest'
-import * as Y from 'yjs'
-import { scanUpdate } from '../../../server/relay/validate/scanUpdate.ts'
 import { materializeVersions } from '../../../server/store/history/materialize.ts'
 import { packSnapshot } from '../../../server/store/text/snapshot.ts'
 import type { Append } from '../../../server/store/text/textStore.ts'
@@ -14,11 +12,11 @@ const MINUTE = 60_000
 const HOUR = 60 * MINUTE
 const LINES = Array.from({ length: 10 }, (_, n) => `第${n}段：组织召开职工书屋座谈会。`)
 
-/** A plan (ten lines by default) with helpers that append edits as the relay does. */
-async function setUp(text = LINES.join('\n')) {
+/** A plan of ten lines with helpers that append edits as the relay does. */
+async function setUp() {
   const app = new TestApp()
   const { chair, member } = await app.committee()
-  const plan = await chair.plan(text)
+  const plan = await chair.plan(LINES.join('\n'))
   const { store } = app
   const { doc } = await app.store.texts.load(plan)
   const body = doc.getXmlFragment(BODY)
@@ -31,12 +29,7 @@ async function setUp(text = LINES.join('\n')) {
     doc.on('update', collect)
     doc.transact(change)
     doc.off('update', collect)
-    const rows = updates.map((update) => {
-      let deletes = 0
-      scanUpdate(update, { struct: () => undefined, deletion: (_, a, b) => void (deletes += b - a) })
-      return { user: from.user, session: from.session, update, clients: [], deletes }
-    })
-    last = rows
+    last = updates.map((update) => ({ user: from.user, session: from.session, update, clients: [] }))
     await send()
   }
   let last: Append[] = []
@@ -47,18 +40,12 @@ async function setUp(text = LINES.join('\n')) {
       { kind: 'appended' },
     ])
   }
-  const materialize = async (): Promise<void> => {
-    const settled = await materializeVersions(app.store, plan, app.clock)
-    if (settled !== null) await store.autoVersions.evaluated(plan, settled)
-  }
+  const materialize = (): Promise<void> => materializeVersions(app.store, plan, app.clock)
   return {
     app,
     plan,
-    body,
-    store,
     chair,
     member,
-    edit,
     send,
     materialize,
     type: (who: Visitor, words: string) => edit(who, () => body.push([paragraphOf(words)])),
@@ -95,97 +82,6 @@ test('[W15] the first update after an hour saves one version of the state before
   ])
   app.clock += 24 * HOUR
   expect(await listed()).toHaveLength(2)
-})
-
-test('[W15] deleting over a fifth of the text saves a version with the deleter; a smaller deletion does not', async () => {
-  const { app, plan, chair, member, deleteParagraphs, type, materialize, listed } = await setUp()
-  await type(chair, '一句')
-  await deleteParagraphs(member, 1)
-  await materialize()
-  expect(await listed()).toEqual([])
-  app.clock += 20 * MINUTE
-  const before = await textAt(app, plan, await app.store.log.head(plan))
-  await deleteParagraphs(member, 5)
-  expect(await listed(), 'not before it is evaluated').toEqual([])
-  await materialize()
-  expect(await listed()).toEqual([[3, 'deletion']])
-  const [version] = await app.store.versions.list(plan)
-  const [author, other] = [(await member.me()).user.id, (await chair.me()).user.id]
-  expect(version).toMatchObject({ author, writers: [author, other].toSorted() })
-  expect(await textAt(app, plan, 3)).toBe(before)
-})
-
-test('[W15] replacing a blank plan’s title saves no deletion version', async () => {
-  const { app, edit, body, chair, materialize, listed, plan } = await setUp('Union work plan 2027\n')
-  await edit(chair, () => {
-    body.delete(0, body.length)
-    body.push(LINES.map((line) => paragraphOf(line)))
-  })
-  expect(await app.store.versions.all(plan), 'it is a candidate').toMatchObject([{ kind: 'doubted' }])
-  await materialize()
-  expect(await listed()).toEqual([])
-})
-
-test('[W15] small deletions within ten minutes add up to one version; slower ones do not', async () => {
-  const { app, chair, deleteParagraphs, materialize, listed } = await setUp()
-  for (let n = 0; n < 3; n++) {
-    await deleteParagraphs(chair, 1)
-    await materialize()
-    app.clock += MINUTE
-  }
-  expect(await listed()).toEqual([[1, 'deletion']])
-  const slow = await setUp()
-  for (let n = 0; n < 3; n++) {
-    await slow.deleteParagraphs(slow.chair, 1)
-    await slow.materialize()
-    slow.app.clock += 11 * MINUTE
-  }
-  expect(await slow.listed()).toEqual([])
-})
-
-test.each(['refused', 'moved'])(
-  '[W15] small deletions add up even if appends between them were %s',
-  async (kind) => {
-    const { app, plan, chair, store, deleteParagraphs, materialize, listed } = await setUp()
-    const from = await app.store.sessions.find(chair.cookie.slice('gongni='.length), app.clock)
-    const row = { user: (await chair.me()).user.id, update: Uint8Array.of(0, 0), clients: [] }
-    const session = kind === 'moved' ? (from?.session ?? '') : 'ended'
-    for (let n = 0; n < 3; n++) {
-      await deleteParagraphs(chair, 1)
-      await materialize()
-      const between = await store.forRelay.append([{ plan, base: 1, rows: [{ ...row, session }] }], app.clock)
-      expect(between).toMatchObject([{ kind }])
-    }
-    expect(await listed()).toEqual([[1, 'deletion']])
-  },
-)
-
-test('[W15] a large deletion made while another is being evaluated is evaluated afterwards', async () => {
-  const { app, chair, deleteParagraphs, store, plan, listed, materialize } = await setUp()
-  await deleteParagraphs(chair, 2)
-  const early = await materializeVersions(app.store, plan, app.clock)
-  await deleteParagraphs(chair, 5)
-  expect(early?.large).toBe(false)
-  if (early !== null) await store.autoVersions.evaluated(plan, early)
-  await materialize()
-  expect(await listed()).toEqual([[1, 'deletion']])
-})
-
-test('[W15] moving a section or backspacing saves no deletion version', async () => {
-  const { app, plan, chair, edit, body, materialize, listed } = await setUp()
-  await edit(chair, () => {
-    const moved = body.slice(0, 4).map((one) => one.clone())
-    body.delete(0, 4)
-    body.push(moved)
-  })
-  await materialize()
-  expect(await listed()).toEqual([])
-  for (let n = 0; n < 40; n++)
-    await edit(chair, () => {
-      const text = (body.get(0) as Y.XmlElement).get(0)
-      if (text instanceof Y.XmlText && text.length > 1) text.delete(text.length - 1, 1)
-    })
-  expect(await app.store.versions.all(plan)).toEqual([])
 })
 
 test('[W15][W10] a version’s writers survive compaction and thinning', async () => {
@@ -244,7 +140,6 @@ test('[W15] each position has one version, and a named one takes precedence', as
   await materialize()
   await versions.save(plan, 2, { kind: 'named', name: '初稿', author })
   await versions.save(plan, 2, { kind: 'restore', author })
-  await versions.save(plan, 2, { kind: 'doubted', author })
   expect(await versions.all(plan)).toMatchObject([
     { upto: 2, kind: 'named', name: '初稿', writers: [author] },
   ])
@@ -256,6 +151,7 @@ test('[W15] each position has one version, and a named one takes precedence', as
 
 test('[W15] a version stays pending after a crash while materialising, and retrying is idempotent', async () => {
   const { app, plan, chair, deleteParagraphs, materialize, listed } = await setUp()
+  app.clock += 2 * HOUR
   await deleteParagraphs(chair, 5)
   expect(await app.store.versions.pendingPlans()).toEqual([plan])
   app.db.sqlite.exec(
@@ -265,14 +161,14 @@ test('[W15] a version stays pending after a crash while materialising, and retry
   expect(await app.store.versions.pendingPlans()).toEqual([plan])
   app.db.sqlite.exec('DROP TRIGGER crash')
   await materialize()
-  expect(await listed()).toEqual([[1, 'deletion']])
+  expect(await listed()).toEqual([[1, 'hourly']])
   expect(await app.store.versions.pendingPlans()).toEqual([])
   const rows = await app.store.versions.all(plan)
   await materialize()
   expect(await app.store.versions.all(plan)).toEqual(rows)
 })
 
-test('[W15] a failed commit leaves no version, and the retry is evaluated again', async () => {
+test('[W15] a failed commit leaves no version, and the retry saves it', async () => {
   const { app, plan, chair, deleteParagraphs, type, send, materialize, listed } = await setUp()
   await type(chair, '一句')
   app.clock += 2 * HOUR

@@ -51,7 +51,9 @@ test('[W15][P7] a plan’s auto-version state survives another plan’s failure 
   const [id, broken, member] = [await plan(), await plan(), await person('member')]
   db.sqlite.exec(`CREATE TRIGGER broken BEFORE INSERT ON log WHEN NEW.plan = '${broken}'
     BEGIN SELECT RAISE(ABORT, 'a broken page'); END`)
-  const row = { ...member, update: Uint8Array.of(0, 0), clients: [], deletes: 60 }
+  const row = { ...member, update: Uint8Array.of(0, 0), clients: [] }
+  // The plan's first text is then older than an hour.
+  db.run('UPDATE log SET at = ?', NOW - 2 * 3_600_000)
   for (let base = 1; base < 9; base++)
     expect(
       await store.forRelay.append(
@@ -63,7 +65,7 @@ test('[W15][P7] a plan’s auto-version state survives another plan’s failure 
       ),
     ).toMatchObject([{ kind: 'appended' }, { kind: 'failed' }])
   const kept = db.sqlite.prepare('SELECT upto, kind FROM versions').all()
-  expect(kept.map((version) => ({ ...version }))).toEqual([{ upto: 1, kind: 'doubted' }])
+  expect(kept.map((version) => ({ ...version }))).toEqual([{ upto: 1, kind: 'hourly' }])
 })
 
 test('[W1] the database opens with durable settings, and refuses a newer schema', async () => {
