@@ -17,6 +17,9 @@ const download = async ({ app, cookie }: Visitor, path: string): Promise<Uint8Ar
 const exportWord = (by: Visitor, plan: PlanId, query = ''): Promise<Uint8Array> =>
   download(by, `/api/plans/${plan}/export/docx?${query}`)
 
+const inMargin = (file: Uint8Array): string[] =>
+  zipEntry(file, 'word/comments.xml').match(/公开的|内部的/gu) ?? []
+
 const keyPath = (plan: PlanId, file: Uint8Array): string =>
   `/plans/${plan}/stamp-key?sender=${stampSender(file, TextDecoder)}`
 
@@ -70,8 +73,6 @@ test('[J11] internal comments are exported only by their own option, and never i
   const { chair, delegate, plan } = await app.committee()
   await chair.comment(plan, '公开的')
   await chair.event(plan, { kind: 'comment', anchor: ANCHOR, text: '内部的', internal: true })
-  const inMargin = (file: Uint8Array): string[] =>
-    zipEntry(file, 'word/comments.xml').match(/公开的|内部的/gu) ?? []
   const byCommand = async (...flags: string[]): Promise<Uint8Array> => {
     const out = join(app.folder, `${flags.length}.docx`)
     await gongni('export', plan, '--to', 'docx', '--data', app.folder, '-o', out, ...flags)
