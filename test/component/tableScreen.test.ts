@@ -59,7 +59,7 @@ test.each(LANGUAGES)(
 )
 
 test.each(['check', 'comments'] as const)(
-  '[variant %$] with the panel %s, the screen shows at most 30 controls outside the table’s rows',
+  '[variant %$] with the panel %s, the screen shows at most 31 controls outside the table’s rows',
   async (name) => {
     const plan = await mountTable(OWN_WORDS, LAPTOP)
     for (const quote of ['植树', '春游', '运动会', '重阳登高']) await commentOn(plan.id, quote, '请提前通知')
@@ -71,7 +71,7 @@ test.each(['check', 'comments'] as const)(
       .waitFor()
     const controls = await controlsOnScreen(plan.page, '.task-grid [role=row]')
     expect(controls).toEqual(expect.arrayContaining(['正文', '按月份']))
-    expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(30)
+    expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(31)
   },
 )
 

@@ -16,7 +16,7 @@ import type { AccessMessage } from '#shared/wire/messages.ts'
 import { newId } from '../../lib/newId.ts'
 import { shallowEqual } from '../../lib/observable.ts'
 import { loadEngine } from '../merge/loadEngine.ts'
-import { CHOSEN, MERGED } from '../merge/origins.ts'
+import { CHOSEN, FOLLOWS_TEXT, MERGED } from '../merge/origins.ts'
 import { DivergenceDetector } from '../recovery/divergenceDetector.ts'
 import type { LocalCopy } from '../storage/localCopy.ts'
 import type { LocalStore } from '../storage/localStore.ts'
@@ -306,7 +306,8 @@ export class Replica {
     if (!isOwn || transaction.changed.size === 0) return
     const isDecision = origin === CHOSEN || transaction.meta.has(EXCLUSIVE)
     const exclusive = isDecision || changesStructure(transaction) || changesFigure(transaction)
-    this.changes.set(transaction, { places: changedBlockIds(transaction), exclusive })
+    const places = origin === FOLLOWS_TEXT ? [] : changedBlockIds(transaction)
+    this.changes.set(transaction, { places, exclusive })
   }
 
   private readonly onUpdate = (

@@ -15,6 +15,7 @@ import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { listChanges } from '#shared/writing/merge/pending.ts'
 import { keepingPeriod } from '#shared/writing/period.ts'
+import { CHOSEN } from '../../../client/sync/merge/origins.ts'
 import { encodePlan } from '../../../server/features/import/importJobs.ts'
 import { testId } from '../../harness/ids.ts'
 import { restoreText, setPeriod } from '../../harness/merge/clientModules.ts'
@@ -94,6 +95,16 @@ describe('[R20] a typed line changes no other row', () => {
     text.type('', LINE, '')
     await Promise.resolve()
     expect(periodOf(text.reopened().doc)).toBe('2027-02 2027-06')
+  })
+
+  test('if it comes as an accepted suggestion', async () => {
+    const text = new HeadlessEditor(TERM)
+    const suggested = text.reopened()
+    await type(suggested, '关心青年教师。', LINE)
+    const tree = { ...readTree(text.doc), body: readTree(suggested.doc).body }
+    text.doc.transact(() => writeTree(text.doc, tree), CHOSEN)
+    await pause()
+    expect([periodOf(text.doc), monthOf(text.doc, '跳绳')]).toEqual(['2027-02 2027-06', '2027-04'])
   })
 
   test('if a program adds it', () => {
