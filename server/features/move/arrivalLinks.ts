@@ -7,6 +7,7 @@
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
 import type { UsableLink } from '../../store/people/loginLinks.ts'
 import type { Move } from '../../store/people/moves.ts'
+import type { Session } from '../../store/people/sessions.ts'
 import type { Store } from '../../store/store.ts'
 
 const CIPHER = 'aes-128-gcm'
@@ -35,21 +36,26 @@ function unseal(move: Move, link: Buffer): string | null {
   }
 }
 
-/** Null if the link is unknown or used, or its device has been signed out here. */
+/**
+ * Null if the link is unknown, or its device has been signed out here. A session arrives once, since its cookie may
+ * have been overheard. After that its links only lead on a browser that is `signedIn` as the same person.
+ */
 export async function findArrivalLink(
   { moves, sessions }: Store,
   token: string,
   at: number,
+  signedIn: readonly Session[],
 ): Promise<UsableLink | 'expired' | null> {
   const link = Buffer.from(token, 'base64url')
   if (link.length !== BYTES.nonce + BYTES.secret + BYTES.tag) return null
   const expires = link.readUIntBE(0, BYTES.expiry)
   for (const move of await moves.list('arrival')) {
     const secret = unseal(move, link)
-    const found = secret === null ? null : await sessions.find(secret, at)
+    const found = secret === null ? null : await sessions.findForArrival(secret, at)
     if (found === null) continue
     const { session, user, committee } = found
-    if (committee !== move.committee || expires <= (move.used[session] ?? 0)) return null
+    const isSpent = session in move.used && !signedIn.some((one) => one.user === user)
+    if (committee !== move.committee || isSpent) return null
     if (expires <= at) return 'expired'
     const use = (): Promise<void> =>
       moves.save('arrival', { ...move, used: { ...move.used, [session]: expires } })

@@ -34,7 +34,11 @@ export async function listDevices({ store, now }: Services, by: Session, user: U
   if (user !== by.user && !mayInvite(by.role)) throw new ApiError('not-allowed')
   if ((await store.members.find(by.committee, user)) === null) throw new ApiError('not-found')
   const devices = await store.devices.list(user, now())
-  return devices.map((device) => ({ ...device, current: device.id === by.session }))
+  // A device that has arrived from the old address is listed by its new session.
+  const arrived = (await store.moves.find('arrival', by.committee))?.used ?? {}
+  return devices
+    .filter(({ id }) => !(id in arrived))
+    .map((device) => ({ ...device, current: device.id === by.session }))
 }
 
 export function signOutDevice(services: Services, by: Session, user: UserId, device: string): Promise<void> {

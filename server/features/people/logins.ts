@@ -58,9 +58,13 @@ export function createRecoveryLink(
 }
 
 /** A stored link, or one that the committee's old server made. Throws 'link-invalid'. */
-export async function requireLoginLink({ store, now }: Services, token: string): Promise<UsableLink> {
+export async function requireLoginLink(
+  { store, now }: Services,
+  token: string,
+  signedIn: readonly Session[],
+): Promise<UsableLink> {
   const stored = await store.loginLinks.find(token, now())
-  if (stored === null) return requireLink(await findArrivalLink(store, token, now()))
+  if (stored === null) return requireLink(await findArrivalLink(store, token, now(), signedIn))
   return { ...requireLink(stored), use: () => store.loginLinks.remove(token) }
 }
 
@@ -74,10 +78,11 @@ export async function redeemLoginLink(
   current: Session | null,
 ): Promise<string | null> {
   const { store, now } = services
-  const { committee } = await requireLoginLink(services, token)
+  const signedIn = current === null ? [] : [current]
+  const { committee } = await requireLoginLink(services, token, signedIn)
   return store.transaction(
     async () => {
-      const { user, use } = await requireLoginLink(services, token)
+      const { user, use } = await requireLoginLink(services, token, signedIn)
       await use()
       if (current?.user === user) return null
       if (current !== null) await store.sessions.end(current.session)

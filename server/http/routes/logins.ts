@@ -14,7 +14,7 @@ import { ApiError } from '../../lib/apiError.ts'
 import type { FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import type { LoginTarget } from '../../store/people/loginLinks.ts'
-import { sessionIn } from './auth.ts'
+import { browserSessions, sessionIn } from './auth.ts'
 import { apiRouter } from './router.ts'
 import { meOf, signIn } from './session.ts'
 
@@ -30,7 +30,7 @@ export function loginRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
   })
 
   const linkOf = (c: Context, token: string): Promise<LoginTarget> =>
-    guesses.guard(c, () => requireLoginLink(deps, token))
+    guesses.guard(c, async () => requireLoginLink(deps, token, await browserSessions(deps, c)))
 
   handle(loginApi.createOwn, async ({ by }) => {
     if (!rate.allows(by.user)) throw new ApiError('too-many')

@@ -94,6 +94,16 @@ export class ApiTokens extends Repository {
     await this.query.updateTable('api_tokens').set({ revoked_at: at }).where('id', '=', id).execute()
   }
 
+  async revokeOlder(committee: CommitteeId, madeBy: number, at: number): Promise<void> {
+    await this.query
+      .updateTable('api_tokens')
+      .set({ revoked_at: at })
+      .where('committee', '=', committee)
+      .where('created_at', '<=', madeBy)
+      .where('revoked_at', 'is', null)
+      .execute()
+  }
+
   private active() {
     return this.query
       .selectFrom('api_tokens as t')

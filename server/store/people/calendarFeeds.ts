@@ -49,6 +49,14 @@ export class CalendarFeeds extends Repository {
       .execute()
   }
 
+  async removeOlder(committee: CommitteeId, madeBy: number): Promise<void> {
+    await this.query
+      .deleteFrom('calendar_feeds')
+      .where('committee', '=', committee)
+      .where('created_at', '<=', madeBy)
+      .execute()
+  }
+
   async removeAll(user: UserId): Promise<void> {
     await this.query.deleteFrom('calendar_feeds').where('user', '=', user).execute()
   }

@@ -158,6 +158,16 @@ export class Invites extends Repository {
       .execute()
   }
 
+  /** Takes the free places of the invitations made until `madeBy`, so that their holders must ask the chair. */
+  async fill(committee: CommitteeId, madeBy: number): Promise<void> {
+    await this.query
+      .updateTable('invites')
+      .set((eb) => ({ max_uses: eb.ref('uses') }))
+      .where('committee', '=', committee)
+      .where('created_at', '<=', madeBy)
+      .execute()
+  }
+
   /** Returns false if the committee has no such invitation or it is already revoked. */
   async revoke(committee: CommitteeId, id: InviteId, at: number): Promise<boolean> {
     const { numUpdatedRows } = await this.query

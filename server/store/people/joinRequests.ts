@@ -52,6 +52,10 @@ export class JoinRequests extends Repository {
     await this.query.deleteFrom('join_requests').where('hash', '=', hashSecret(token)).execute()
   }
 
+  async removeOfCommittee(committee: CommitteeId): Promise<void> {
+    await this.query.deleteFrom('join_requests').where('committee', '=', committee).execute()
+  }
+
   /** Removes the decided and the expired requests under this name. */
   async removeSettled(committee: CommitteeId, name: string, at: number): Promise<void> {
     await this.query

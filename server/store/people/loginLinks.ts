@@ -47,6 +47,15 @@ export class LoginLinks extends Repository {
     await this.query.deleteFrom('login_links').where('session', '=', session).execute()
   }
 
+  /** Spares the operator's links, which have no session and count as made by their own member. */
+  async removeOfCommittee(committee: CommitteeId): Promise<void> {
+    await this.query
+      .deleteFrom('login_links')
+      .where('committee', '=', committee)
+      .where((eb) => eb('session', 'is not', null).or('created_by', '!=', eb.ref('user')))
+      .execute()
+  }
+
   /** Deletes the links made for or by this user. */
   async removeAll(user: UserId): Promise<void> {
     await this.query

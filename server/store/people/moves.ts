@@ -10,8 +10,10 @@ export const Move = z.object({
   at: z.number(),
   /** Seals the login links that the old server makes for the new one. Each move has its own. */
   key: z.string(),
-  /** On the new server: by copied session, the expiry of its last used link. */
+  /** On the new server: the copied sessions that have arrived, each with its link's expiry. */
   used: z.record(z.string(), z.number()),
+  /** On the new server: the copied credentials have been ended. */
+  isRetired: z.literal(true).optional(),
 })
 export type Move = z.infer<typeof Move>
 

@@ -1,3 +1,4 @@
+import { sql } from 'kysely'
 import { z } from 'zod'
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { CommitteeId, UserId } from '#shared/plan/ids.ts'
@@ -14,6 +15,9 @@ export const RENEW_AFTER_MS = 30 * DAY_MS
 
 /** Per person. They may only seem expired, under a clock that is ahead (RULES O6). */
 const KEPT_EXPIRED = 20
+
+/** Precedes the hash of a session that was opened at another address, so that no cookie matches it. */
+const ARRIVAL_ONLY = 'arrival:'
 
 /** An authenticated caller: a member or an API token. */
 export const Session = z.object({
@@ -65,6 +69,23 @@ export class Sessions extends Repository {
   async find(secret: string, at: number): Promise<Session | null> {
     const [row] = (await this.byHash(hashSecret(secret), at)).rows
     return row === undefined ? null : Session.parse(row)
+  }
+
+  /** The same, for a session that `limitToArrival` has marked. */
+  async findForArrival(secret: string, at: number): Promise<Session | null> {
+    const [row] = (await this.byHash(ARRIVAL_ONLY + hashSecret(secret), at)).rows
+    return row === undefined ? null : Session.parse(row)
+  }
+
+  /** Makes the sessions that were opened until `madeBy` sign nobody in (RULES O10). */
+  async limitToArrival(committee: CommitteeId, madeBy: number): Promise<void> {
+    await this.query
+      .updateTable('sessions')
+      .set({ hash: sql`${sql.lit(ARRIVAL_ONLY)} || hash` })
+      .where('committee', '=', committee)
+      .where('created_at', '<=', madeBy)
+      .where('hash', 'not like', `${ARRIVAL_ONLY}%`)
+      .execute()
   }
 
   async findById(session: string, at: number): Promise<Session | null> {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { receiveMoves } from '../../../server/features/move/arrival.ts'
 import { unlessMoving } from '../../../server/features/move/departure.ts'
+import { retireOfficeCredentials } from '../../../server/features/move/officeCredentials.ts'
 import { createApiToken } from '../../../server/features/people/apiTokens.ts'
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { LoginMade, Me } from '#shared/wire/api.ts'
@@ -8,6 +9,8 @@ import type { Route } from '#shared/wire/route.ts'
 import { DeviceRow } from '#shared/wire/routes/devices.ts'
 import { ROUTE_TABLE } from '#shared/wire/routeTable.ts'
 import { TestApp, Visitor } from '../../harness/testApp.ts'
+import { consult, linkOf as consultationLinkOf } from '../people/guests.ts'
+import { ask, decide, waitingFor } from '../people/requests.ts'
 import { listen } from './listen.ts'
 import { probe } from './probe.ts'
 import { addAffiliate, addCommittee, createTenant, MARKER } from './tenant.ts'
@@ -24,9 +27,11 @@ async function linkOf(person: Visitor): Promise<string> {
 }
 
 /** The new server, started on a copy of the old one's data. */
-async function copyOf(office: TestApp, url = HOME): Promise<TestApp> {
+async function copyOf(office: TestApp, url = HOME, from = office.url): Promise<TestApp> {
+  await office.store.meta.setAddress(from)
   const home = new TestApp(url, office.snapshot())
   await receiveMoves(home.store, url)
+  await retireOfficeCredentials(home.store, url, home.clock)
   return home
 }
 
@@ -151,7 +156,7 @@ async function moved() {
 }
 
 describe('a member’s link', () => {
-  test('[O10] it signs her in with her role, once, and she can fetch another', async () => {
+  test('[O10] it signs her in with her role, and the old cookie then admits no other browser', async () => {
     const { office, home, member, plan } = await moved()
     const [first, arrived] = [await linkOf(member), new Visitor(home)]
     const me = (await arrived.send('POST', '/login', { token: first })).as(Me)
@@ -160,8 +165,12 @@ describe('a member’s link', () => {
     await arrived.comment(plan, '在家写的')
     expect((await signIn(home, first)).said).toMatch('link-invalid')
     office.clock += 1
-    expect((await signIn(home, await linkOf(member))).status).toBeLessThan(300)
-    expect((await signIn(home, first)).said).toMatch('link-invalid')
+    const second = await linkOf(member)
+    expect((await signIn(home, second)).said).toMatch('link-invalid')
+    expect((await arrived.send('POST', '/login', { token: second })).said).toBe('200')
+    expect((await arrived.send('GET', `/members/${me.user.id}/devices`)).body).toMatchObject([
+      { current: true },
+    ])
   })
 
   test('[O10] it expires after a day', async () => {
@@ -207,5 +216,79 @@ describe('a member’s link', () => {
     const elsewhere = new Visitor(await copyOf(office, 'http://127.0.0.1:9300'))
     elsewhere.cookie = member.cookie
     await expect(elsewhere.comment(plan, '意见')).rejects.toThrow('503 moving')
+  })
+})
+
+describe('what crossed the office on plain http', () => {
+  /** Makes one credential of each kind. `tryAt` says what each is answered at a server. */
+  async function overheard() {
+    const office = new TestApp()
+    const { chair, member, plan } = await office.committee()
+    const { committee, user } = await member.me()
+    const invitations = [(await office.invite(chair, 'member')).token, await consult(chair, plan)]
+    const login = (await chair.send('POST', `/members/${user.id}/logins`, { endOthers: false })).as(LoginMade)
+    const script = await createApiToken(office.store, committee.id, 'member', office.clock)
+    await office.store.apiTokens.bind(script.id, plan)
+    const feed = await office.store.calendarFeeds.create(
+      { user: user.id, committee: committee.id, plan },
+      office.clock,
+    )
+    const request = await ask(office, { name: '孙新' })
+    await decide(chair, (await waitingFor(chair))[0])
+    const tryAt = async (home: TestApp): Promise<unknown[]> => {
+      const send: Visitor['send'] = (...parts) => new Visitor(home).send(...parts)
+      const browser = new Visitor(home)
+      browser.cookie = member.cookie.replace('gongni=', '__Host-gongni=')
+      const headers = { authorization: `Bearer ${script.token}` }
+      return [
+        (await browser.send('GET', '/me')).said,
+        (await send('GET', `/plans/${plan}/events`, undefined, { headers })).said,
+        (await signIn(home, new URL(login.link).hash.slice(1))).said,
+        (await send('POST', '/join', { token: invitations[0], name: '甲' })).said,
+        (await send('POST', '/join', { token: invitations[1], name: '乙' })).said,
+        await request.poll(new Visitor(home)),
+        (await home.store.calendarFeeds.find(feed)) !== null,
+      ]
+    }
+    return { office, chair, plan, invitations, tryAt }
+  }
+
+  const [SIGNED_OUT, ASKS] = ['401 signed-out', '403 approval-required']
+  const ENDED = [SIGNED_OUT, SIGNED_OUT, '404 link-invalid', ASKS, ASKS, 'waiting', false]
+
+  test('[O10] admits nobody after a move, and an invitation leads to the chair', async () => {
+    const { office, chair, plan, invitations, tryAt } = await overheard()
+    await declare(chair)
+    const home = await copyOf(office)
+    expect(await tryAt(home)).toEqual(ENDED)
+    const there = new Visitor(home)
+    await there.send('POST', '/login', { token: await linkOf(chair) })
+    // A restart ends nothing more.
+    await retireOfficeCredentials(home.store, HOME, home.clock)
+    await ask(home, { name: '甲', invite: invitations[0] })
+    expect(await waitingFor(there)).toMatchObject([{ name: '甲', invited: true }])
+    const token = await consultationLinkOf(there, plan)
+    expect((await new Visitor(home).send('POST', '/join', { token, name: '乙' })).said).toBe('201')
+  })
+
+  test.each([
+    ['http://192.168.1.20:8440', ENDED],
+    ['http://127.0.0.1:8440', ['200', '200', '201', '201', '201', 'approved', true]],
+  ])('[O10] data from %s that starts on https without a move', async (from, answers) => {
+    const { office, tryAt } = await overheard()
+    expect(await tryAt(await copyOf(office, HOME, from))).toEqual(answers)
+  })
+
+  test('[O10] ends at an upgrade after the move, and whoever has arrived stays signed in', async () => {
+    const { office, chair, tryAt } = await overheard()
+    const { user, committee } = await chair.me()
+    await declare(chair)
+    const home = new TestApp(HOME, office.snapshot())
+    await receiveMoves(home.store, HOME)
+    await home.store.meta.setAddress(HOME)
+    const secret = await home.store.sessions.create(user.id, committee.id, office.clock + 1)
+    await retireOfficeCredentials(home.store, HOME, home.clock)
+    expect(await tryAt(home)).toEqual(ENDED)
+    expect(await home.store.sessions.find(secret, home.clock)).not.toBeNull()
   })
 })

@@ -1,6 +1,6 @@
 import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
-import { adopt } from '../../../harness/adoption.ts'
+import { adopt, post } from '../../../harness/adoption.ts'
 import { expectAccessible } from '../../../harness/axe.ts'
 import { PHONE } from '../../../harness/device.ts'
 import { zipEntry } from '../../../harness/exporting.ts'
@@ -38,9 +38,15 @@ test('[soak] a federation invites two committees, then reads, scores, returns an
     headers: { origin: server.url, cookie: chair.cookie },
   })
   await adopt(chair, plan)
+  for (const title of ['为某某申请大病救助', '组织合唱比赛'])
+    await post(chair, plan, { kind: 'row-added', title, section: null, span: null, unplanned: true })
   await school.goto(`/plan/${plan}`)
   await school.federation.submitPlan()
   await school.shows('已报送区总工会（2026年度）')
+  await school.click('新增的工作')
+  await school.page.getByRole('checkbox', { name: '组织合唱比赛' }).check()
+  await school.page.screenshot({ path: '/tmp/links_1.png' })
+  await school.click('保存')
 
   await district.goto('/federation?year=2026')
   await federation.shows('已报 1/2 家')
@@ -60,6 +66,10 @@ test('[soak] a federation invites two committees, then reads, scores, returns an
     .toBe(240)
   const word = zipEntry(await federation.download('下载 Word'), 'word/document.xml')
   expect(word).toMatch(/通过）.*组织职工体检.*<w:drawing/su)
+  await federation.tabButton('执行情况').click()
+  await federation.shows('组织合唱比赛')
+  await federation.shows('另有年中新增的工作 1 项')
+  await district.page.screenshot({ path: '/tmp/links_2.png' })
   await federation.score('兴趣小组', '55.5')
   await federation.explainDeduction('少建一个小组')
   await district.page.reload()
