@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import type { Deps } from './features/deps.ts'
 import { UnusedFiles } from './features/erasure/unusedFiles.ts'
 import { receiveMoves } from './features/move/arrival.ts'
+import { retireOfficeCredentials } from './features/move/officeCredentials.ts'
 import { Restorer } from './features/recovery/restorer.ts'
 import { makeApp } from './http/app.ts'
 import { Listener, type Tls } from './http/listener.ts'
@@ -84,7 +85,9 @@ export async function startServer(
   store.versions.onPending = (plan) => compactor.materialize(plan)
   for (const plan of await store.versions.pendingPlans()) compactor.materialize(plan)
   // Before the epoch is read, because an arrival begins one. On a full disk the data can be read all the same.
-  await receiveMoves(store, publicUrl(config, network.port, network.lan)).catch(fault)
+  const firstUrl = publicUrl(config, network.port, network.lan)
+  await receiveMoves(store, firstUrl).catch(fault)
+  await retireOfficeCredentials(store, firstUrl, now()).catch(fault)
   const epoch = await store.meta.epoch()
   const connectPeers = await plugins.find(({ peers }) => peers)?.peers?.(config, store, ops.log)
   const relay = new Relay({

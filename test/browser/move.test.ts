@@ -7,7 +7,7 @@ import { freePort } from '../harness/daemon.ts'
 import { PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { OfficeServer, startOffice } from '../harness/office.ts'
-import { foundCommittee, Person } from '../harness/relayProcess.ts'
+import { foundCommittee } from '../harness/relayProcess.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { textFor } from '../harness/testServer.ts'
 import { MovePages } from '../pages/move.ts'
@@ -68,7 +68,7 @@ test('[O10] the office moves to another server, and a member arrives by herself 
   await hers.wayBack.waitFor({ state: 'detached' })
   expect(questions).toEqual([])
 
-  const chairThere = new Person(home, chair.cookie, chair.me)
+  const chairThere = await chair.arriveAt(home)
   expect(await textFor(chairThere, plan)).toContain('教工书画展两场和摄影展')
   expect(await (await chairThere.request('GET', `/plans/${plan}/events`)).text()).toContain('晚上想到的意见')
   // Her bookmark still has the old address.

@@ -189,6 +189,12 @@ export class Person {
     return enter(this.server, '/login', { token: new URL(link).hash.slice(1) })
   }
 
+  /** The same person at the server that her committee has moved to. Both servers must be running. */
+  async arriveAt(home: Server): Promise<Person> {
+    const { link } = LoginMade.parse(await (await this.request('POST', '/committee/move/logins')).json())
+    return enter(home, '/login', { token: new URL(link).hash.slice(1) })
+  }
+
   async createPlan(source: string | Text, id: PlanId = newPlanId()): Promise<PlanId> {
     const answer = await this.request('POST', '/plans', { id, first: firstUpdate(source) })
     return PlanCreated.parse(await answer.json()).plan.id

@@ -29,7 +29,6 @@ async function setUp() {
     declare: (to = url) => chair.request('PUT', '/committee/move', { to }),
     callOff: () => chair.request('DELETE', '/committee/move'),
     prepare: (from: string) => prepareArrival({ from, data: home.data, url }),
-    there: new Person(home, member.cookie, member.me),
   }
 }
 
@@ -47,7 +46,7 @@ async function write(person: Person, plan: Parameters<typeof openRaw>[1], words:
 }
 
 test('[O10] every word that was acknowledged while the chair declared the move arrives, though the office PC lost power', async () => {
-  const { office, home, member, plan, declare, prepare, there } = await setUp()
+  const { office, home, member, plan, declare, prepare } = await setUp()
   const writer = await openRaw(member, plan)
   const sentAs: number[] = []
   let declared: Promise<Response> | undefined
@@ -62,6 +61,9 @@ test('[O10] every word that was acknowledged while the chair declared the move a
   await office.stop('SIGKILL')
   await (await prepare(copyOf(office))).take()
   await home.start()
+  expect((await new Person(home, member.cookie, member.me).request('GET', '/me')).status).toBe(401)
+  await office.start()
+  const there = await member.arriveAt(home)
   const text = await textFor(there, plan)
   for (const [index, sent] of sentAs.entries())
     if (sent <= writer.acked) expect(text).toContain(`第${index}句。`)
@@ -71,7 +73,6 @@ test('[O10] every word that was acknowledged while the chair declared the move a
   await arrived.until(() => arrived.acked === arrived.sent)
   expect(await textFor(there, plan)).toContain(`第${sentAs.length - 1}句。`)
   arrived.close()
-  await office.start()
   expect((await openClosed(member, plan)).closed).toBe(1013)
   expect((await openClosed(member, plan, { subprotocol: null })).closed).toBe(1013)
 })
@@ -95,7 +96,7 @@ test('[O10] a copy that may lack saved words is refused with the remedy', async 
 })
 
 test('[O10] a move can be called off after the copy and made again, until somebody has written at the new address', async () => {
-  const { office, home, member, plan, declare, callOff, prepare, there } = await setUp()
+  const { office, home, member, plan, declare, callOff, prepare } = await setUp()
   const move = async (): Promise<string> => {
     await declare()
     await office.stop()
@@ -113,6 +114,7 @@ test('[O10] a move can be called off after the copy and made again, until somebo
   await home.stop()
   await (await prepare(second)).take()
   await home.start()
+  const there = await member.arriveAt(home)
   await write(there, plan, '在家写的')
 
   await home.stop()

@@ -45,7 +45,6 @@ test('[soak] a federation invites two committees, then reads, scores, returns an
   await school.shows('已报送区总工会（2026年度）')
   await school.click('新增的工作')
   await school.page.getByRole('checkbox', { name: '组织合唱比赛' }).check()
-  await school.page.screenshot({ path: '/tmp/links_1.png' })
   await school.click('保存')
 
   await district.goto('/federation?year=2026')
@@ -69,7 +68,6 @@ test('[soak] a federation invites two committees, then reads, scores, returns an
   await federation.tabButton('执行情况').click()
   await federation.shows('组织合唱比赛')
   await federation.shows('另有年中新增的工作 1 项')
-  await district.page.screenshot({ path: '/tmp/links_2.png' })
   await federation.score('兴趣小组', '55.5')
   await federation.explainDeduction('少建一个小组')
   await district.page.reload()
