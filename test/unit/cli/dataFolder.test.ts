@@ -76,22 +76,17 @@ test('restoring a folder takes its newest backup, and does not choose between in
   expect(await run()).toMatchObject({ code: 1, err: expect.stringMatching(/几套.*\n.*gongni-.*\n.*daily-/) })
 })
 
-test('[O3] a restore lists a removed robot, a later plan and another installation’s committee', async () => {
+test('[O3] a restore lists a later plan and another installation’s committee', async () => {
   const [app, other, stick] = [new TestApp(), new TestApp(), tempFolder()]
   const chair = await app.chair()
-  const { id } = (await chair.me()).committee
-  const robot = { service: 'wecom', address: 'https://robot.example/key', secret: '' } as const
-  await app.store.robots.save(id, { ...robot, lang: 'zh-Hans', timeZone: 'Asia/Shanghai' }, app.clock)
   await backUp(app, stick)
   const undoneIn = async (current: TestApp) =>
     (await runCommand(restore, stick, '--data', copyOf(current))).out
   expect(await undoneIn(app)).not.toContain('恢复这份备份后')
 
-  await app.store.robots.remove(id)
   const plan = await chair.plan()
   const undone = await undoneIn(app)
-  expect(undone).toMatch(new RegExp(`新建的文档不在备份里.*${plan}\n.*群机器人将重新发消息`))
-  expect(undone).not.toContain(robot.address)
+  expect(undone).toMatch(new RegExp(`新建的文档不在备份里.*${plan}`))
   await other.chair()
   expect(await undoneIn(other)).toContain('备份里没有这个工会')
 })

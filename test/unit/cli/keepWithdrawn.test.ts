@@ -12,7 +12,7 @@ import { databaseFile } from '../../../server/store/sqlite/connection.ts'
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { prepareFile } from '#shared/plan/files/prepareFile.ts'
 import type { UserId } from '#shared/plan/ids.ts'
-import { TokenBody } from '#shared/wire/fields.ts'
+import { LoginMade } from '#shared/wire/api.ts'
 import type { BackupCheck } from '#shared/wire/restore.ts'
 import { adopt, post } from '../../harness/adoption.ts'
 import { PDF } from '../../harness/images.ts'
@@ -67,13 +67,17 @@ test('[O3] removed people, ended devices, lowered roles and unshared plans stay 
   const app = new TestApp()
   const { chair, member, delegate, reader, plan } = await app.committee()
   const [left, phone] = [await app.join(chair, 'member', '孙离'), new Visitor(app)]
-  const loginFor = async (one: Visitor): Promise<unknown> =>
-    (await chair.send('POST', `/members/${await idOf(one)}/logins`, { endOthers: false })).as(TokenBody)
-  await phone.send('POST', '/login', (await chair.send('POST', '/me/logins')).as(TokenBody))
+  const loginAt = async (path: string): Promise<{ token: string }> => ({
+    token: new URL((await chair.send('POST', path, { endOthers: false })).as(LoginMade).link).hash.slice(1),
+  })
+  await phone.send('POST', '/login', await loginAt('/me/logins'))
   const [leftId, readers] = [await idOf(left), [await idOf(delegate), await idOf(reader)]]
   await chair.send('PATCH', '/access', { users: [readers[0]], allPlans: true })
   await chair.send('PATCH', `/plans/${plan}/audience`, { users: [readers[1]], shared: true })
-  const [invitation, login] = [await app.invite(chair, 'member'), await loginFor(reader)]
+  const [invitation, login] = [
+    await app.invite(chair, 'member'),
+    await loginAt(`/members/${readers[1]}/logins`),
+  ]
   const seen = (server: TestApp): Promise<number[]> =>
     Promise.all([chair, left, phone, delegate, reader].map((one) => statusOf(server, one, `/plans/${plan}`)))
   expect(await seen(app)).toEqual([200, 200, 200, 200, 200])
