@@ -136,7 +136,7 @@ scenario({
     const missing = deleted.filter(({ text }) => !wordsIn(text).some((word) => present.includes(word)))
     for (const [index, { text, author, isWhole }] of missing.entries()) {
       const entry = entries.find(
-        (one) => one.passage.text.replace(/^\d+、/u, '') === text && one.author === author,
+        (one) => one.passage.text.trim().replace(/^\d+、/u, '') === text && one.author === author,
       )
       if (entry === undefined)
         expect.unreachable(`${text} is not among ${entries.map(({ passage }) => passage.text).join(' | ')}`)
