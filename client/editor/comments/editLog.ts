@@ -6,7 +6,7 @@ import { ReplaceStep } from '@tiptap/pm/transform'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import type * as Y from 'yjs'
 import { changeBetween, type Kept, type Range, type TextChange } from '#shared/text/followWords.ts'
-import { isLocalEdit } from '../yjs/binding.ts'
+import { isLocalEdit, undoManagerOf } from '../yjs/binding.ts'
 import { changeMapping } from '../yjs/changeMapping.ts'
 import { passagesOfEditor } from './passages.ts'
 
@@ -17,6 +17,8 @@ export type Edit = {
   transaction: Transaction
   /** `direct` is a command that writes to Yjs, as a table edit or an accepted suggestion does. */
   kind: 'typed' | 'direct' | 'undo' | 'colleague'
+  /** For `undo`, whether it is a redo. */
+  isRedo: boolean
   cut?: Cut | undefined
   /** A paste has the cut that it ends, or null if its words come from elsewhere. */
   pasted?: Cut | null | undefined
@@ -107,7 +109,8 @@ export class EditLog {
       if (!this.isOn) return
       for (const one of [transaction, ...appendedTransactions].filter(({ docChanged }) => docChanged)) {
         const kind = kindOf(one)
-        const edit = { transaction: one, kind, ...(kind !== 'colleague' && this.clipboard) }
+        const isRedo = kind === 'undo' && undoManagerOf(editor.state)?.redoing === true
+        const edit = { transaction: one, kind, isRedo, ...(kind !== 'colleague' && this.clipboard) }
         if (edit.cut) this.clipboard = {}
         this.edits.push(edit)
         if (kind !== 'colleague' && !isKeystroke(edit)) onReshaped?.()

@@ -120,6 +120,8 @@ export class WordTracker {
   private readonly editor: Editor
   private readonly doc: Y.Doc
   private readonly states: { text: Node; tracks: Tracks }[] = []
+  /** Which of the states the text is in. Later ones were undone. */
+  private current = -1
   private tracks: Tracks = new Map()
   /** By key, the stored positions at the last look. */
   private stored = new Map<string, unknown>()
@@ -155,16 +157,33 @@ export class WordTracker {
   }
 
   private remember(text: Node, tracks: Tracks): void {
+    const { states } = this
     this.tracks = tracks
-    if (this.states.at(-1)?.text === text) this.states.pop()
-    if (this.states.push({ text, tracks }) > MAX_STATES) this.states.shift()
+    if (states[this.current]?.text !== text) {
+      states.splice(this.current + 1)
+      if (states.length === MAX_STATES) states.shift()
+      this.current = states.length
+    }
+    states[this.current] = { text, tracks }
+  }
+
+  /** Yjs redraws what an undo restores, so its change tells little. But the text may be one that was seen before. */
+  private goBackTo(doc: Node, isRedo: boolean): Tracks | undefined {
+    const { states, current } = this
+    const index = isRedo
+      ? states.findIndex(({ text }, at) => at > current && text.eq(doc))
+      : states.findLastIndex(({ text }, at) => at < current && text.eq(doc))
+    const state = states[index]
+    if (state === undefined) return undefined
+    this.current = index
+    state.text = doc
+    return state.tracks
   }
 
   private replay(edit: Edit): void {
     const { doc } = edit.transaction
     const change = changeOf(edit)
-    // Yjs redraws what an undo restores, so the change tells little. But the text may be one that was seen before.
-    const seen = edit.kind === 'undo' ? this.states.findLast(({ text }) => text.eq(doc))?.tracks : undefined
+    const seen = edit.kind === 'undo' ? this.goBackTo(doc, edit.isRedo) : undefined
     const tracks = [...this.tracks].map(([key, track]): [string, Track] => {
       const old = seen?.get(key)
       return [

@@ -20,3 +20,9 @@ test.each([
   1000299, 1000429, 1000712, 1000761, 1001191, 1001976, 1003047, 1003050, 1004112, 1004783, 1004990, 1002665,
   2003227, 3002062, 3004360, 3004887, 6000919, 6004514, 8000077,
 ])('script %i ends as its outline does', (seed) => expect(faultOf(seed)).toBeNull())
+
+// Equal words change places by cut and paste, and that is undone.
+test.each([12000501, 12000569, 12000743, 12001161])(
+  'script %i with rewordings ends as its outline does',
+  (seed) => expect(faultOf(seed, new Script(seed, true))).toBeNull(),
+)
