@@ -5,7 +5,7 @@ import { editPart } from '../harness/wordReview.ts'
 
 const { chair, open } = await fullStack()
 
-test('a plan with unsynced text goes to Word and comes back with a suggestion, all offline', async () => {
+test('a plan with unsynced text goes to Word offline, and comes back with a suggestion on reconnecting', async () => {
   const desk = await open(chair, await chair.createPlan(SOURCE))
   const { materials, importDialog } = desk
   await desk.goOffline()
@@ -18,6 +18,8 @@ test('a plan with unsynced text goes to Word and comes back with a suggestion, a
   await importDialog.open()
   await importDialog.chooseFile({ name: '校长意见.docx', buffer: Buffer.from(reviewed) })
   await desk.click('查看修改和批注')
+  await desk.shows('连上服务器后才能比较')
+  await desk.goOnline()
   await desk.shows('1 条修改建议')
   await importDialog.submit()
   await desk.comments.thread().decide('采纳')
