@@ -3,7 +3,7 @@ import type { EventId, UserId } from '#shared/plan/ids.ts'
 import { rulesOf } from './decide.ts'
 import { changeAt, filesAt } from './fieldPaths.ts'
 import type { ReportContent } from './progress/events.ts'
-import type { Report } from './progress/state.ts'
+import type { ProgressState, Report } from './progress/state.ts'
 import type { Role } from './roles.ts'
 import type { PlanState } from './subject.ts'
 import { seesAllPlans } from './visibility.ts'
@@ -14,6 +14,15 @@ type Sharing = Pick<Report, 'audience' | 'withdrawn'>
 export const isShared = ({ audience, withdrawn }: Sharing): boolean => audience !== 'writers' && !withdrawn
 
 export const mayReadFiles = (role: Role, report: Sharing): boolean => seesAllPlans(role) || isShared(report)
+
+/** Without the files that `role` may not read. A score sheet's evidence is for the chair and members. */
+export function withFilesFor(progress: ProgressState, role: Role): ProgressState {
+  if (seesAllPlans(role)) return progress
+  const [reports, sheet] = [new Map(progress.reports), new Map(progress.sheet)]
+  for (const [id, report] of reports) if (!isShared(report)) reports.set(id, { ...report, files: [] })
+  for (const [key, row] of sheet) sheet.set(key, { ...row, files: [] })
+  return { ...progress, reports, sheet }
+}
 
 /** New files are for the chair and members, and a correction keeps the audience. Only the report's author widens it. */
 export function withAudience(

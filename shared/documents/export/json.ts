@@ -11,6 +11,7 @@ import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
 import { validateNodes } from '#shared/text/validateNodes.ts'
 import type { Adoption } from './adoption.ts'
+import { exportedFront } from './exportedFront.ts'
 import type { WrittenText } from './formatLoss.ts'
 
 /**
@@ -24,7 +25,8 @@ export function writeJson(
   images?: FileContents,
   indent = false,
 ): WrittenText {
-  const { front, blocks } = blocksOfDoc(doc)
+  const { front: stored, blocks } = blocksOfDoc(doc)
+  const front = exportedFront(doc, stored)
   // Anything that another client stored outside the schema would make the import refuse the file.
   const body = validateNodes(storedNodes(doc)).nodes
   const plan = frozen ?? withSourceOffsets(readPlan(front, blocks), front, blocks)

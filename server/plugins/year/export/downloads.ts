@@ -1,7 +1,6 @@
 /** What the year adds to a plan's exports: sheets of its workbook, the score sheet and the binder. */
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { withEvidenceFor } from '#shared/plugins/year/binder/attachments.ts'
 import { reportedTables } from '#shared/plugins/year/export/progressTables.ts'
 import { keptBudgetsOf } from '#shared/plugins/year/progress/budgetReadings.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
@@ -23,8 +22,7 @@ const runJob = workerModule<typeof Jobs>(new URL('./jobs.ts', import.meta.url), 
 async function progressFor(store: Store, plan: PlanId, viewer: Viewer): Promise<Progress | null> {
   if (viewer.guest || (await store.frozenTexts.sealOf(plan)) === null) return null
   for (const { id } of await adoptedVersions(store, plan)) if (!(await viewer.sees(id))) return null
-  const progress = await loadProgress(store, plan)
-  return progress && withEvidenceFor(progress, viewer.role)
+  return loadProgress(store, plan, viewer.role)
 }
 
 export async function progressSheets(store: Store, plan: PlanId, viewer: Viewer): Promise<SheetTable[]> {

@@ -6,6 +6,8 @@ import { WHOLE_VALUES } from '#shared/plugins/year/progress/baseline/budget.ts'
 import { withReread } from '#shared/plugins/year/progress/baseline/keptBudgets.ts'
 import { asFirstReading, closeBaseline } from '#shared/plugins/year/progress/closing.ts'
 import { type Progress, rollUp } from '#shared/plugins/year/progress/rollUp.ts'
+import { withFilesFor } from '#shared/record/audience.ts'
+import type { Role } from '#shared/record/roles.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import { readRecordState } from '../../../store/record/recordState.ts'
 import type { Store } from '../../../store/store.ts'
@@ -84,11 +86,11 @@ export async function loadBaseline(store: Store, id: PlanId): Promise<Baseline |
   return baseline
 }
 
-/** The progress of a plan, given any of its versions; null until it is adopted. The caller checks access. */
-export async function loadProgress(store: Store, id: PlanId): Promise<Progress | null> {
+/** The progress of a plan, given any of its versions; null until it is adopted. The caller checks access, and `role` limits the files. */
+export async function loadProgress(store: Store, id: PlanId, role: Role = 'chair'): Promise<Progress | null> {
   const baseline = await loadBaseline(store, id)
   const plan = await store.plans.find(id)
   if (baseline === null || plan === null) return null
   const { progress } = await readRecordState(store, baseline.root)
-  return rollUp(baseline, progress, await knownMembers(store, plan.committee))
+  return rollUp(baseline, withFilesFor(progress, role), await knownMembers(store, plan.committee))
 }

@@ -15,6 +15,7 @@ import { canonical } from '#shared/record/journal.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
 import { validateNodes } from '#shared/text/validateNodes.ts'
+import { exportedFront } from '../exportedFront.ts'
 import { createBase, exportedText } from '../../review/base.ts'
 import { sealStamp } from '../../review/stamp.ts'
 import { newFileKey, type Sealing } from '../../review/stampKeys.ts'
@@ -53,7 +54,11 @@ async function writeText(
   options: DocxOptions,
   front: Front,
 ): Promise<Written> {
-  const planFile = { ...JSON_HEADER, front, body: validateNodes(storedNodes(doc)).nodes }
+  const planFile = {
+    ...JSON_HEADER,
+    front: exportedFront(doc, front),
+    body: validateNodes(storedNodes(doc)).nodes,
+  }
   const printed = joinTypedRows(document.blocks, blocksOfDoc(doc).blocks)
   const files = unzipSync(await writeDocx({ ...document, blocks: printed }, options))
   const xml = readPart(files, 'word/document.xml')

@@ -75,6 +75,8 @@ export function writeFeed(plans: readonly FeedPlan[], { person, url, now }: Feed
   for (const { progress, isDraft } of plans) {
     const { baseline } = progress
     const entries = filterEntries(entriesOf(progress), [], { owner: person?.id ?? '', section: '' })
+      // The title of work that a report adds is that report's words.
+      .filter(({ work }) => !work || !progress.state.reports.has(work.key))
     for (const [key, days] of Map.groupBy(entries, eventKey)) {
       const [entry] = days
       const whole = hull(days)

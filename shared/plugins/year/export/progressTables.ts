@@ -98,7 +98,7 @@ export function progressTables(progress: Progress): SheetTable[] {
       [column.actual, 9, (row) => row.value ?? (row.rating && words.verdict[row.rating])],
       [spent, 11, (row) => row.spent],
       [column.note, 17, (row) => lines(row.repeats && words.repeated, row.note, row.honour, row.sentence)],
-      [column.files, 12, (row) => row.files?.map(({ name }) => name).join('\n')],
+      [column.files, 12, (row) => row.files?.flatMap(({ name }) => name || []).join('\n')],
     ]),
     scoreTable(progress),
     table(sheet.ledger, spending, ledger, [

@@ -19,7 +19,7 @@ export function scoreTable(progress: Progress) {
     (['self', 'review'] as const)
       .flatMap((by) => (row.reasons[by] ? score[by] + colon + row.reasons[by] : []))
       .join('\n'),
-    [...row.reports.map(labelOf), ...row.files.map(({ name }) => name)].join('\n'),
+    [...row.reports.map(labelOf), ...row.files.flatMap(({ name }) => name || [])].join('\n'),
   ]
   const { rows = [], removed = [], total } = scores ?? {}
   const review = rows.some(isCopied) ? noted(score.review, words.copied) : score.review
