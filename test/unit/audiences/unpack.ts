@@ -1,0 +1,37 @@
+import { gunzipSync } from 'node:zlib'
+import { unzipSync } from 'fflate'
+import { type Stamp, STAMP_NAMESPACE } from '#shared/reading/inputs/docx/stamp.ts'
+
+const BASE64 = /[\w+/-]{24,}/gu
+/** Enough for base64 in a line of a packed archive, or for a Word file's image in a zip. */
+const MAX_DEPTH = 4
+
+function inner(bytes: Buffer): Uint8Array[] {
+  if (bytes.toString('latin1', 0, 4) === 'PK\u0003\u0004') return Object.values(unzipSync(bytes))
+  if (bytes.toString('hex', 0, 3) === '1f8b08') return [gunzipSync(bytes)]
+  return Array.from(new Set(bytes.toString('latin1').match(BASE64)), (run) => Buffer.from(run, 'base64'))
+}
+
+/** The bytes, and all that is zipped, gzipped or in base64 within them. Tags and a calendar's folds may split words. */
+export function unpack(packed: Uint8Array, depth = 0): Buffer[] {
+  const bytes = Buffer.from(packed)
+  const isSplit = /^(?:<|BEGIN:)/u.test(bytes.toString('latin1', 0, 6))
+  const joined = isSplit
+    ? [Buffer.from(bytes.toString('latin1').replaceAll(/<[^>]*>|\r\n /gu, ''), 'latin1')]
+    : []
+  return [
+    bytes,
+    ...joined,
+    ...(depth < MAX_DEPTH ? inner(bytes) : []).flatMap((one) => unpack(one, depth + 1)),
+  ]
+}
+
+/** The stamps of the Word files among these unpacked parts. */
+export const stampsIn = (parts: readonly Buffer[]): Stamp[] =>
+  parts.flatMap((part) => {
+    const encoded = part.includes(STAMP_NAMESPACE)
+      ? /<stamp[^>]*>([^<]+)/u.exec(part.toString())?.[1]
+      : undefined
+    const [format = '', tag = '', version = '', data = ''] = encoded?.split('.') ?? []
+    return encoded === undefined ? [] : { format, tag, version, data }
+  })
