@@ -72,7 +72,7 @@ test('[O3] removed people, ended devices, lowered roles and unshared plans stay 
   })
   await phone.send('POST', '/login', await loginAt('/me/logins'))
   const [leftId, readers] = [await idOf(left), [await idOf(delegate), await idOf(reader)]]
-  await chair.send('PATCH', '/access', { users: [readers[0]], allPlans: true })
+  await chair.send('PATCH', '/access', { users: [readers[1]], allPlans: false })
   await chair.send('PATCH', `/plans/${plan}/audience`, { users: [readers[1]], shared: true })
   const [invitation, login] = [
     await app.invite(chair, 'member'),
@@ -89,6 +89,7 @@ test('[O3] removed people, ended devices, lowered roles and unshared plans stay 
   await chair.send('PATCH', `/members/${await idOf(member)}`, { role: 'reader' })
   await chair.send('PATCH', '/access', { users: [readers[0]], allPlans: false })
   await chair.send('PATCH', `/plans/${plan}/audience`, { users: [readers[1]], shared: false })
+  expect(await seen(app)).toEqual([200, 401, 401, 404, 404])
 
   const restored = await restoreInto(copyOf(app), file)
   expect(await seen(restored)).toEqual([200, 401, 401, 404, 404])
