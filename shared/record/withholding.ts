@@ -81,14 +81,32 @@ function namelessFor(state: PlanState, id: EventId, body: PlanEventBody): PlanEv
   return events.some((part, index) => part.body !== body.events[index]?.body) ? { ...body, events } : null
 }
 
+/** The body with its remark's present wording; null if it has that, or the reader wrote it. */
+function rewordedFor(
+  state: PlanState,
+  reader: Reader,
+  id: EventId,
+  body: PlanEventBody,
+): PlanEventBody | null {
+  if (body.kind !== 'comment' && body.kind !== 'reply' && body.kind !== 'comment-edited') return null
+  const remarkId = body.kind === 'comment-edited' ? body.event : id
+  if (!state.threads.editsOf.has(remarkId)) return null
+  const thread = threadOfRemark(state.threads, remarkId)
+  const { author, text, mentions } = thread?.replies.find((reply) => reply.id === remarkId) ?? thread ?? {}
+  return !text || text === body.text || author === reader.user ? null : { ...body, text, mentions }
+}
+
 /** The event as this reader gets it; the same object if nothing is left out. `state` must include the event. */
 export function eventFor(state: PlanState, reader: Reader, event: RawEvent): RawEvent {
   if (event.body === null || isInCircle(reader, 'writers')) return event
   // The server's own journal: each body was validated when it was appended.
   const body = event.body as PlanEventBody
   const withheld = keptFor(state, reader, event.id, body)
-  const nameless = withheld === null ? namelessFor(state, event.id, body) : null
-  if (nameless !== null) return { ...event, body: null, salt: null, withheld: 'writers', standIn: nameless }
+  const redacted =
+    withheld === null
+      ? (namelessFor(state, event.id, body) ?? rewordedFor(state, reader, event.id, body))
+      : null
+  if (redacted !== null) return { ...event, body: null, salt: null, withheld: 'writers', standIn: redacted }
   const standIn = standInFor(state, reader, event.id, body)
   const shown = withheld === null ? event : { ...event, body: null, salt: null, withheld }
   return standIn === null ? shown : { ...shown, standIn }

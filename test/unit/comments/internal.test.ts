@@ -257,3 +257,23 @@ test('[J11] a reply or an edit that was written for an internal thread is refuse
     expect(answer.said).toBe('409 thread-opened')
   }
 })
+
+test('[J11] words that an author edited out of a comment or reply reach only the writers, also once it is opened', async () => {
+  const app = new TestApp()
+  const { chair, member, delegate, plan } = await app.committee()
+  const thread = await internal(member, plan, `${SECRET}：先写的`)
+  for (const text of [`${SECRET}：再写的`, '可以公开的意见'])
+    await post(member, plan, { kind: 'comment-edited', event: thread, text })
+  await post(member, plan, { kind: 'thread-opened', thread })
+  const reply = await post(chair, plan, { kind: 'reply', thread, text: SECRET })
+  await post(chair, plan, { kind: 'comment-edited', event: reply.id, text: '可以公开的回复' })
+  await post(chair, plan, { kind: 'resolve', thread })
+  await adopt(chair, plan)
+
+  expect(JSON.stringify((await chair.send('GET', `/plans/${plan}/events`)).body)).toContain(SECRET)
+  expect(JSON.stringify((await delegate.send('GET', `/plans/${plan}/events`)).body)).not.toContain(SECRET)
+  expect(listThreads((await recordOf(delegate, plan)).threads)).toMatchObject([
+    { text: '可以公开的意见', anchor: { quote: ANCHOR.quote }, replies: [{ text: '可以公开的回复' }] },
+  ])
+  expect(JSON.stringify(await bundleOf(app, plan))).not.toContain(SECRET)
+})
