@@ -8,7 +8,10 @@ export type UsableLink = LoginTarget & { use: () => Promise<void> }
 
 /** One-time links that sign a member in on another device (RULES H1, H6). */
 export class LoginLinks extends Repository {
-  /** Replaces the member's link and returns the new secret. `session` made it, unless the operator did. */
+  /**
+   * Replaces the member's link and returns the new secret. `session` made it, unless the operator did. Her own devices
+   * replace only each other's links, so that a lost phone cannot end the one that the chair sent.
+   */
   async create(
     { user, committee }: LoginTarget,
     by: UserId,
@@ -16,7 +19,13 @@ export class LoginLinks extends Repository {
     session: string | null = null,
   ): Promise<string> {
     const token = randomId()
-    await this.query.deleteFrom('login_links').where('user', '=', user).execute()
+    await this.query
+      .deleteFrom('login_links')
+      .where('user', '=', user)
+      .$if(by === user && session !== null, (query) =>
+        query.where('created_by', '=', user).where('session', 'is not', null),
+      )
+      .execute()
     await this.query
       .insertInto('login_links')
       .values({ hash: hashSecret(token), user, committee, created_by: by, expires, session })

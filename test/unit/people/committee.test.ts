@@ -59,6 +59,7 @@ test.each(['the chair', 'her other device'])(
     const link = await (maker === 'the chair'
       ? tokenOf(chair, `${path}/logins`)
       : tokenOf(member, '/me/logins'))
+    if (maker === 'the chair') await tokenOf(member, '/me/logins')
     expect((await chair.send('DELETE', `${path}/devices/${phone?.id}`)).said).toBe('200')
     expect((await new Visitor(chair.app).send('POST', '/login', link)).said).toBe('201')
   },
