@@ -17,12 +17,17 @@ function closesList({ isClosing, isListed, line, words }: ReadPart, above?: Read
   return !(isListed && isAmongSentences && isSentence(words)) || endsSchedule(words)
 }
 
+/** 11月：读书会 heads a month wherever it stands. 11月，办读书会 among another month's tasks only dates itself. */
+export const hasMonthLabel = (words: string): boolean =>
+  /[：:]\s*$/u.test(words.slice(0, monthHeadingOf(words)?.length ?? 0))
+
 /** Whether a line is a heading, a month or a closing line. */
 export function endsList(part: ReadPart, above?: ReadPart): boolean {
-  const { read, heading, words } = part
+  const { read, heading, line, words } = part
   if (closesList(part, above) || read.some(({ kind }) => kind === 'heading')) return true
   const month = monthHeadingOf(words.trim())
   if (month?.length === words.trim().length) return true
+  if (line?.keepsKind && line.supplied && !hasMonthLabel(words.trim())) return false
   const opensMonth = read.some(({ monthHeading }) => monthHeading && monthHeading !== heading)
   // After 1.3月开会, the line 4月春游 is the list's next entry.
   return opensMonth && (month !== null || Boolean(above?.read.at(-1)?.months?.length))

@@ -4,7 +4,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { type BlockLabel, sameRun, typedNumber } from '#shared/plan/numbering.ts'
 import { listMarker } from '#shared/plan/paragraphNumbers.ts'
 import { monthHeadingOf } from '../reader/values.ts'
-import { readWithMarkers } from './markers.ts'
+import { hasMonthLabel, readWithMarkers } from './markers.ts'
 import { isEntry, type NewLine, partsOf } from './parts.ts'
 
 /** The months of a line that is a month's heading and nothing else. */
@@ -39,7 +39,10 @@ export function openingOf(
   if (opensSection)
     return isNumbered || !next?.text || (below && !below.keepsKind) || !sameRun(block, next) ? line : null
   // In 1、3月，开会 without a heading above, the month is only the task's date.
-  const mayHeadTasks = monthHeadingOf(words) !== null && block.months?.length !== 0
+  const isAmongTasks = !below && next !== undefined && Boolean(block.months?.length) && sameRun(block, next)
+  const mayHeadTasks = isAmongTasks
+    ? hasMonthLabel(words)
+    : monthHeadingOf(words) !== null && block.months?.length !== 0
   const opener = own.find(({ monthHeading }) => mayHeadTasks && monthHeading && monthHeading !== part.heading)
   const months = monthsAlone(words) ?? opener?.months
   return months?.length && months.join() !== block.months?.join() && !part.isClosing ? line : null

@@ -89,6 +89,10 @@ describe('[T18] Enter just before a bracket', () => {
     ['1、春游（市郊）（经费：3000元（含车费））。', '春游'],
     ['1、春游。（经费：3000元）', '春游'],
     ['1、春游（3000元）', '春游'],
+    ['1、春游【预算：900元】', '春游'],
+    ['1、春游（负责人：王芳；经费：3000元）', '春游（'],
+    ['1、春游（负责人：王芳；经费：3000元）', '王芳；'],
+    ['1、春游（负责人：王芳；经费：3000元）', '3000元'],
     ['1、Spring outing (Budget: 3000元)', 'outing'],
   ])('leaves it in %s', (line, words) => {
     const text = new HeadlessEditor(`2027年工会工作计划\n一、月度安排\n三月份：\n${line}`)
@@ -105,5 +109,31 @@ describe('[T18] Enter just before a bracket', () => {
     text.selectAfter('留意。')
     text.press('Enter')
     expect(text.lines().at(-2)).toBe('请大家留意。')
+  })
+})
+
+describe('a dated task among the tasks of the last month', () => {
+  const PLAN = '2027年工会工作计划\n一、月度安排\n四月份：\n1、春游\n七月份：\n1、暑期休养\n2、送清凉'
+  const monthsOf = ({ editor }: HeadlessEditor) =>
+    typedPlanOf(editor.state)?.plan.monthly.map(({ months }) => months)
+
+  test.each([
+    ['11月组织一次读书会。', 7],
+    ['11月，组织一次读书会。', 7],
+    ['11月：组织一次读书会。', 11],
+  ])('typed as %s leaves the task below it in month %i', (line, below) => {
+    const text = new HeadlessEditor(PLAN)
+    text.selectAfter('暑期休养')
+    text.type('', line)
+    text.leave()
+    expect(monthsOf(text)).toEqual([[4], [7], [11], [below]])
+  })
+
+  test('that is given its date later moves no other task', () => {
+    const text = new HeadlessEditor(PLAN)
+    text.selectAfter('', '暑期')
+    text.type('11月，秋季')
+    text.leave()
+    expect(monthsOf(text)).toEqual([[4], [11], [7]])
   })
 })
