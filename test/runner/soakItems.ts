@@ -79,6 +79,7 @@ export const ITEMS: readonly Item[] = [
         'sums',
       ].map((name) => `property/${name}`),
       'unit/editor/typedLines',
+      'unit/relay/presentState',
     ],
     scenarios: 0,
     weight: 2,

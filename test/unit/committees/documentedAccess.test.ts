@@ -38,6 +38,8 @@ const REFUSED_FOR_THIS_REQUEST: Record<string, RegExp> = {
   'DELETE /members/:user/devices/:device': /session (?!chair)/u,
   'DELETE /templates/:template': /member/u,
   'DELETE /plans/:plan': /member/u,
+  // The file is neither in the text nor shared, so only writers get it.
+  'GET /plans/:plan/files/:hash': /delegate|reader/u,
   // The request edits, where a delegate may only suggest.
   'POST /plans/:plan/operations': /delegate/u,
   // The event is a comment, or one that only its author or a chair may offer.
