@@ -28,7 +28,7 @@ test('committee add prints a chair’s link that works once and can be replaced'
   const link = await run(chairLink)
   expect((await open(lost)).body).toMatchObject({ reason: 'revoked' })
   expect((await open(link)).body).toMatchObject({ role: 'chair', committee: { name: '一小工会' } })
-  expect((await open(link)).body).toMatchObject({ reason: 'full' })
+  expect((await open(link)).body).toMatchObject({ refusal: 'approval-required' })
   expect(
     (await open(await run(committee, 'add', '二小工会', '--chair', '李文', '--federation'))).status,
   ).toBe(201)

@@ -22,7 +22,7 @@ test.each([
   ],
   ['attribute', 'fixOwners', '{broken', '更正的内容', '自动'],
   ['attribute', 'constructor', 'x', '格式或属性', 'x'],
-  ['front', 'period', '{"from":"2027-01","to":"2027-06","text":null}', '计划期间', '2027-01 2027-06'],
+  ['front', 'period', '{"from":"2027-01","to":"2027-06","text":null}', '计划期间', '2027年1—6月'],
 ] as const)('describes a conflict in words: %s, %s, %s', (kind, field, value, subject, ours) => {
   const conflict = { kind, field, base: '', theirs: '', ours: value, before: '', after: '' }
   expect(describeConflict(conflict, 'zh-Hans')).toMatchObject({ subject, ours })
