@@ -79,14 +79,16 @@ function inPlaceOf({ ours, before, after }: Conflict, current: string, chosen: s
 const differing = (nodes: Node[], others: Node[]): Node[] =>
   nodes.filter((node) => !others.some((one) => idOf(one) === idOf(node) && textOf(one) === textOf(node)))
 
+/** A patch in a cell holds only some of its lines. */
+const isAsMerged = ({ patch }: Conflict, merged: string, now: string): boolean =>
+  merged === now || (patch.cell !== null && merged !== '' && `\n${now}\n`.includes(`\n${merged}\n`))
+
 /** Compares the text with what Use would make of it, so that the two versions are what the two buttons give. */
 function wordsIn(tree: Tree, conflict: Conflict): Present | null {
   const { base, ours, theirs, patch } = conflict
   const passage = passageOf(tree.body, conflict)
   const [merged, now] = [describe(blocksIn(patch.from)), describe(passage)]
-  // A patch in a cell holds only some of its lines.
-  if (merged === now || (patch.cell !== null && merged !== '' && `\n${now}\n`.includes(`\n${merged}\n`)))
-    return null
+  if (isAsMerged(conflict, merged, now)) return null
   const result = applyOurPatch(tree, conflict)
   const chosen = 'tree' in result ? result.tree : result.forced
   if (chosen === null)

@@ -219,40 +219,40 @@ describe('a member’s link', () => {
   })
 })
 
-describe('what crossed the office on plain http', () => {
-  /** Makes one credential of each kind. `tryAt` says what each is answered at a server. */
-  async function overheard() {
-    const office = new TestApp()
-    const { chair, member, plan } = await office.committee()
-    const { committee, user } = await member.me()
-    const invitations = [(await office.invite(chair, 'member')).token, await consult(chair, plan)]
-    const login = (await chair.send('POST', `/members/${user.id}/logins`, { endOthers: false })).as(LoginMade)
-    const script = await createApiToken(office.store, committee.id, 'member', office.clock)
-    await office.store.apiTokens.bind(script.id, plan)
-    const feed = await office.store.calendarFeeds.create(
-      { user: user.id, committee: committee.id, plan },
-      office.clock,
-    )
-    const request = await ask(office, { name: '孙新' })
-    await decide(chair, (await waitingFor(chair))[0])
-    const tryAt = async (home: TestApp): Promise<unknown[]> => {
-      const send: Visitor['send'] = (...parts) => new Visitor(home).send(...parts)
-      const browser = new Visitor(home)
-      browser.cookie = member.cookie.replace('gongni=', '__Host-gongni=')
-      const headers = { authorization: `Bearer ${script.token}` }
-      return [
-        (await browser.send('GET', '/me')).said,
-        (await send('GET', `/plans/${plan}/events`, undefined, { headers })).said,
-        (await signIn(home, new URL(login.link).hash.slice(1))).said,
-        (await send('POST', '/join', { token: invitations[0], name: '甲' })).said,
-        (await send('POST', '/join', { token: invitations[1], name: '乙' })).said,
-        await request.poll(new Visitor(home)),
-        (await home.store.calendarFeeds.find(feed)) !== null,
-      ]
-    }
-    return { office, chair, plan, invitations, tryAt }
+/** Makes one credential of each kind. `tryAt` says what each is answered at a server. */
+async function overheard() {
+  const office = new TestApp()
+  const { chair, member, plan } = await office.committee()
+  const { committee, user } = await member.me()
+  const invitations = [(await office.invite(chair, 'member')).token, await consult(chair, plan)]
+  const login = (await chair.send('POST', `/members/${user.id}/logins`, { endOthers: false })).as(LoginMade)
+  const script = await createApiToken(office.store, committee.id, 'member', office.clock)
+  await office.store.apiTokens.bind(script.id, plan)
+  const feed = await office.store.calendarFeeds.create(
+    { user: user.id, committee: committee.id, plan },
+    office.clock,
+  )
+  const request = await ask(office, { name: '孙新' })
+  await decide(chair, (await waitingFor(chair))[0])
+  const tryAt = async (home: TestApp): Promise<unknown[]> => {
+    const send: Visitor['send'] = (...parts) => new Visitor(home).send(...parts)
+    const browser = new Visitor(home)
+    browser.cookie = member.cookie.replace('gongni=', '__Host-gongni=')
+    const headers = { authorization: `Bearer ${script.token}` }
+    return [
+      (await browser.send('GET', '/me')).said,
+      (await send('GET', `/plans/${plan}/events`, undefined, { headers })).said,
+      (await signIn(home, new URL(login.link).hash.slice(1))).said,
+      (await send('POST', '/join', { token: invitations[0], name: '甲' })).said,
+      (await send('POST', '/join', { token: invitations[1], name: '乙' })).said,
+      await request.poll(new Visitor(home)),
+      (await home.store.calendarFeeds.find(feed)) !== null,
+    ]
   }
+  return { office, chair, plan, invitations, tryAt }
+}
 
+describe('what crossed the office on plain http', () => {
   const [SIGNED_OUT, ASKS] = ['401 signed-out', '403 approval-required']
   const ENDED = [SIGNED_OUT, SIGNED_OUT, '404 link-invalid', ASKS, ASKS, 'waiting', false]
 

@@ -112,10 +112,11 @@ describe('[T18] Enter just before a bracket', () => {
   })
 })
 
+const monthsOf = ({ editor }: HeadlessEditor) =>
+  typedPlanOf(editor.state)?.plan.monthly.map(({ months }) => months)
+
 describe('a dated task among the tasks of the last month', () => {
   const PLAN = '2027年工会工作计划\n一、月度安排\n四月份：\n1、春游\n七月份：\n1、暑期休养\n2、送清凉'
-  const monthsOf = ({ editor }: HeadlessEditor) =>
-    typedPlanOf(editor.state)?.plan.monthly.map(({ months }) => months)
 
   test.each([
     ['11月组织一次读书会。', 7],

@@ -44,13 +44,14 @@ test('only its owner and the chair manage a device; signing it out also ends unu
   expect((await chair.send('GET', path)).body).toHaveLength(1)
 })
 
+const tokenOf = async (by: Visitor, path: string) => ({
+  token: new URL((await by.send('POST', path, { endOthers: false })).as(LoginMade).link).hash.slice(1),
+})
+
 test.each(['the chair', 'her other device'])(
   '[H6] a login link from %s outlasts signing the lost phone out',
   async (maker) => {
     const { chair, member } = await new TestApp().committee()
-    const tokenOf = async (by: Visitor, path: string) => ({
-      token: new URL((await by.send('POST', path, { endOthers: false })).as(LoginMade).link).hash.slice(1),
-    })
     await new Visitor(chair.app).send('POST', '/login', await tokenOf(member, '/me/logins'))
     const path = `/members/${(await identify(member)).id}`
     const phone = (await member.send('GET', `${path}/devices`))

@@ -74,9 +74,10 @@ test.each<[string, Partial<Sight>, Cause | null]>([
   expect(causeBeforeInstall(seen, 'plan.example.org')).toBe(cause)
 })
 
+const refusal = (identifier: string, issuer: string, error: string) =>
+  JSON.stringify({ level: 'error', logger: 'tls.obtain', identifier, issuer, error })
+
 test('the reason for a missing certificate is Let’s Encrypt’s, for this name', () => {
-  const refusal = (identifier: string, issuer: string, error: string) =>
-    JSON.stringify({ level: 'error', logger: 'tls.obtain', identifier, issuer, error })
   const log = [
     'Reloaded caddy.service - Caddy.',
     refusal('plan.example.org', 'acme-v02.api.letsencrypt.org-directory', 'Timeout during connect'),
