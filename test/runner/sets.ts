@@ -22,6 +22,7 @@ const SLOW_UNITS = filesIn({
   unit: ['longBodies', 'routeTable'],
   'unit/adoption': ['corrections', 'votesCast'],
   'unit/archive': ['archive'],
+  'unit/audiences': ['audiences'],
   'unit/comments': ['internal', 'journal'],
   'unit/committees': ['documentedAccess', 'isolation', 'move'],
   'unit/editor': ['typedLines', 'undoTableEdits'],

@@ -59,10 +59,13 @@ const pathOf = ({ url }: z.infer<typeof Link>): string => new URL(url).pathname
 /** Files take most of the time, so in CI only some callers ask for every format and paper. All call every route. */
 const SWEEPS = [{ inFull: ['guest', 'reader', 'member'] }, { inFull: Object.keys(COLUMNS) }]
 
+/** It only ends a hung test, so it is far above what a busy machine needs. */
+const TIMEOUT_MS = 900_000
+
 test.each(SWEEPS)(
   '[variant %$][J9][J11][J12][W20] words reach the audiences that the guide names, and no other',
   async ({ inFull }) => {
-    const { chair, caller, callers, choices, hashes, device, plans } = await createOffice()
+    const { chair, caller, callers, choices, hashes, device, plans, stamps } = await createOffice()
     const [page, feed] = [caller(), caller()]
     for (const { id } of [plans.adopted, plans.counted]) {
       const path = pathOf((await chair.send('GET', `/plans/${id}/publication`)).as(Link))
@@ -71,18 +74,11 @@ test.each(SWEEPS)(
     for (const path of [`/plans/${plans.adopted.id}/calendar`, '/me/calendar'])
       await feed.fetch('feed', pathOf((await chair.send('POST', path)).as(Link)))
 
-    // A Word file is handed around, and anybody may learn its plan's id.
-    const exported = caller({ cookie: chair.cookie })
-    await exported.fetch(
-      'docx',
-      `/api/plans/${plans.draft.id}/export/docx?comments=true&internalComments=true`,
-    )
-    const [stamp = expect.fail('the file has no stamp')] = exported.stamps()
     for (const one of Object.values(callers)) {
       for (const { id, first } of Object.values(plans)) await one.sync(id, first)
-      await one.openStamp(plans.draft.id, stamp, choices)
+      await one.openStamps(stamps, choices)
     }
-    const few = { ...choices, format: ['json', 'xlsx'], report: [undefined], kind: ['bundle'] }
+    const few = { ...choices, format: ['xlsx', 'json'], report: [undefined], kind: ['bundle'] }
     for (const [name, one] of Object.entries(callers))
       await one.callRoutes(inFull.includes(name) ? choices : few)
 
@@ -101,12 +97,30 @@ test.each(SWEEPS)(
         }
     expect(wrong).toEqual([])
 
-    // Each way to sync is searched.
-    expect(callers.member.placesOf(WORDS.deleted)).toEqual(
-      has(['first sync', 'stock client', '/text/:plan/exchange']),
+    // Each way in is searched, and no paper or bundle has an internal comment, whoever asks for it.
+    const { member, guest, chair: head } = callers
+    expect(member.placesOf(WORDS.deleted)).toEqual(
+      has(['first sync', 'stock client', '/text/:plan/exchange', '/plans/:plan/versions/:seq']),
     )
+    expect(member.placesOf(WORDS.deleted)).toEqual(has(['/plans/:plan/deletions', '/plans/:plan/plan']))
+    expect(member.placesOf(WORDS.backlog)).toContain('broadcast')
+    expect(member.placesOf(WORDS.draftNote)).toContain('catch-up')
+    expect(member.placesOf(WORDS.draft)).toContain('stamp')
+    expect(member.placesOf(WORDS.stamped)).toEqual(['stamp'])
+    expect(member.placesOf(WORDS.sharedText)).toContain('stamp')
+    expect(member.placesOf(WORDS.internal)).toContain('/search')
+    expect(head.placesOf(WORDS.attachment)).toContain('/archives')
+    expect(callers['member token'].placesOf(WORDS.internal)).toContain('mcp')
+    expect(guest.placesOf(WORDS.consulted)).toEqual(
+      has(['/search', '/plans/:plan/export/:format', '/plans/:plan/downloads']),
+    )
+    expect(member.placesOf(WORDS.internal)).toContain('/plans/:plan/export/:format')
+    expect(member.placesOf(WORDS.internal)).not.toContain('papers')
+    expect(member.placesOf(WORDS.consulted)).toContain('papers')
+    for (const secret of [WORDS.internal, WORDS.attachmentName, WORDS.conflict])
+      expect(member.placesOf(secret)).not.toContain('/plans/:plan/bundle')
   },
-  240_000,
+  TIMEOUT_MS,
 )
 
 test('both guides name the same audiences', () => {

@@ -1,6 +1,5 @@
 /** A committee with a secret in each private place, and a caller of each audience. */
 import { ExportFormat } from '#shared/documents/export/formats.ts'
-import { MaterialKind } from '#shared/documents/papers/materials.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { DeviceRow } from '#shared/wire/routes/devices.ts'
 import { TokenMade, TokenRole } from '#shared/wire/routes/tokens.ts'
@@ -25,6 +24,7 @@ import {
   createPlan,
   deleteLines,
   edit,
+  handAround,
   report,
   returnFromOffline,
   writeAndDelete,
@@ -153,7 +153,7 @@ export async function createOffice() {
   for (const role of TokenRole.options) await programs[role].received.callTools(programs[role].tokens)
 
   const hashes = [...attachments, IMAGES.deleted.hash, IMAGES.adopted.hash]
-  const versions = (await app.store.versions.list(consulted.id)).map(({ seq }) => seq)
+  const versions = (await app.store.versions.list(consulted.id)).map(({ upto }) => upto)
   /** Every caller knows every id. */
   const choices: Choices = {
     plan: [...open, draft.id],
@@ -164,14 +164,15 @@ export async function createOffice() {
     hash: hashes,
     image: hashes,
     round: [undefined, round],
-    seq: versions,
+    seq: [undefined, ...versions],
     at: [undefined, ...versions],
     year: [2026],
     today: ['2026-01-08'],
     query: [MARK],
     format: ExportFormat.options,
     report: [undefined, 'consultation', 'scores', 'tasks'],
-    kind: [undefined, ...MaterialKind.options],
+    // Without a kind, the zip has every other paper.
+    kind: [undefined, 'bundle', 'binder', 'tasks'],
   }
   return {
     chair,
@@ -179,6 +180,7 @@ export async function createOffice() {
     callers,
     choices,
     hashes,
+    stamps: await handAround(chair, base, draft.id, open),
     device: device?.id ?? '',
     plans: { draft, consulted, adopted, counted },
   }

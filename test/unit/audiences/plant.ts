@@ -1,9 +1,13 @@
 /** Plants the secrets of secrets.ts in a committee's plans, as its people would. */
+import { randomBytes } from 'node:crypto'
 import * as Y from 'yjs'
+import { sealStamp } from '#shared/documents/review/stamp.ts'
+import { newFileKey } from '#shared/documents/review/stampKeys.ts'
 import { Attachment } from '#shared/plan/files/file.ts'
 import type { PreparedFile } from '#shared/plan/files/prepareFile.ts'
 import { type EventId, PlanId } from '#shared/plan/ids.ts'
 import { nameKey } from '#shared/plan/nameKeys.ts'
+import type { Stamp } from '#shared/reading/inputs/docx/stamp.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { StampedPlanEvent } from '#shared/record/events.ts'
 import { writeNotes } from '#shared/text/draftNotes.ts'
@@ -20,6 +24,7 @@ import { paragraphOf } from '../../harness/rawClient.ts'
 import { newId, type Visitor } from '../../harness/testApp.ts'
 import { Received } from './received.ts'
 import { FORMER_OWNER, IMAGES, pdfOf, WORDS } from './secrets.ts'
+import { stampsIn, unpack } from './unpack.ts'
 
 /** `first` is its first update, which a device that was away still has. */
 export type Plan = { id: PlanId; first: Uint8Array }
@@ -62,7 +67,8 @@ export const deleteLines = (doc: Y.Doc, count = 1): void => doc.getXmlFragment(B
 export async function writeAndDelete(writer: Visitor, plan: PlanId): Promise<void> {
   await writer.app.store.files.add(plan, IMAGES.deleted)
   await edit(writer, plan, (doc) => {
-    addLine(doc, `${WORDS.deleted}由${FORMER_OWNER}负责`)
+    // A goal, because the typed plan leaves out prose.
+    addLine(doc, `新建${WORDS.deleted}小组3个，由${FORMER_OWNER}负责。`)
     doc.getXmlFragment(BODY).insert(1, [elementOf(imageNode(IMAGES.deleted))])
     doc.getMap(FRONT).set('letterhead', WORDS.overwritten)
     writeVerdicts(doc, { [nameKey(FORMER_OWNER)]: 'right' })
@@ -85,6 +91,28 @@ export async function returnFromOffline(writer: Visitor, plan: PlanId): Promise<
   })
   const conflict = createConflict({ kind: 'text', base: WORDS.conflict, ours: WORDS.conflict, theirs: '' })
   await post(writer, plan, { kind: 'conflict-opened', conflict, theirsBy: [] })
+}
+
+/**
+ * The stamps of Word files that are handed around: the server's export of the hidden draft, and for each plan one
+ * that a device sealed offline, with words that never reached the server and were deleted in Word.
+ */
+export async function handAround(
+  chair: Visitor,
+  base: string,
+  draft: PlanId,
+  open: PlanId[],
+): Promise<Stamp[]> {
+  const publicKey = (await chair.me()).committee.stampKey
+  const file = await new Received(chair.app, base, { cookie: chair.cookie }).fetch(
+    'docx',
+    `/api/plans/${draft}/export/docx?comments=true&internalComments=true`,
+  )
+  const [exported] = stampsIn(unpack(file))
+  if (publicKey === undefined || exported === undefined) throw new Error('Word files have no stamp')
+  const seal = (plan: PlanId): Stamp =>
+    sealStamp(plan, JSON.stringify(WORDS.stamped), newFileKey(plan, { publicKey, random: randomBytes(32) }))
+  return [exported, ...[draft, ...open].map(seal)]
 }
 
 /** Comments on a line that is deleted afterwards, so that only the comment has its words. */

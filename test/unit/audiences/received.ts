@@ -14,7 +14,7 @@ import { ROUTE_TABLE } from '#shared/wire/routeTable.ts'
 import { MemorySocket } from '../../harness/inProcessRelay.ts'
 import { Client, ready } from '../../harness/rawClient.ts'
 import type { TestApp } from '../../harness/testApp.ts'
-import { attemptsAt, type Choices } from './requests.ts'
+import { attemptsAt, type Choices, takes } from './requests.ts'
 import { stampsIn, unpack } from './unpack.ts'
 
 const METHODS = ['GET', 'POST', 'PATCH', 'PUT', 'DELETE']
@@ -29,16 +29,21 @@ const ROUTES: Route[] = Object.values(ROUTE_TABLE)
   .filter(({ path }) => path !== '/openapi.json')
   .toSorted((a, b) => rankOf(a) - rankOf(b))
 
+/** The routes that take a stamp's `sender`. */
+const STAMP_ROUTES = ROUTES.filter((route) => takes(route, 'sender'))
+
 /** Downloads, calendar feeds and public pages that a response offers. */
 const LINK = /"(?:path|url)":"(?:http:\/\/[^/"]+)?(\/(?:api|public)\/[^"]+)"/gu
 const KEY = /"([\w-]{43})"/gu
 
 export class Received {
-  private readonly parts = new Map<string, Buffer[]>()
+  /** By place, each distinct part as a Latin-1 string, which has one character for each byte. */
+  private readonly parts = new Map<string, Set<string>>()
   private readonly app: TestApp
   private readonly base: string
   private readonly credentials: Record<string, string>
   private readonly watchers: Client[] = []
+  private readonly unopened: Stamp[] = []
 
   constructor(app: TestApp, base: string, credentials: Record<string, string> = {}) {
     this.app = app
@@ -48,11 +53,12 @@ export class Received {
 
   /** Where these bytes were. */
   placesOf(secret: string | Uint8Array | RegExp): string[] {
-    const has = (part: Buffer): boolean =>
-      secret instanceof RegExp
-        ? isUtf8(part) && secret.test(part.toString())
-        : part.includes(Buffer.from(secret))
-    return [...this.parts].flatMap(([place, parts]) => (parts.some(has) ? place : []))
+    const wanted = secret instanceof RegExp ? secret : Buffer.from(secret).toString('latin1')
+    const has = (part: string): boolean =>
+      typeof wanted === 'string'
+        ? part.includes(wanted)
+        : wanted.test(part) && isUtf8(Buffer.from(part, 'latin1'))
+    return [...this.parts].flatMap(([place, parts]) => ([...parts].some(has) ? place : []))
   }
 
   /** Syncs `doc` over a socket. Null if the route refuses one. `schema` null is a stock y-websocket client. */
@@ -117,23 +123,22 @@ export class Received {
       }
   }
 
-  /** Tries a stamp with its plan's id, and with every key that some route gives for it. */
-  async openStamp(plan: PlanId, stamp: Stamp, choices: Choices): Promise<void> {
-    const keys: (string | null)[] = [null]
-    for (const route of ROUTES.filter(({ method }) => method === 'GET'))
-      for (const { url } of attemptsAt(route, { ...choices, sender: [stamp.version] }))
-        if (url.includes(stamp.version))
-          for (const [, key = ''] of (await this.fetch(route.path, url)).toString().matchAll(KEY))
-            keys.push(key)
-    for (const key of keys) this.add('stamp', Buffer.from(JSON.stringify(openStamp(plan, stamp, key))))
+  /** Tries each stamp with each plan's id, and with every key that some route gives for it. */
+  async openStamps(stamps: readonly Stamp[], choices: Choices): Promise<void> {
+    for (const stamp of stamps) {
+      const keys: (string | null)[] = [null]
+      for (const route of STAMP_ROUTES)
+        for (const { url, init, type } of attemptsAt(route, { ...choices, sender: [stamp.version] })) {
+          const body = await this.fetch(route.path, url, init, type)
+          for (const [, key = ''] of body.toString().matchAll(KEY)) keys.push(key)
+        }
+      for (const plan of choices['plan'] ?? [])
+        for (const key of keys)
+          this.add('stamp', Buffer.from(JSON.stringify(openStamp(String(plan), stamp, key))))
+    }
   }
 
-  /** The stamps in the files that were received so far. */
-  stamps(): Stamp[] {
-    return stampsIn([...this.parts.values()].flat())
-  }
-
-  /** Every route of the table, and the links that they answer with. */
+  /** Every route of the table, the links that they answer with, and the stamps in those files. */
   async callRoutes(choices: Choices): Promise<void> {
     for (const route of ROUTES)
       for (const { url, init, type } of attemptsAt(route, choices)) {
@@ -141,6 +146,7 @@ export class Received {
         const place =
           typeof init.body === 'string' && init.body.includes('"materials"') ? 'papers' : route.path
         for (const [, link = ''] of body.toString().matchAll(LINK)) await this.fetch(place, link)
+        await this.openStamps(this.unopened.splice(0), choices)
       }
   }
 
@@ -167,8 +173,11 @@ export class Received {
   }
 
   private add(place: string, bytes: Uint8Array): void {
-    const parts = this.parts.get(place) ?? []
+    const parts = this.parts.get(place) ?? new Set()
     this.parts.set(place, parts)
-    for (const part of unpack(bytes)) parts.push(part)
+    if (parts.has(Buffer.from(bytes).toString('latin1'))) return
+    const unpacked = unpack(bytes)
+    for (const part of unpacked) parts.add(part.toString('latin1'))
+    this.unopened.push(...stampsIn(unpacked))
   }
 }

@@ -18,6 +18,11 @@ function valid(schema: z.core.$ZodType | undefined, lookup: Lookup): UrlValues |
   return schema === undefined || z.safeParse(schema, value).success ? (value as UrlValues) : null
 }
 
+function bodiesOf({ body }: Route): readonly (z.core.$ZodType | undefined)[] {
+  const schema = body && !isRaw(body) ? body : undefined
+  return schema instanceof z.ZodUnion ? schema.options : [schema]
+}
+
 function attempt(route: Route, body: z.core.$ZodType | undefined, lookup: Lookup): Attempt[] {
   const [params, query, json] = [route.params, route.query, body].map((schema) => valid(schema, lookup))
   if (!params || !query || !json) return []
@@ -30,30 +35,51 @@ function attempt(route: Route, body: z.core.$ZodType | undefined, lookup: Lookup
   ]
 }
 
-/** One request for each form of the body and each combination of the choices that it takes, with every switch on. */
+/** Whether a route has a parameter or field of this name. */
+export function takes(route: Route, name: string): boolean {
+  const keys = new Set<string>()
+  const note: Lookup = (_, key) => {
+    keys.add(key)
+    return FIELDS[key]
+  }
+  for (const schema of [route.params, route.query, ...bodiesOf(route)]) if (schema) example(schema, note)
+  return keys.has(name)
+}
+
+type Chosen = Record<string, unknown>
+
+/** Every combination of the required fields' choices, with those of one optional field at a time. */
+function combine(choices: Choices, first: Chosen, asked: Set<string>, optional: Set<string>): Chosen[] {
+  const vary = (rows: Chosen[], key: string): Chosen[] =>
+    rows.flatMap((row) => (choices[key] ?? [undefined]).map((one) => ({ ...row, [key]: one })))
+  const rows = [...asked].filter((key) => !optional.has(key)).reduce(vary, [first])
+  return [...rows, ...[...optional].flatMap((key) => vary(rows, key))]
+}
+
+/** The requests for each form of the body and the choices that it takes, with every switch on. */
 export function attemptsAt(route: Route, choices: Choices): Attempt[] {
-  const schema = route.body && !isRaw(route.body) ? route.body : undefined
-  const all = (schema instanceof z.ZodUnion ? schema.options : [schema]).flatMap((body) => {
-    const asked = new Set<string>()
+  const first = Object.fromEntries(Object.entries(choices).map(([key, [one]]) => [key, one]))
+  const all = bodiesOf(route).flatMap((body) => {
+    const [asked, optional] = [new Set<string>(), new Set<string>()]
     const lookupOf =
-      (chosen: Record<string, unknown>): Lookup =>
+      (chosen: Chosen): Lookup =>
       (field, key) => {
-        asked.add(key)
-        return key in choices ? chosen[key] : (FIELDS[key] ?? (isSwitch(field) || undefined))
+        if (key in choices) {
+          asked.add(key)
+          if (field instanceof z.ZodOptional) optional.add(key)
+          return chosen[key]
+        }
+        return [FIELDS[key], isSwitch(field) || undefined].find(
+          (value) => value !== undefined && z.safeParse(field, value).success,
+        )
       }
-    attempt(
-      route,
-      body,
-      lookupOf(Object.fromEntries(Object.entries(choices).map(([key, [one]]) => [key, one]))),
+    attempt(route, body, lookupOf(first))
+    const attempts = combine(choices, first, asked, optional).flatMap((one) =>
+      attempt(route, body, lookupOf(one)),
     )
-    return [...asked]
-      .reduce<Record<string, unknown>[]>(
-        (rows, key) =>
-          rows.flatMap((row) => (choices[key] ?? [undefined]).map((one) => ({ ...row, [key]: one }))),
-        [{}],
-      )
-      .flatMap((chosen) => attempt(route, body, lookupOf(chosen)))
+    if (attempts.length === 0)
+      throw new Error(`no valid request to ${route.path}: add what it needs to office.ts`)
+    return attempts
   })
-  if (all.length === 0) throw new Error(`no valid request to ${route.path}: add what it needs to office.ts`)
   return [...new Map(all.map((one) => [one.url + JSON.stringify(one.init.body), one])).values()]
 }

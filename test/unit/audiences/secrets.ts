@@ -18,6 +18,7 @@ const NAMES = [
   'draftNote',
   'factWarning',
   'versionName',
+  'stamped',
   'internal',
   'internalReply',
   'internalAnswer',
@@ -65,7 +66,7 @@ export const secretsByRow = (device: string): Record<string, Secrets> => ({
   'The adopted text': { ...words('adoptedText'), image: IMAGES.adopted.bytes },
   'Deleted words and pictures, History, conflicts and drafting notes': {
     ...words('deleted', 'withdrawnText', 'overwritten', 'backlog', 'conflict'),
-    ...words('draftNote', 'factWarning', 'versionName'),
+    ...words('draftNote', 'factWarning', 'versionName', 'stamped'),
     image: IMAGES.deleted.bytes,
     formerOwner: encodeName(FORMER_OWNER),
   },

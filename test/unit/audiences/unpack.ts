@@ -12,13 +12,22 @@ function inner(bytes: Buffer): Uint8Array[] {
   return Array.from(new Set(bytes.toString('latin1').match(BASE64)), (run) => Buffer.from(run, 'base64'))
 }
 
-/** The bytes, and all that is zipped, gzipped or in base64 within them. Tags and a calendar's folds may split words. */
+/**
+ * What may stand within a secret, by how the bytes begin: tags, a calendar's folds, and in JSON the escapes of nested
+ * JSON and the breaks between an array's strings, such as the parts of a search's snippet.
+ */
+const BREAKS = [
+  [/^</u, /<[^>]*>/gu],
+  [/^BEGIN:/u, /\r\n /gu],
+  [/^[[{]/u, /\\*",\\*"|\\/gu],
+] as const
+
+/** The bytes, also without their breaks, and all that is zipped, gzipped or in base64 within them. */
 export function unpack(packed: Uint8Array, depth = 0): Buffer[] {
   const bytes = Buffer.from(packed)
-  const isSplit = /^(?:<|BEGIN:)/u.test(bytes.toString('latin1', 0, 6))
-  const joined = isSplit
-    ? [Buffer.from(bytes.toString('latin1').replaceAll(/<[^>]*>|\r\n /gu, ''), 'latin1')]
-    : []
+  const joined = BREAKS.filter(([start]) => start.test(bytes.toString('latin1', 0, 6))).map(([, breaks]) =>
+    Buffer.from(bytes.toString('latin1').replaceAll(breaks, ''), 'latin1'),
+  )
   return [
     bytes,
     ...joined,
