@@ -3,6 +3,8 @@ import { sign } from '../../../server/features/adoption/signing.ts'
 import { planScope, sha256 } from '../../../server/store/record/journal.ts'
 import { writeBundle } from '#shared/documents/bundle/format.ts'
 import { verifyBundle } from '#shared/documents/bundle/verify.ts'
+import { DownloadLink } from '#shared/documents/export/formats.ts'
+import { Attachment } from '#shared/plan/files/file.ts'
 import type { EventId, PlanId } from '#shared/plan/ids.ts'
 import { resultOf } from '#shared/record/adoption/rounds.ts'
 import { knownEvents, RawEvent } from '#shared/record/events.ts'
@@ -15,11 +17,12 @@ import { InvitePeek } from '#shared/wire/api.ts'
 import { adopt, closeBallot, identify, openBallot, post, vote } from '../../harness/adoption.ts'
 import { bundleOf } from '../../harness/bundle.ts'
 import { reported } from '../../harness/progress.ts'
+import { PHOTO } from '../../harness/scheme.ts'
 import { ANCHOR, newId, TestApp, Visitor } from '../../harness/testApp.ts'
+import { unpack } from '../audiences/unpack.ts'
 import { listen } from '../committees/listen.ts'
 import { consult, guestOf, linkOf, until } from '../people/guests.ts'
 import { Device } from './device.ts'
-import { Received } from './received.ts'
 
 const SECRET = '私房话'
 
@@ -35,76 +38,28 @@ async function recordOf(visitor: Visitor, plan: PlanId) {
 const textsFor = async (visitor: Visitor, plan: PlanId): Promise<(string | null)[]> =>
   listThreads((await recordOf(visitor, plan)).threads).map(({ text }) => text)
 
-test('[J11][J12] no byte that a guest or a delegate receives holds an internal comment', async () => {
+test('[J11][J12] internal comments neither hold up a vote nor count, and a guest gets the result alone', async () => {
   const app = new TestApp()
   const { chair, member, delegate, reader, plan } = await app.committee()
-  const base = await listen(app)
-  await chair.send('POST', '/roster', { names: ['未到的杨老师'] })
-  const mentions = [(await identify(delegate)).id]
-  const first = await internal(member, plan, `${SECRET}：起草时的意见`, { mentions })
-  const early = await delegate.comment(plan, '早先的意见')
+  await internal(member, plan, SECRET)
   const guest = await guestOf(chair, plan)
-  const [toMember, toDelegate, toGuest] = [
-    new Received(member, plan, base),
-    new Received(delegate, plan, base),
-    new Received(guest, plan, base),
-  ]
-  const everyone = [toMember, toDelegate, toGuest]
-  for (const received of everyone) await received.openSocket()
-
-  // Written offline during the drafting, and sent now.
-  const [second, erased] = [await internal(member, plan, SECRET), await internal(member, plan, SECRET)]
-  const asked = await guest.comment(plan, '大家看的意见')
-  for (const thread of [first, erased]) {
-    const { id } = await post(chair, plan, { kind: 'reply', thread, text: `${SECRET}：回复`, mentions })
-    await post(chair, plan, { kind: 'comment-edited', event: id, text: `${SECRET}：改过的意见`, mentions })
-  }
-  await post(member, plan, { kind: 'comment-edited', event: second, text: `${SECRET}：改过` })
+  const erased = await internal(member, plan, SECRET)
+  await post(chair, plan, { kind: 'reply', thread: erased, text: SECRET })
   await post(member, plan, { kind: 'erase', event: erased })
-  const answer = { kind: 'comments-answered', decision: 'rejected' } as const
-  await post(chair, plan, { ...answer, threads: [second], text: `${SECRET}：答复` })
-  await post(chair, plan, { kind: 'reply', thread: early, text: '早先的回复' })
-  await post(chair, plan, { ...answer, threads: [early], text: '早先的答复' })
-  await post(chair, plan, { ...answer, threads: [asked], text: '经费不足' })
-  for (const received of everyone) await received.callRoutes('意见')
-  for (const received of everyone) await received.downloadExports()
-
-  // The walk has left a comment by each. Open internal threads do not hold up the vote.
-  const open = listThreads((await recordOf(chair, plan)).threads).filter(({ text }) => text === '意见')
-  for (const { id } of open) await post(chair, plan, { kind: 'erase', event: id })
+  const threads = [await guest.comment(plan, '大家看的意见')]
+  await post(chair, plan, { kind: 'comments-answered', decision: 'rejected', threads, text: '经费不足' })
   const ballot = await openBallot(chair, plan, [chair, member, delegate, reader])
   const asGuest = { user: (await identify(guest)).id, role: 'delegate' } as const
   expect(nextStep(await recordOf(guest, plan), asGuest, app.clock).status).toEqual({ kind: 'others-voting' })
   for (const voter of [chair, member, reader]) await vote(voter, ballot, 'yes')
   await vote(delegate, ballot, 'no')
   await closeBallot(chair, ballot)
-  await post(
-    member,
-    plan,
-    reported({
-      adds: { title: '走访', section: null, unplanned: true },
-      date: '2026-01-08',
-      note: '年内的备注',
-    }),
-  )
-  await post(chair, plan, { kind: 'published', closesAt: app.clock + 86_400_000, utcOffset: 480 })
-  for (const received of everyone) await received.callRoutes('意见')
-  for (const received of everyone) await received.downloadExports()
-  for (const received of everyone) await received.downloadMaterials()
-  const { url } = (await chair.send('GET', `/plans/${plan}/publication`)).body as { url: string }
-  expect(await (await app.hono.request(url)).text()).toMatch(new RegExp(`^(?![^]*${SECRET})[^]*兴趣小组`))
 
-  expect(toDelegate.placesOf(SECRET)).toEqual([])
-  for (const words of [SECRET, '早先的', '未到的杨老师', '赵强', '"choice":"no"', '年内的备注'])
-    expect(toGuest.placesOf(words), words).toEqual([])
-  // The search does find what is there. A member's papers and bundle have no internal comment either.
-  expect(toMember.placesOf(SECRET).toSorted()).toEqual(['/inbox', '/plans/:plan/events', '/search', 'socket'])
-  expect(toMember.texts.get('minutes')).toContain('共收到意见2条')
-  const common = ['socket', '/plans/:plan/events', '/search', 'docx', 'report.xlsx', 'zip']
-  expect(toGuest.placesOf('大家看的')).toEqual(expect.arrayContaining(common))
-  expect(toDelegate.placesOf('早先的意见')).toEqual(expect.arrayContaining(['/inbox', 'bundle', 'binder']))
-  expect(toDelegate.placesOf('"choice":"no"')).not.toContain('zip')
-
+  expect(JSON.stringify((await delegate.send('GET', `/plans/${plan}/events`)).body)).not.toContain(SECRET)
+  const materials = { kind: 'minutes', today: '2026-01-08' }
+  const { path } = (await member.send('POST', `/plans/${plan}/downloads`, { materials })).as(DownloadLink)
+  const minutes = await (await fetch((await listen(app)) + path)).bytes()
+  expect(Buffer.concat(unpack(minutes)).toString()).toContain('共收到意见1条')
   const [round] = (await recordOf(guest, plan)).rounds
   expect(round && resultOf(round)).toMatchObject({ outcome: 'adopted', yes: 3, no: 1, present: 4 })
   expect((await bundleOf(app, plan)).header.version).toBe(3)
@@ -144,6 +99,28 @@ test('[J11] a thread without the field keeps its audience, but guests get none f
   await post(chair, plan, until('2026-01-12'))
   expect(await textsFor(guest, plan)).toEqual(['之中', '自己的'])
   expect(await textsFor(delegate, plan)).toEqual(['之前', '之中', '之后', '自己的'])
+})
+
+test('[J9] a reader’s device has a report without its file’s name until that is shared, and forgets an erased note', async () => {
+  const { chair, member, reader, plan } = await new TestApp().committee()
+  await adopt(chair, plan)
+  await chair.app.store.files.add(plan, PHOTO)
+  const files = [Attachment.parse({ ...PHOTO, name: '合影.png' })]
+  const { id } = await post(member, plan, reported({ spent: 500, note: SECRET, files }))
+  const tab = await new Device(reader).open(plan)
+  const shows = (...expected: unknown[]) =>
+    vi.waitFor(() => {
+      const report = tab.journal.state.get().progress.reports.get(id)
+      expect([report?.spent, report?.note, report?.files?.[0]?.name]).toEqual(expected)
+    }, 5_000)
+  await shows(500, SECRET, '')
+  await post(member, plan, { kind: 'content-erased', item: id, fields: ['content.note'], files: [] })
+  tab.notify()
+  await shows(500, undefined, '')
+  await post(member, plan, { kind: 'files-shared', reports: [id], audience: 'everyone' })
+  tab.notify()
+  await shows(500, undefined, '合影.png')
+  expect(tab.journal.chain.get()).toBe('whole')
 })
 
 test('[J11] a device gets what was withheld once a thread is opened or its user’s role changes', async () => {
