@@ -11,6 +11,8 @@ export const StoredPeriod = z.strictObject({
   basis: z.string().optional(),
   /** The blocks that have those words, besides the title and the line under it. */
   lines: z.array(z.string()).optional(),
+  /** The first month of Q1, as an English text gave it when the period was read. */
+  firstMonth: z.int().min(1).max(12).optional(),
   /** A writer set the months. */
   isChosen: z.literal(true).optional(),
 })

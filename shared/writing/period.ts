@@ -3,7 +3,7 @@ import type * as Y from 'yjs'
 import { type Block, type Front, hasNoText } from '#shared/plan/block.ts'
 import type { Period, Plan } from '#shared/plan/plan.ts'
 import { isReadPeriod, type StoredPeriod } from '#shared/plan/storedPeriod.ts'
-import { keptPeriod, withBasis } from '#shared/reading/reader/entries.ts'
+import { conventionsOf, keptPeriod, withBasis } from '#shared/reading/reader/entries.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writePeriod } from '#shared/text/period.ts'
@@ -11,16 +11,33 @@ import { writePeriod } from '#shared/text/period.ts'
 type Text = { front: Front; blocks: readonly Block[] }
 type Read = (front: Front, blocks: readonly Block[]) => { plan: Plan }
 
-/** No text has this basis, so the reader takes the text's words as new. */
-const LAPSED: StoredPeriod = { from: null, to: null, text: null, basis: '-' }
+/** Stored for an edited plan without a period, so that the reader takes none from its running text. */
+const NO_PERIOD: StoredPeriod = { from: null, to: null, text: null, basis: '-' }
 /** An edit that puts more blocks than these on a blank page brings a whole plan. */
 const FEW_BLOCKS = 5
 
 const planWith = (period: StoredPeriod | null, { front, blocks }: Text, read: Read): Plan =>
   read({ ...front, period }, blocks).plan
 
-const toStore = ({ period, title }: Plan, { blocks }: Text, isChosen = false): StoredPeriod | null =>
-  period.from === null ? null : withBasis(period, { title, blocks }, isChosen)
+/** Records where Q1 starts, so that a later sentence about a financial year moves no row. */
+function withQuarters(
+  period: StoredPeriod,
+  { blocks }: Text,
+  kept: StoredPeriod | null = null,
+): StoredPeriod {
+  const { isEnglish, firstMonth } = conventionsOf(blocks, kept)
+  return isEnglish && !period.isChosen ? { ...period, firstMonth } : period
+}
+
+/** `kept` is the stored period, if it still holds. */
+const toStore = (
+  { period, title }: Plan,
+  text: Text,
+  kept: StoredPeriod | null = null,
+): StoredPeriod | null =>
+  period.from === null
+    ? null
+    : withQuarters(withBasis(period, { title, blocks: text.blocks }, kept?.isChosen), text, kept)
 
 const rowsOf = ({ goals, monthly }: Plan): string => JSON.stringify([goals, monthly])
 
@@ -35,12 +52,12 @@ export function periodOfText(text: Text, read: Read = makeReader()): StoredPerio
   if (stored === null) {
     if (plan.period.from === null) return null
     // A half-written term gets room for its other months.
-    const whole = planWith(LAPSED, text, read)
+    const whole = planWith({ ...NO_PERIOD, lines: text.blocks.map(({ id }) => id) }, text, read)
     return toStore(covers(whole.period, plan.period) && rowsOf(whole) === rowsOf(plan) ? whole : plan, text)
   }
   const head = { title: plan.title, blocks: text.blocks }
   const kept = keptPeriod(stored, head)
-  const next = toStore(plan, text, kept !== null && stored.isChosen)
+  const next = toStore(plan, text, kept && stored)
   // While she retypes the year there is none, and the stored period waits for the new one.
   if (next === null || (kept !== null && next.basis === '')) return stored
   return kept !== null && stored.lines !== undefined ? stored : next
@@ -58,9 +75,8 @@ export function periodAfter(before: Text, after: Text, read: Read = makeReader()
   const isWholePlan = hasNoText(before.blocks) && after.blocks.length > before.blocks.length + FEW_BLOCKS
   if (isWholePlan && (stored === null || isReadPeriod(stored)))
     return periodOfText({ ...after, front: { ...after.front, period: null } }, read)
-  const period = stored ?? periodOfText(before, read) ?? LAPSED
-  const next = periodOfText({ ...after, front: { ...after.front, period } }, read)
-  return next === LAPSED ? null : next
+  const period = stored ?? periodOfText(before, read) ?? withQuarters(NO_PERIOD, before)
+  return periodOfText({ ...after, front: { ...after.front, period } }, read)
 }
 
 /** The period that a writer chose. */

@@ -33,6 +33,7 @@ export {
 } from './fields/values.ts'
 export { formerRejections } from './formerRejections.ts'
 export { keptPeriod, withBasis } from './front/keptPeriod.ts'
+export { conventionsOf } from './phrases/conventions.ts'
 export { COMMITMENT } from './goals/englishGoals.ts'
 export { goalsIn } from './goals/goals.ts'
 export { quantitiesIn } from './goals/quantities.ts'

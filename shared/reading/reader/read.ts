@@ -28,6 +28,7 @@ import { hasOwnField, type Reading } from './fields/spans.ts'
 import { formerRejections } from './formerRejections.ts'
 import { issuedOn, frontMatterLines, signedOnIn, titleOf } from './front/front.ts'
 import { keptPeriod, wholePeriod } from './front/keptPeriod.ts'
+import { periodSources } from './front/periodSources.ts'
 import { organisationIn } from './front/organisation.ts'
 import { datesOneEvent, periodIn, scheduleOf } from './front/period.ts'
 import { reviewRange } from './front/review.ts'
@@ -137,12 +138,19 @@ const withLostAnswer = <T extends Reading>(entry: T, verdicts: Verdicts): T =>
 /** The stored period, or else the one that the text gives. */
 function periodOf(front: Front, title: string | null, text: PlanText, runs: readonly BlockRun[]): Period {
   const { blocks, cells } = text
-  const kept = front.period && keptPeriod(front.period, { title, blocks })
+  const stored = front.period
+  const kept = stored && keptPeriod(stored, { title, blocks })
   if (kept) return kept
-  const lines = frontMatterLines(blocks, (block) => cells.has(block) || datesOneEvent(block))
+  const isSource = stored === null ? () => true : periodSources(stored, title, blocks)
+  const lines = frontMatterLines(
+    blocks,
+    (block) => cells.has(block) || datesOneEvent(block) || !isSource(block),
+  )
   const schedule = scheduleOf(runs)
-  const read = periodIn(title, lines, schedule)
-  return front.period === null ? read : wholePeriod(read, title, schedule)
+  if (stored === null) return periodIn(title, lines, schedule)
+  // Dated stages count only if such lines gave the stored period.
+  const read = periodIn(title, lines, stored.lines ? schedule : { ...schedule, stages: () => [] })
+  return wholePeriod(read, title, schedule)
 }
 
 /** The `front` that it returns also has the verdicts that the lines' answers give. */

@@ -128,6 +128,111 @@ describe('[R20] a typed line changes no other row', () => {
   })
 })
 
+const CHOIR = `Choir Plan 2027
+Aims
+We sing.
+Schedule
+February:
+- Auditions
+May:
+- Spring concert
+Tasks
+- Audit the books in Q1.`
+const HARBOUR = `Harbour Branch Plan 2027/28
+Schedule
+September:
+- Welcome evening
+January:
+- Pay survey
+Q1: Audit the books`
+const AUTUMN =
+  '2027年秋季学期工会工作计划\n一、月度安排\n九月份：\n1、教师节表彰\n十二月份：\n1、迎新联欢\n一月份：\n1、春节慰问'
+const UNDATED =
+  '工会工作计划\n一、指导思想\n服务职工。\n二、月度安排\n二月份：\n1、开学慰问\n五月份：\n1、歌咏比赛'
+const OWN_DATES = '本计划自2027年7月起至2028年6月止。'
+
+describe.each([
+  ['an imported plan', (source: string) => new HeadlessEditor(imported(source))],
+  ['a draft without a stored period', (source: string) => new HeadlessEditor(source)],
+])('[R20] in %s', (_, open) => {
+  test.each([
+    ['Our financial year runs from 1 April 2027 to 31 March 2028.', 'We sing.', CHOIR, '2027-01 2027-12'],
+    [OWN_DATES, '工作计划', TERM, '2027-02 2027-06'],
+  ])('%s leaves the title’s period and the rows', async (line, after, source, period) => {
+    const text = open(source)
+    const dates = () => planOf(text.doc).monthly.map(({ quote, from, to }) => [quote, from, to])
+    const before = dates()
+    await type(text, after, line)
+    expect([periodOf(text.doc), dates()]).toEqual([period, before])
+  })
+
+  test.each([
+    ['Welcome evening', HARBOUR, '2027-09 2028-08'],
+    ['教师节表彰', AUTUMN, '2027-09 2028-01'],
+  ])('deleting the first task, %s, leaves the period', async (task, source, period) => {
+    const text = open(source)
+    text.selectAfter('', task)
+    text.cut()
+    text.press('Backspace')
+    await pause()
+    expect(periodOf(text.doc)).toBe(period)
+  })
+
+  test('another term in the title gives that term’s months', async () => {
+    const text = open(TERM)
+    await retype(text, '第', '二', '一')
+    expect(periodOf(text.doc)).toBe('2026-09 2027-01')
+  })
+
+  test.each([
+    ['2026年', '我们共举办活动12场。'],
+    ['2025—2026学年第一学期', '工作回顾'],
+    ['2030年', '前建成职工之家。'],
+  ])('%s%s gives no period, even with a pause after its year, but the title does', async (year, rest) => {
+    const text = open(UNDATED)
+    text.selectAfter('服务职工。')
+    for (const keys of [['', year], [rest]]) {
+      text.type(...keys)
+      await Promise.resolve()
+      expect(periodOf(text.doc)).toBe('null null')
+      await pause()
+    }
+    expect(periodOf(text.reopened().doc)).toBe('null null')
+    await retype(text, '', '工会', '2027年工会')
+    expect(periodOf(text.doc)).toBe('2027-01 2027-12')
+  })
+})
+
+test.each([
+  [[OWN_DATES], '工作计划', '2027-07 2028-06'],
+  [['（2027年度）'], '工作计划', '2027-01 2027-12'],
+  [['活动时间', '2027年2月—5月'], '服务职工。', '2027-02 2027-05'],
+  [['宣传：2027年2月—3月', '评比：2027年4月—5月'], '服务职工。', 'null null'],
+])('[R20] a first period comes only from a line that states it as such: %s', async (lines, after, period) => {
+  const text = new HeadlessEditor(imported(UNDATED))
+  await type(text, '服务职工。', '2026年我们共举办活动12场。')
+  await type(text, after, ...lines)
+  expect(periodOf(text.doc)).toBe(period)
+})
+
+test('[R20] Q1 starts where the import read it, and follows the line that gives the period', async () => {
+  const quarter = ({ doc }: HeadlessEditor) => monthOf(doc, 'the books')
+  const financial = new HeadlessEditor(
+    imported(CHOIR.replace('We sing.', 'Our financial year runs from 1 April 2027 to 31 March 2028.')),
+  )
+  await type(financial, 'Aims', 'We sing.', 'We tour.', 'We teach.', 'We record.')
+  const text = new HeadlessEditor(imported(CHOIR))
+  await type(text, 'Plan 2027', 'Period: July 2027 to June 2028')
+  expect([quarter(financial), quarter(text)]).toEqual(['2027-04', '2027-07'])
+})
+
+test('[R20] a look back does not take the place of a year that is deleted from the title', async () => {
+  const text = new HeadlessEditor(imported(`2027年${UNDATED}`))
+  await type(text, '服务职工。', '2026年我们共举办活动12场。')
+  await retype(text, '', '2027年', '校')
+  expect(periodOf(text.doc)).toBe('null null')
+})
+
 test('[T3] opening a draft and watching a colleague store no period', async () => {
   const text = new HeadlessEditor(TERM)
   const watcher = text.colleague()

@@ -87,14 +87,16 @@ export function withBasis(period: Period, text: Text, isChosen = false): StoredP
   }
 }
 
-/** A stored period as the present words leave it. Null if they have changed in more than their year. */
+/** A stored period as the present words leave it. Null if it has no months, or they changed in more than their year. */
 export function keptPeriod(stored: StoredPeriod, text: Text): Period | null {
   const { basis, lines, isChosen } = stored
   const period = { from: stored.from, to: stored.to, text: stored.text }
   if (basis === undefined) return period
-  const [own, head] = [rangeOf(period), statedInHead(text)]
+  const own = rangeOf(period)
+  if (own === null) return null
+  const head = statedInHead(text)
   if (basis === basisOf(text, lines)) return head && !lines ? { ...period, text: head.text } : period
-  if (own === null || head === null || lines !== undefined) return isChosen ? period : null
+  if (head === null || lines !== undefined) return isChosen ? period : null
   const [from = '', to = ''] = basis.split('/')
   const shift = head.from - parseMonth(from)
   const isOtherYear = shift % 12 === 0 && head.to - parseMonth(to) === shift

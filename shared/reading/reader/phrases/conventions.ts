@@ -30,7 +30,7 @@ const orderWithFullYear = memoizeWeak(({ text }: Text) =>
   dateOrderIn(text.match(/\d\d?[./-]\d\d?[./-]20\d\d/gu)?.join(' ') ?? ''),
 )
 
-/** `stored` counts if a member set it. */
+/** Q1 starts as `stored` records, or with its months if a member set them. */
 export function conventionsOf(blocks: readonly Text[], stored: StoredPeriod | null = null): Conventions {
   const currency = currencyOf(blocks)
   const isEnglish = langOfBlocks(blocks) === 'en'
@@ -44,7 +44,7 @@ export function conventionsOf(blocks: readonly Text[], stored: StoredPeriod | nu
   return {
     isEnglish,
     dateOrder,
-    firstMonth: months.length === 12 ? (months[0] ?? 1) : 1,
+    firstMonth: stored?.firstMonth ?? (months.length === 12 ? (months[0] ?? 1) : 1),
     currency,
   }
 }
