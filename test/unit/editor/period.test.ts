@@ -216,14 +216,13 @@ test.each([
 })
 
 test('[R20] Q1 starts where the import read it, and follows the line that gives the period', async () => {
-  const quarter = ({ doc }: HeadlessEditor) => monthOf(doc, 'the books')
   const financial = new HeadlessEditor(
     imported(CHOIR.replace('We sing.', 'Our financial year runs from 1 April 2027 to 31 March 2028.')),
   )
   await type(financial, 'Aims', 'We sing.', 'We tour.', 'We teach.', 'We record.')
   const text = new HeadlessEditor(imported(CHOIR))
   await type(text, 'Plan 2027', 'Period: July 2027 to June 2028')
-  expect([quarter(financial), quarter(text)]).toEqual(['2027-04', '2027-07'])
+  expect([financial, text].map(({ doc }) => monthOf(doc, 'the books'))).toEqual(['2027-04', '2027-07'])
 })
 
 test('[R20] a look back does not take the place of a year that is deleted from the title', async () => {
