@@ -67,10 +67,17 @@ describe('a793e3d', () => {
     const link = await chair.request('POST', `/plans/${plans.adopted}/downloads`, request)
     const zip = await fetch(server.url + DownloadLink.parse(await link.json()).path)
     const papers = Object.entries(unzipSync(await zip.bytes())).filter(([name]) => name.endsWith('.docx'))
-    // That release closed the resolution with a request that nobody had entered, and its notice named the draft.
+    // That release's papers stated what nobody had entered: a request, an enclosure, a sign-in sheet and a discussion.
     const entered = Object.entries<string[]>(expected.papers).map(([name, lines]) => [
       name,
-      lines.filter((line) => !/^会议要求，|^附件：.*草案/u.test(line)),
+      lines
+        .filter((line) => !/^会议要求，|^附件：.*草案|^与会人员对草案进行了审议/u.test(line))
+        .map((line) =>
+          line
+            .replace('见签到表', '5人')
+            .replace(/^会议审议了(《.*》)。经表决/u, '经对$1进行表决')
+            .replace('审议通过，现予公示', '表决通过，现予公示'),
+        ),
     ])
     expect(Object.fromEntries(papers.map(([name, docx]) => [name, paragraphsOf(docx)]))).toMatchObject(
       Object.fromEntries(entered),
