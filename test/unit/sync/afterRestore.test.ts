@@ -60,7 +60,8 @@ test('[J13] comments, edits and replies come back from their authors, in any ord
 
   const restored = app.restored(backup)
   await witness.visit(restored)
-  expect(await keptBy(witness)).toEqual(['comment', 'comment-edited', 'reply'])
+  // The comment's first wording was never for the witness.
+  expect(await keptBy(witness)).toEqual(['comment-edited', 'reply'])
   expect(await threadsOf(restored, plan)).toEqual([])
   await writer.open(restored, plan)
   await witness.visit(restored)
