@@ -49,6 +49,7 @@ export function makeOps(
     configured: settings.backupDir ?? null,
     chosen: settings.chosenBackupDir,
     keep: dailyBackupsKept(settings),
+    isOnPostgres: Boolean(settings.databaseUrl),
     now,
     onBackup: (file) => log.info({ file }, 'backup written'),
     onFault: fault,

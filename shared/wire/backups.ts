@@ -20,6 +20,8 @@ export const BackupStatus = z.object({
   unverifiedAt: z.number().optional(),
   /** Daily backups are on, and no folder on another file system than the data's has got one. */
   isOnDataDisk: z.literal(true).optional(),
+  /** Daily backups are off without the operator having chosen that. */
+  isOnPostgres: z.literal(true).optional(),
   /** The second copy alone, if a folder has been chosen for one. */
   copy: z
     .object({ lastGoodAt: z.number().nullable(), failure: CopyFailure.nullable(), isOverdue: z.boolean() })

@@ -50,7 +50,9 @@ test('Home tells the chair of backups on one disk until she hides it for the mon
   await screen.text(ONE_DISK).waitFor()
 })
 
-test('without daily backups, as on PostgreSQL, Home and Settings tell the chair so', async () => {
+test('on PostgreSQL, Home and Settings tell the chair that there are no daily backups', async () => {
+  const status = { ...GOOD, isDaily: false, lastGoodAt: null, isOnPostgres: true } as const
+  vi.spyOn(backend().app.ops.backups, 'status').mockResolvedValue(status)
   await backend().createPlan('一、工作目标')
   const screen = await mountPath('/')
   await screen.text('这里没有每日备份').waitFor()

@@ -56,7 +56,9 @@ test('a reply keeps its place and focus while colleagues resolve, delete the pas
   await typeOn('经费')
   await expect.poll(() => comments.button('发表回复').isDisabled()).toBe(true)
   await comments.click('取消')
-  await expect.poll(() => comments.threads.count()).toBe(1)
+  await box.waitFor({ state: 'detached' })
+  // The chair had answered the erased comment, so its row stays.
+  expect(await comments.threads.count()).toBe(2)
 })
 
 test('[soak] a reason survives a change of tab and a colleague’s answer', async () => {

@@ -19,7 +19,7 @@ export function OneDiskReminder(): ReactNode {
   const [isDue, setDue] = useState(() => !readSkipped(storageId).has(thisMonth()))
   const { data } = useServerData(isDue ? 'backups' : null, () => call(serverApi.status, { query: {} }))
   const backup = data?.backup
-  const isUnscheduled = backup?.isDaily === false && backup.lastGoodAt === null
+  const isUnscheduled = backup?.isOnPostgres === true && backup.lastGoodAt === null
   if (!backup?.isOnDataDisk && !isUnscheduled) return null
   const putOff = (): void => writeSkipped(storageId, new Set([thisMonth()]))
   const hide = (): void => {

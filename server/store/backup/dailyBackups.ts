@@ -46,6 +46,7 @@ type Options = {
   chosen?: string | null | undefined
   /** 0 turns daily backups off. */
   keep: number
+  isOnPostgres?: boolean
   now: () => number
   onBackup: (name: string) => void
   onFault: (cause: unknown) => void
@@ -121,7 +122,8 @@ export class DailyBackups {
     const own = this.age([this.newestAt, await store.meta.lastBackup()], this.failure)
     // Without daily backups, the server does not know where the operator keeps hers.
     const isOnDataDisk = (keep > 0 && this.isLocalOnDataDisk && !this.hasCopyElsewhere()) || undefined
-    const status = { isDaily: keep > 0, ...own, unverifiedAt: this.unverifiedAt, isOnDataDisk }
+    const isOnPostgres = this.options.isOnPostgres || undefined
+    const status = { isDaily: keep > 0, ...own, unverifiedAt: this.unverifiedAt, isOnDataDisk, isOnPostgres }
     if (keep === 0 || this.folder === this.local) return { ...status, failure: general(own.failure) }
     const copy = this.age([this.copiedAt(this.folder)], this.copyFailure)
     const failure = general(worse(own.failure, copy.failure))
