@@ -17,7 +17,8 @@ test('`npm test` has a unit test of each part that runs in the test’s process'
     (file) => dirname(file),
   )
   const untested = [...parts].filter(([, tests]) => !tests.some(SETS.main)).map(([part]) => part)
-  expect(untested.toSorted()).toEqual(['test/unit/cli', 'test/unit/workers'])
+  // The test of audiences walks every route as every role, so only `test:full` runs it.
+  expect(untested.toSorted()).toEqual(['test/unit/audiences', 'test/unit/cli', 'test/unit/workers'])
 })
 
 test.for([
