@@ -94,6 +94,12 @@ export async function stageBackup({ file, staging, data, folders, unverified }: 
   }
 }
 
+/** A backup's pages can hold stray copies of its rows, which erasing those rows does not reach. */
+function rewrite(file: string): void {
+  using sqlite = new DatabaseSync(file)
+  sqlite.exec('PRAGMA secure_delete=ON; VACUUM')
+}
+
 /** Makes the staged copy ready to take the current data's place. */
 export async function beginNewEpoch(
   staging: string,
@@ -112,6 +118,7 @@ export async function beginNewEpoch(
   } finally {
     await store.maintenance.close()
   }
+  if (staged.damage === null && staged.withdrawals.length > 0) rewrite(databaseFile(staging))
   syncFile(databaseFile(staging))
 }
 

@@ -31,12 +31,7 @@ const on = (app: TestApp, { cookie }: Visitor): Visitor => Object.assign(new Vis
 const idOf = async (visitor: Visitor): Promise<UserId> => (await visitor.me()).user.id
 const statusOf = async (app: TestApp, visitor: Visitor, path = '/me'): Promise<number> =>
   (await on(app, visitor).send('GET', path)).status
-const storedIn = ({ db }: TestApp): string =>
-  db
-    .all("SELECT name FROM sqlite_master WHERE type = 'table'")
-    .flatMap(({ name }) => db.all(`SELECT * FROM "${String(name)}"`).flatMap((row) => Object.values(row)))
-    .map((value) => String(value instanceof Uint8Array ? Buffer.from(value) : value))
-    .join()
+const storedIn = (app: TestApp): Buffer => Buffer.from(app.snapshot())
 
 async function backUp(app: TestApp): Promise<string> {
   const file = join(tempFolder(), 'backup.sqlite')
