@@ -173,6 +173,16 @@ function wasAt(goals: readonly FigureSaid[], at: number): Pick<StoredFigure, 'wa
   }
 }
 
+/** The corrections that hold, each about its goal's present words. */
+export function standingFigures(figures: readonly FigureFix[], goals: readonly FigureSaid[]): FigureFix[] {
+  const places = placesOf(figures, goals)
+  return figures.flatMap((figure, index) => {
+    const at = places[index]
+    if (at == null) return []
+    return [figure.was === undefined ? figure : { ...figure, ...wasAt(goals, at) }]
+  })
+}
+
 /** The first free slot from that which its words give, then of the further ones. */
 function freeSlot(said: FigureSaid, taken: ReadonlySet<number>): number {
   const first = hashOf(`${traceOf(said)} ${metricOf(said)}`) % FIRST_SLOTS

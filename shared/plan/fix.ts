@@ -8,6 +8,7 @@ import {
   type FigureFix,
   lapsedFigures,
   MAX_FIGURES,
+  standingFigures,
   StoredFigure,
   withoutFigure,
   withSlots,
@@ -107,13 +108,17 @@ export function traceOf(field: WholeField, said: Said | WholeFields): string[] {
   }
 }
 
-/** Whether a correction still is about something that the text says: what it corrected, or a part of it, is read. */
-export function stillApplies(fix: Fix, field: WholeField, said: readonly Said[]): boolean {
+/** What the text still says of the words that a correction is about. */
+function tracesLeft(fix: Fix, field: WholeField, said: readonly Said[]): string[] {
   const traces = fix.was?.[field] ?? []
   // Released readers took labelled names that only a space or "and" separates for one.
   const was = field === 'owners' ? traces.flatMap((one) => [one, ...one.split(/ (?:and|&) |[ /]/u)]) : traces
-  return was.length === 0 || said.some((one) => traceOf(field, one).some((word) => was.includes(word)))
+  return [...new Set(was)].filter((word) => said.some((one) => traceOf(field, one).includes(word)))
 }
+
+/** Whether a correction still is about something that the text says: what it corrected, or a part of it, is read. */
+export const stillApplies = (fix: Fix, field: WholeField, said: readonly Said[]): boolean =>
+  (fix.was?.[field] ?? []).length === 0 || tracesLeft(fix, field, said).length > 0
 
 /** Of these fields those that a member corrected. */
 export const corrected = <F extends string>(fix: { [K in F]?: unknown }, fields: readonly F[]): F[] =>
@@ -176,6 +181,14 @@ export function withoutLapsed(fix: Fix, lapsed: FixFields, said: readonly Said[]
   const { figures = [], ...left } = withoutFields(fix, corrected(lapsed, WHOLE_FIELDS))
   const figure = lapsedFigures(figures, said).find((one) => isSameFigure(one.fields, lapsed))
   return settled({ ...left, figures: figures.filter((_, index) => index !== figure?.index) })
+}
+
+/** The corrections that hold, without a trace of words that the text has lost. They read as `fix` does. */
+export function standingFix(fix: Fix, said: readonly Said[]): Fix {
+  const lapsed = WHOLE_FIELDS.filter((field) => !stillApplies(fix, field, said))
+  const { was = {}, figures = [], ...fields } = withoutFields(fix, lapsed)
+  const traces = corrected(was, WHOLE_FIELDS).map((field) => [field, tracesLeft(fix, field, said)])
+  return settled({ ...fields, figures: standingFigures(figures, said), was: Object.fromEntries(traces) })
 }
 
 /** Whether two corrections say the same of a figure. */

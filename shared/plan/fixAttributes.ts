@@ -67,3 +67,14 @@ export function fixChanges(attributes: Attributes, fix: Fix): [name: string, val
     return [[name, json ?? (printFix(partOf(old, name)) === null ? null : '')]]
   })
 }
+
+/** New values for the attributes that store more than `fix`, which is what is left of their corrections. */
+export function reducedAttributes(attributes: Attributes, fix: Fix): Record<string, string> {
+  const inherited = NAMES.filter((name) => (attributes[name] ?? null) === null)
+  const reduced = ALL.flatMap((name) => {
+    if ((attributes[name] ?? null) === null) return []
+    const json = printFix(together((name === BEFORE ? inherited : [name]).map((one) => partOf(fix, one))))
+    return json === printFix(parsed(attributes[name])) ? [] : [[name, json ?? '']]
+  })
+  return Object.fromEntries(reduced)
+}

@@ -1,6 +1,6 @@
 import { toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
-import { BODY, FRONT } from './roots.ts'
+import { BODY, FRONT, isFixAttribute } from './roots.ts'
 import { writersEntriesOf } from './writersEntries.ts'
 import { firstItem } from './yjsInternals.ts'
 
@@ -22,7 +22,7 @@ export type View = 'whole' | 'present'
  * Takes time in proportion to the document, whatever somebody has put there (RULES P7).
  */
 export function contentOf(doc: Y.Doc, maxLength = COMPARED, view: View = 'whole'): string {
-  const content = new Content(maxLength)
+  const content = new Content(maxLength, view)
   const isLeftOut = view === 'whole' ? () => false : writersEntriesOf(doc)
   content.pairs([...doc.getMap(FRONT).entries()].filter(([key]) => !isLeftOut(key)))
   content.children(doc.getXmlFragment(BODY))
@@ -37,9 +37,11 @@ type Marks = Map<string, string>
 
 class Content {
   private readonly parts: string[] = []
+  private readonly view: View
   private left: number
 
-  constructor(maxLength: number) {
+  constructor(maxLength: number, view: View) {
+    this.view = view
     this.left = maxLength
   }
 
@@ -69,7 +71,9 @@ class Content {
       if (child instanceof Y.XmlText) this.text(child)
       else if (child instanceof Y.XmlElement) {
         this.string(child.nodeName)
-        this.pairs(Object.entries(child.getAttributes()))
+        const attributes = Object.entries(child.getAttributes())
+        // What a reader has of a correction depends on when she got it.
+        this.pairs(this.view === 'whole' ? attributes : attributes.filter(([name]) => !isFixAttribute(name)))
         this.children(child)
       }
     }

@@ -8,6 +8,9 @@ export const FRONT = 'front'
 export const POSITIONS_PREFIX = 'anchor.1.'
 export const isPositionsKey = (key: string): boolean => key.startsWith(POSITIONS_PREFIX)
 
+/** Whether a block's attribute holds corrections (plan/fixAttributes.ts). */
+export const isFixAttribute = (name: string): boolean => name.startsWith('fix')
+
 /**
  * How deep an element may appear in the body, from 1; the relay refuses what is deeper and readers pass it
  * over, because drawing recurses. A list in a list takes two, so this is some thirty of them.

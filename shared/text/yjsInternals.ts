@@ -44,6 +44,12 @@ export function mapItems(map: Y.Map<unknown>, isChosen: (key: string) => boolean
   return items
 }
 
+/** The items that hold the present values of an element's chosen attributes, by name. */
+export const attributeItems = (
+  element: Y.XmlElement,
+  isChosen: (name: string) => boolean,
+): [string, Y.Item][] => [...element._map].filter(([name, item]) => !item.deleted && isChosen(name))
+
 /** A link's target where a link begins, null where one ends, and undefined for any other item. */
 const linkAt = ({ content, deleted }: Y.Item): unknown =>
   !deleted && content instanceof Y.ContentFormat && content.key === 'link' ? content.value : undefined
@@ -71,5 +77,17 @@ export function withBlankItems<T>(items: readonly Y.Item[], keyOf: (id: Y.ID) =>
     return encode()
   } finally {
     for (const { item, ...fields } of originals) Object.assign(item, fields)
+  }
+}
+
+/** Runs `encode` while these attributes have other values. */
+export function withValues<T>(values: ReadonlyMap<Y.Item, string>, encode: () => T): T {
+  const originals = Array.from(values.keys(), (item) => ({ item, content: item.content }))
+  try {
+    for (const [item, value] of values)
+      item.content = new Y.ContentAny(Array.from({ length: item.length }, () => value))
+    return encode()
+  } finally {
+    for (const { item, content } of originals) item.content = content
   }
 }

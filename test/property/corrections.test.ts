@@ -1,13 +1,16 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
+import { presentState } from '../../server/relay/replica/presentState.ts'
+import { exportedBody } from '#shared/documents/export/exportedText.ts'
 import { check } from '#shared/plan/check.ts'
 import { type FixFields, parseFix } from '#shared/plan/fix.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
+import { COMPARED, contentOf } from '#shared/text/digest.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import { sampled } from '../harness/cases.ts'
+import { FIRST_SEED, sampled } from '../harness/cases.ts'
 import { correctable, correctIn, mergedDoc } from '../harness/correcting.ts'
 import { testId } from '../harness/ids.ts'
 
@@ -77,6 +80,46 @@ test('[P4][R9] concurrent corrections and edits give the same reading in any mer
     }),
     { numRuns: sampled(50, 150) },
   )
+})
+
+test('[R9][W20] a reader’s copy and an exported file read the same, and have no correction that lapsed', async () => {
+  const history = fc.asyncProperty(fc.array(edit, { minLength: 2, maxLength: 10 }), async (edits) => {
+    const doc = new Y.Doc()
+    const source = readSource(SOURCE, testId)
+    writeBlocks(doc, source.front, source.blocks)
+    for (const one of edits) apply(doc, one)
+    const [sent, exported] = [new Y.Doc(), new Y.Doc()]
+    Y.applyUpdate(sent, await presentState(doc, Y.encodeStateVector(sent)))
+    writeBlocks(exported, source.front, [], exportedBody(doc))
+    const { plan } = readingOf(doc)
+    expect(contentOf(sent, COMPARED, 'present')).toBe(contentOf(doc, COMPARED, 'present'))
+    for (const copy of [sent, exported].map(readingOf)) {
+      expect(copy.plan).toEqual(plan)
+      expect(copy.findings.filter(({ kind }) => kind === 'fix-lapsed')).toEqual([])
+      const metrics = copy.blocks
+        .flatMap(({ fix }) => parseFix(fix).figures ?? [])
+        .map(({ was }) => was?.metric)
+      const present = [undefined, ...plan.goals.map(({ metric }) => metric)]
+      expect(metrics.filter((metric) => !present.includes(metric))).toEqual([])
+    }
+  })
+  await fc.assert(history, { seed: FIRST_SEED, numRuns: sampled(60, 500) })
+})
+
+test('[R9][W20] the oldest form of corrections loses what lapsed or was replaced, and keeps the rest', () => {
+  const doc = new Y.Doc()
+  const { front, blocks } = readSource(SOURCE, testId)
+  writeBlocks(doc, front, blocks)
+  const item = correctable(doc).at(-1) ?? expect.fail()
+  item.setAttribute(
+    'fix',
+    JSON.stringify({ owners: ['赵敏'], was: { owners: ['钱进'] }, months: [7], pending: true }),
+  )
+  item.setAttribute('fixMonths', JSON.stringify({ months: [8] }))
+  expect(exportedBody(doc).at(-1)?.attrs).toMatchObject({
+    fix: '{"pending":true}',
+    fixMonths: '{"months":[8]}',
+  })
 })
 
 const MANY_FIGURES =

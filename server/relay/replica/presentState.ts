@@ -1,19 +1,50 @@
 /** Encodes a replica for those who may not read History (RULES W20). A replica has already dropped deleted content. */
 import * as Y from 'yjs'
-import { FRONT } from '#shared/text/roots.ts'
+import { BODY, FRONT, isFixAttribute } from '#shared/text/roots.ts'
 import { BLANK_KEY, writersEntriesOf } from '#shared/text/writersEntries.ts'
-import { emptyLinks, mapItems, withBlankItems } from '#shared/text/yjsInternals.ts'
+import {
+  attributeItems,
+  emptyLinks,
+  mapItems,
+  withBlankItems,
+  withValues,
+} from '#shared/text/yjsInternals.ts'
 import { scanUpdate } from '../validate/scanUpdate.ts'
 
 const keyOf = ({ client, clock }: Y.ID): string => `${BLANK_KEY}${client}.${clock}`
+
+/** Values for the corrections that a state vector lacks, where the stored ones keep former words. */
+async function standingValues(doc: Y.Doc, vector: Uint8Array): Promise<Map<Y.Item, string>> {
+  const known = Y.decodeStateVector(vector)
+  const lacking = doc
+    .getXmlFragment(BODY)
+    .toArray()
+    .flatMap((block) =>
+      block instanceof Y.XmlElement
+        ? attributeItems(block, isFixAttribute).map(([name, item]) => ({ block, name, item }))
+        : [],
+    )
+    .filter(({ item: { id } }) => id.clock >= (known.get(id.client) ?? 0))
+  if (lacking.length === 0) return new Map()
+  // Few plans have corrections, and the reader is slow to load.
+  const { standingCorrections } = await import('#shared/reading/reader/standingCorrections.ts')
+  const reduce = standingCorrections(doc)
+  return new Map(
+    lacking.flatMap(({ block, name, item }) => {
+      const value = reduce(block.getAttributes())[name]
+      return value === undefined ? [] : [[item, value]]
+    }),
+  )
+}
 
 /**
  * What a state vector lacks. Writers' entries are blank rather than deleted, and each has a key of its own: a
  * deletion that only the receiver knows would come back as her edit.
  */
-export function presentState(doc: Y.Doc, vector: Uint8Array): Uint8Array {
+export async function presentState(doc: Y.Doc, vector: Uint8Array): Promise<Uint8Array> {
+  const values = await standingValues(doc, vector)
   const items = [...mapItems(doc.getMap(FRONT), writersEntriesOf(doc)), ...emptyLinks(doc)]
-  return withBlankItems(items, keyOf, () => Y.encodeStateAsUpdate(doc, vector))
+  return withBlankItems(items, keyOf, () => withValues(values, () => Y.encodeStateAsUpdate(doc, vector)))
 }
 
 function withoutDeleteSet(update: Uint8Array): Uint8Array {
@@ -24,12 +55,12 @@ function withoutDeleteSet(update: Uint8Array): Uint8Array {
 }
 
 /** One update in place of the replica's latest `updates`. It has only their deletions, not the whole history's. */
-export function presentChange(doc: Y.Doc, updates: readonly Uint8Array[]): Uint8Array {
+export async function presentChange(doc: Y.Doc, updates: readonly Uint8Array[]): Promise<Uint8Array> {
   const now = Y.encodeStateVector(doc)
   const before = Y.decodeStateVector(now)
   for (const update of updates)
     for (const [client, from] of Y.parseUpdateMeta(update).from)
       before.set(client, Math.min(from, before.get(client) ?? from))
-  const written = withoutDeleteSet(presentState(doc, Y.encodeStateVector(before)))
+  const written = withoutDeleteSet(await presentState(doc, Y.encodeStateVector(before)))
   return Y.mergeUpdates([written, ...updates.map((update) => Y.diffUpdate(update, now))])
 }

@@ -16,11 +16,14 @@ const TIME_SLICE_MS = 20
 
 const replicas = new ReplicaCache()
 
-function withReplica<T>({ plan, base, updates, id }: Source, use: (replica: Replica) => T): T | null {
+async function withReplica<T>(
+  { plan, base, updates, id }: Source,
+  use: (replica: Replica) => T | Promise<T>,
+): Promise<T | null> {
   const replica = base === null ? new Replica(plan, updates) : replicas.take(base)
   if (replica === undefined) return null
   if (base !== null) for (const update of updates) replica.add(update)
-  const result = use(replica)
+  const result = await use(replica)
   replicas.put(id, replica)
   return result
 }
@@ -35,14 +38,14 @@ function* timeSlice<T>(items: readonly T[]): Generator<T> {
 }
 
 /** Returns verdicts for the first candidates, and the index after them. */
-export function validate(job: {
+export async function validate(job: {
   source: Source
   index: IndexData
   candidates: readonly Candidate[]
-}): { verdicts: Verdict[]; index: IndexData } | null {
+}): Promise<{ verdicts: Verdict[]; index: IndexData } | null> {
   const index = new TextIndex(job.index)
   const verdicts: Verdict[] = []
-  const isCorrupted = withReplica(job.source, (replica) => {
+  const isCorrupted = await withReplica(job.source, (replica) => {
     for (const candidate of timeSlice(job.candidates)) {
       const verdict = replica.validate(candidate, index)
       verdicts.push(verdict)
@@ -59,16 +62,21 @@ export const diff = (job: {
   source: Source
   vectors: readonly Uint8Array[]
   view: View
-}): Uint8Array[] | null =>
-  withReplica(job.source, (replica) => {
+}): Promise<Uint8Array[] | null> =>
+  withReplica(job.source, async (replica) => {
     const encode = job.view === 'whole' ? Y.encodeStateAsUpdate : present.presentState
-    return Array.from(timeSlice(job.vectors), (vector) => encode(replica.current(), vector))
+    const updates: Uint8Array[] = []
+    for (const vector of timeSlice(job.vectors)) updates.push(await encode(replica.current(), vector))
+    return updates
   })
 
-export const presentChange = (job: { source: Source; updates: readonly Uint8Array[] }): Uint8Array | null =>
+export const presentChange = (job: {
+  source: Source
+  updates: readonly Uint8Array[]
+}): Promise<Uint8Array | null> =>
   withReplica(job.source, (replica) => present.presentChange(replica.current(), job.updates))
 
 const sha256 = (content: string): Uint8Array => createHash('sha256').update(content).digest()
 
-export const digest = (job: { source: Source; view: View }): Uint8Array | null =>
+export const digest = (job: { source: Source; view: View }): Promise<Uint8Array | null> =>
   withReplica(job.source, (replica) => digestOf(replica.current(), sha256, job.view))

@@ -8,10 +8,8 @@ import { JSON_HEADER } from '#shared/reading/inputs/planJson.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { withSourceOffsets } from '#shared/reading/reader/lines.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { storedNodes } from '#shared/text/storedNodes.ts'
-import { validateNodes } from '#shared/text/validateNodes.ts'
 import type { Adoption } from './adoption.ts'
-import { exportedFront } from './exportedFront.ts'
+import { exportedBody, exportedFront } from './exportedText.ts'
 import type { WrittenText } from './formatLoss.ts'
 
 /**
@@ -27,8 +25,7 @@ export function writeJson(
 ): WrittenText {
   const { front: stored, blocks } = blocksOfDoc(doc)
   const front = exportedFront(doc, stored)
-  // Anything that another client stored outside the schema would make the import refuse the file.
-  const body = validateNodes(storedNodes(doc)).nodes
+  const body = exportedBody(doc)
   const plan = frozen ?? withSourceOffsets(readPlan(front, blocks), front, blocks)
   const files = images?.size ? embedFiles(images) : undefined
   // People who read the file come for the typed plan.

@@ -21,6 +21,7 @@ import { consult } from '../people/guests.ts'
 import {
   addLine,
   commentOnDeleted,
+  correctAndReword,
   createPlan,
   deleteLines,
   edit,
@@ -93,6 +94,7 @@ export async function createOffice() {
 
   const round = await withdrawOnce(chair, adopted.id)
   for (const { id } of [consulted, adopted]) {
+    await correctAndReword(member, id)
     await writeAndDelete(member, id)
     await discuss(people, id)
   }

@@ -1,5 +1,6 @@
 /** Plants the secrets of secrets.ts in a committee's plans, as its people would. */
 import { randomBytes } from 'node:crypto'
+import { expect } from 'vitest'
 import * as Y from 'yjs'
 import { sealStamp } from '#shared/documents/review/stamp.ts'
 import { newFileKey } from '#shared/documents/review/stampKeys.ts'
@@ -17,6 +18,7 @@ import { BODY, FRONT, SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { elementOf, nodesOfBlocks, writeBlocks } from '#shared/text/toDoc.ts'
 import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { post } from '../../harness/adoption.ts'
+import { correctable, correctIn } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
 import { imageNode } from '../../harness/images.ts'
 import { reported } from '../../harness/progress.ts'
@@ -77,6 +79,25 @@ export async function writeAndDelete(writer: Visitor, plan: PlanId): Promise<voi
   await edit(writer, plan, (doc) => {
     deleteLines(doc, 2)
     doc.getMap(FRONT).set('letterhead', '青杨路小学工会')
+  })
+}
+
+/** Corrections keep the words that they were about: those of one that still applies, and of one that has lapsed. */
+export async function correctAndReword(writer: Visitor, plan: PlanId): Promise<void> {
+  await edit(writer, plan, (doc) => {
+    const [goal] = correctable(doc)
+    const text = goal?.get(0)
+    if (!(text instanceof Y.XmlText)) throw new Error('the plan has no goal')
+    const former = `由王敏负责，新建${WORDS.correctedGoal}`
+    text.delete(0, '新建'.length)
+    text.insert(0, former)
+    correctIn(doc, goal, { value: 7, owners: [WORDS.correctedOwner] })
+    text.delete(0, former.length)
+    text.insert(0, '新建')
+    const stored = JSON.stringify(goal?.getAttributes())
+    expect([stored, stored]).toEqual(
+      [WORDS.correctedGoal, WORDS.correctedOwner].map((one) => expect.stringContaining(one)),
+    )
   })
 }
 

@@ -13,6 +13,8 @@ const NAMES = [
   'deleted',
   'withdrawnText',
   'overwritten',
+  'correctedGoal',
+  'correctedOwner',
   'backlog',
   'conflict',
   'draftNote',
@@ -66,6 +68,7 @@ export const secretsByRow = (device: string): Record<string, Secrets> => ({
   'The adopted text': { ...words('adoptedText'), image: IMAGES.adopted.bytes },
   'Deleted words and pictures, History, conflicts and drafting notes': {
     ...words('deleted', 'withdrawnText', 'overwritten', 'backlog', 'conflict'),
+    ...words('correctedGoal', 'correctedOwner'),
     ...words('draftNote', 'factWarning', 'versionName', 'stamped'),
     image: IMAGES.deleted.bytes,
     formerOwner: encodeName(FORMER_OWNER),

@@ -1,12 +1,12 @@
 import * as Y from 'yjs'
+import { exportedBody, exportedFront } from '#shared/documents/export/exportedText.ts'
 import { embedFiles } from '#shared/plan/files/embeddedFile.ts'
 import type { FileContent, FileHash } from '#shared/plan/files/file.ts'
 import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { JSON_HEADER, readPlanJson } from '#shared/reading/inputs/planJson.ts'
-import { copyContent } from '#shared/text/copyContent.ts'
+import { frontOf } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import { validateNodes } from '#shared/text/validateNodes.ts'
 import { templateApi } from '#shared/wire/routes/templates.ts'
 import { call } from '../../../api/call.ts'
 import { ApiError, NetworkError } from '../../../api/errors.ts'
@@ -16,8 +16,10 @@ import { createPlans } from '../../../sync/plans/createPlans.ts'
 import type { Owner } from '../../../sync/planSession.ts'
 
 export async function saveTemplate(me: Owner, plan: PlanId, mustSync: boolean, name: string): Promise<void> {
-  const { front, nodes } = await readPlanDoc(me, plan, mustSync, (doc) => copyContent(doc, ''))
-  const body = validateNodes(nodes).nodes
+  const { front, body } = await readPlanDoc(me, plan, mustSync, (doc) => ({
+    front: exportedFront(doc, frontOf(doc)),
+    body: exportedBody(doc),
+  }))
   // The plan's own document may still refer to deleted images.
   const copy = new Y.Doc()
   writeBlocks(copy, front, [], body)

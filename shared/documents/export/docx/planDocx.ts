@@ -13,9 +13,7 @@ import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { canonical } from '#shared/record/journal.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
-import { storedNodes } from '#shared/text/storedNodes.ts'
-import { validateNodes } from '#shared/text/validateNodes.ts'
-import { exportedFront } from '../exportedFront.ts'
+import { exportedBody, exportedFront } from '../exportedText.ts'
 import { createBase, exportedText } from '../../review/base.ts'
 import { sealStamp } from '../../review/stamp.ts'
 import { newFileKey, type Sealing } from '../../review/stampKeys.ts'
@@ -57,7 +55,7 @@ async function writeText(
   const planFile = {
     ...JSON_HEADER,
     front: exportedFront(doc, front),
-    body: validateNodes(storedNodes(doc)).nodes,
+    body: exportedBody(doc),
   }
   const printed = joinTypedRows(document.blocks, blocksOfDoc(doc).blocks)
   const files = unzipSync(await writeDocx({ ...document, blocks: printed }, options))

@@ -1,0 +1,24 @@
+/** A file is handed on, so it keeps no words that the text has lost (RULES W20). */
+import type * as Y from 'yjs'
+import type { Front } from '#shared/plan/block.ts'
+import { standingCorrections } from '#shared/reading/reader/standingCorrections.ts'
+import { storedNodes } from '#shared/text/storedNodes.ts'
+import type { NodeJson } from '#shared/text/toDoc.ts'
+import { validateNodes } from '#shared/text/validateNodes.ts'
+import { writersEntriesOf } from '#shared/text/writersEntries.ts'
+
+/** Without answers about somebody whom the text no longer names. */
+export function exportedFront(doc: Y.Doc, front: Front): Front {
+  if (front.verdicts === undefined) return front
+  const isLeftOut = writersEntriesOf(doc)
+  const verdicts = Object.entries(front.verdicts).filter(([key]) => !isLeftOut(key))
+  return { ...front, verdicts: Object.fromEntries(verdicts) }
+}
+
+export function exportedBody(doc: Y.Doc): NodeJson[] {
+  const reduce = standingCorrections(doc)
+  const nodes = storedNodes(doc)
+  for (const { attrs = {} } of nodes) Object.assign(attrs, reduce(attrs))
+  // Anything that another client stored outside the schema would make the import refuse the file.
+  return validateNodes(nodes).nodes
+}
