@@ -86,7 +86,7 @@ function withEdit(edits: Edits, tr: Transaction): Edits {
 }
 
 /** Gives a link the address that its words now are, or removes it if they are none. */
-function follow(tr: Transaction, { from, to, mark, scheme }: OwnLink): void {
+function follow(tr: Transaction, { from, to, mark, scheme }: OwnLink, typed: readonly Range[]): void {
   const $from = tr.doc.resolve(from)
   if (from >= to || !$from.parent.isTextblock) return
   const rest = textOf(tr.doc, from, $from.end())
@@ -97,6 +97,8 @@ function follow(tr: Transaction, { from, to, mark, scheme }: OwnLink): void {
   const words = trimmed(own + (IN_ADDRESS.exec(rest.slice(own.length))?.[0] ?? ''))
   const href = ADDRESS.test(words) || !words.includes('.') ? words : scheme + words
   const end = ADDRESS.test(href) ? from + words.length : from
+  // Enter in a list writes the rest of the address again, in a new line.
+  if (href !== mark.attrs['href']) for (const range of typed) tr.removeMark(range.from, range.to, mark)
   if (end < to) tr.removeMark(end, to, mark.type)
   if (end > from) tr.addMark(from, end, mark.type.create({ ...mark.attrs, href }))
 }
@@ -125,7 +127,7 @@ function linkEnded(tr: Transaction, { from, to, isPasted }: Edits['typed'][numbe
 function relink(state: EditorState): Transaction {
   const { tr } = state
   const { links, typed } = key.getState(state) ?? NO_EDITS
-  for (const link of links) follow(tr, link)
+  for (const link of links) follow(tr, link, typed)
   for (const edit of typed) linkEnded(tr, edit)
   return tr.setMeta(key, true)
 }

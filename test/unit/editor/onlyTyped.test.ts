@@ -71,6 +71,17 @@ describe('[T18] a typed address', () => {
     expect(linksOf(text)).toEqual([])
   })
 
+  test.each(['报名见', '1、报名见'])('that Enter divides after %s leaves its rest no link', (start) => {
+    const text = typed(`${start}${ADDRESS}，月底截止。`)
+    text.leave()
+    text.selectAfter('报名见')
+    text.press('Enter')
+    expect(linksOf(text)).toEqual([[ADDRESS, ADDRESS]])
+    text.selectAfter('org/2026')
+    text.press('Enter')
+    expect(linksOf(text)).toEqual([['https://example.org/2026', 'https://example.org/2026']])
+  })
+
   test('is left alone once its link is removed, and other words keep their target', () => {
     const text = typed(`${ADDRESS}，见报名表。`)
     text.selectAfter('', ADDRESS)
