@@ -2,6 +2,7 @@
 import { subscribe } from 'node:diagnostics_channel'
 import type { Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
+import { Hono } from 'hono'
 import { Listener } from '../../../http/listener.ts'
 import { readConfig } from '../../../lib/config.ts'
 import { loadEnvFile } from '../../../lib/envFile.ts'
@@ -18,6 +19,7 @@ import { applyUserFolder, ownInstallation } from './environment.ts'
 import { type StartFailure, startFailure, type Step } from './failures.ts'
 import { OfficeHttps } from './officeHttps.ts'
 import { OfficeNetwork } from './officeNetwork.ts'
+import { requireOwnAccount } from './ownAccount.ts'
 import { openBrowser } from '../../../lib/openBrowser.ts'
 import { announce, handOver, settingsUrl, takeAccess, withdraw } from './running.ts'
 import { settingsActions } from './settingsActions.ts'
@@ -115,7 +117,8 @@ async function start(): Promise<void> {
     restorer,
     stop,
   })
-  const listener = new Listener(makeSettingsApp(access, actions, dist, fault).fetch, null)
+  const app = new Hono().use(requireOwnAccount).route('/', makeSettingsApp(access, actions, dist, fault))
+  const listener = new Listener(app.fetch, null)
   access.port = await listener.listen('127.0.0.1', access.port)
   await attempt('folder', () => announce(data, access))
 }

@@ -1,9 +1,11 @@
+import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { expect, onTestFinished, test } from 'vitest'
+import { SETTINGS_API } from '#shared/plugins/office/settings.ts'
 import { LinuxDesktop, openedBy, type Outcome } from '../../../harness/desktop.ts'
 import { program } from '../../../harness/programs.ts'
 
@@ -63,3 +65,18 @@ test('two launchers at once open one server, despite what a power cut left behin
   expect(urls).toEqual([expect.stringContaining('/start#'), urls[0]])
   await expect.poll(() => desktop.opened()).toEqual(urls)
 })
+
+test.runIf(process.getuid?.() === 0)(
+  'the settings refuse another account that has their secret (needs root)',
+  async () => {
+    const desktop = newDesktop()
+    await launch(desktop)
+    const { port, secret } = JSON.parse(readFileSync(join(desktop.data, 'running.json'), 'utf8'))
+    const statusFor = (uid: number): string => {
+      const request = ['-H', `authorization: Bearer ${secret}`, `http://127.0.0.1:${port}${SETTINGS_API}`]
+      const quiet = ['-qs', '--noproxy', '*', '-o', '/dev/null', '-w', '%{http_code}']
+      return execFileSync('curl', [...quiet, ...request], { uid, cwd: '/', encoding: 'utf8' })
+    }
+    expect([statusFor(0), statusFor(65_534)]).toEqual(['200', '401'])
+  },
+)
