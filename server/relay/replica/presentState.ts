@@ -27,7 +27,7 @@ async function standingValues(doc: Y.Doc, vector: Uint8Array): Promise<Map<Y.Ite
     .filter(({ item: { id } }) => id.clock >= (known.get(id.client) ?? 0))
   if (lacking.length === 0) return new Map()
   // Few plans have corrections, and the reader is slow to load.
-  const { standingCorrections } = await import('#shared/reading/reader/standingCorrections.ts')
+  const { standingCorrections } = await import('#shared/documents/export/standingCorrections.ts')
   const reduce = standingCorrections(doc)
   return new Map(
     lacking.flatMap(({ block, name, item }) => {

@@ -1,11 +1,11 @@
 /** A file is handed on, so it keeps no words that the text has lost (RULES W20). */
 import type * as Y from 'yjs'
 import type { Front } from '#shared/plan/block.ts'
-import { standingCorrections } from '#shared/reading/reader/standingCorrections.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
 import { validateNodes } from '#shared/text/validateNodes.ts'
 import { writersEntriesOf } from '#shared/text/writersEntries.ts'
+import { standingCorrections } from './standingCorrections.ts'
 
 /** Without answers about somebody whom the text no longer names. */
 export function exportedFront(doc: Y.Doc, front: Front): Front {

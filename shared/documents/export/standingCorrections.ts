@@ -2,10 +2,10 @@
 import type * as Y from 'yjs'
 import { type Said, standingFix } from '#shared/plan/fix.ts'
 import { fixIn, reducedAttributes } from '#shared/plan/fixAttributes.ts'
+import { readBlock, readEntries } from '#shared/reading/reader/entries.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { isFixAttribute } from '#shared/text/roots.ts'
-import { readPlan } from './read.ts'
-import { readBlock, readEntries } from './readBlock.ts'
 
 type Attributes = Readonly<Record<string, unknown>>
 
