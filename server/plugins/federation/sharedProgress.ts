@@ -1,4 +1,5 @@
 /** A plan's progress as its federation sees it. Only adopted words leave the committee, unless the chair includes others (RULES C3). */
+import { digestOf } from '#shared/plan/hash.ts'
 import type { AddedWork } from '#shared/plugins/federation/routes/affiliation.ts'
 import { SharedProgress } from '#shared/plugins/federation/schemas.ts'
 import { formatChange, formatWhen } from '#shared/plugins/year/progress/format.ts'
@@ -20,11 +21,16 @@ function partsOf({ state }: Progress, row: Row): Part[] {
   }))
 }
 
+/** What is stored of included work. The chair's consent is to these words, so it ends when a member rewrites them. */
+export const consentTo = ({ key, title }: Pick<Part, 'key' | 'title'>): string => `${key} ${digestOf(title)}`
+
 /** The work and goals that the committee added during the year. */
 export const addedWorkOf = (progress: Progress, included: ReadonlySet<string>): AddedWork[] =>
   [...progress.rows, ...progress.hidden]
     .flatMap((row) => partsOf(progress, row))
-    .flatMap(({ key, title, isAdded }) => (isAdded ? { key, title, isIncluded: included.has(key) } : []))
+    .flatMap(({ key, title, isAdded }) =>
+      isAdded ? { key, title, isIncluded: included.has(consentTo({ key, title })) } : [],
+    )
 
 const countEvidence = (row: ScoreRow) => ({ ...row, evidence: row.files.length + row.reports.length })
 
@@ -32,7 +38,7 @@ export function shareProgress(progress: Progress, included: ReadonlySet<string>)
   const { baseline, rows, work, disclosed, scores } = progress
   const { lang } = baseline
   const shownOf = (row: Row): Part[] =>
-    partsOf(progress, row).filter(({ key, isAdded }) => !isAdded || included.has(key))
+    partsOf(progress, row).filter((part) => !part.isAdded || included.has(consentTo(part)))
   const isShown = (row: Row): boolean => shownOf(row).length > 0
   const titleOf = (row: Row): string =>
     shownOf(row)

@@ -18,7 +18,7 @@ import { appendEvent } from '../../features/plans/events.ts'
 import type { EventServices } from '../../features/plans/hookTypes.ts'
 import { loadProgress } from '../year/progress/loadProgress.ts'
 import { classify } from './categories.ts'
-import { addedWorkOf } from './sharedProgress.ts'
+import { addedWorkOf, consentTo } from './sharedProgress.ts'
 
 export type AdoptedText = { record: PlanRecord; frozen: FrozenPlan; adoption: Adoption; adoptedAt: number }
 
@@ -86,8 +86,14 @@ export async function submissionStatus(
   }
 }
 
+async function consentsTo(store: Store, by: Session, id: PlanId, keys: readonly string[]): Promise<string[]> {
+  if (keys.length === 0) return []
+  const status = await submissionStatus(store, by, await requirePlan(store, by, id))
+  return (status?.addedWork ?? []).filter(({ key }) => keys.includes(key)).map(consentTo)
+}
+
 /** Submits a document for a year, or withdraws it if `terms` is null. */
-export function setSubmitted(
+export async function setSubmitted(
   services: Services,
   by: Session,
   id: PlanId,
@@ -95,6 +101,8 @@ export function setSubmitted(
 ): Promise<void> {
   const { store } = services
   const year = terms?.year ?? null
+  // Loading the progress may run a job, which a transaction must not wait for.
+  const consents = await consentsTo(store, by, id, terms?.includedWork ?? [])
   return actAs(services, by, mayInvite, async (caller, at) => {
     const plan = (await destination(store, await requirePlan(store, caller, id)))?.root
     if (plan === undefined || (year !== null && (await loadAdopted(store, plan)).adoption.isVoid))
@@ -102,7 +110,7 @@ export function setSubmitted(
     await (year === null
       ? store.submissions.remove(plan)
       : store.submissions.add({ plan, committee: caller.committee, year, at }))
-    if (terms?.includedWork) await store.submissions.includeWork(plan, terms.includedWork)
+    if (terms?.includedWork) await store.submissions.includeWork(plan, consents)
     await store.journal.audit(caller, at, { kind: 'submission', plan, year })
   })
 }

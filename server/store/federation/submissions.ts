@@ -30,10 +30,10 @@ export class Submissions extends Repository {
       .execute()
   }
 
-  async includeWork(plan: PlanId, keys: readonly string[]): Promise<void> {
+  async includeWork(plan: PlanId, consents: readonly string[]): Promise<void> {
     await this.query
       .updateTable('submissions')
-      .set({ included_work: JSON.stringify(keys) })
+      .set({ included_work: JSON.stringify(consents) })
       .where('plan', '=', plan)
       .execute()
   }

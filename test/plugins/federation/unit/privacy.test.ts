@@ -69,4 +69,9 @@ test('[C3] added work is a count, except what the chair includes', async () => {
   expect(status?.addedWork?.filter(({ isIncluded }) => isIncluded)).toMatchObject([{ key }])
   expect((await detail()).progress?.rows.at(-1)?.title).toBe('组织合唱比赛')
   expect(await everything(federation)).not.toContain('某某')
+
+  await post(school, plan, { kind: 'row-renamed', row: key, title: '为某某募捐的合唱比赛' })
+  expect(await everything(federation)).not.toMatch(/某某|合唱比赛/u)
+  await school.send('PUT', path, { year: 2026, includedWork: [key] })
+  expect((await detail()).progress?.rows.at(-1)?.title).toBe('为某某募捐的合唱比赛')
 })
