@@ -4,6 +4,16 @@ import { suggestedText, type Thread } from '#shared/record/threads.ts'
 import { acceptSuggestion, type AcceptTarget } from '../../editor/comments/acceptSuggestion.ts'
 import { takeBackWording } from '../../editor/comments/takeBackWording.ts'
 
+/** A wording that a later one replaced can go only after that one, so those in the way are tried again. */
+async function takeBackAll(
+  threads: readonly Thread[],
+  takeBack: (thread: Thread) => Promise<boolean>,
+): Promise<void> {
+  const blocked: Thread[] = []
+  for (const thread of threads) if (!(await takeBack(thread))) blocked.push(thread)
+  if (blocked.length < threads.length) await takeBackAll(blocked, takeBack)
+}
+
 /**
  * Queues one answer for several threads. 采纳 also applies their suggested wordings, and 不采纳 takes them back, so that
  * the report agrees with the text. Returns the threads left unanswered because their wording no longer applies; those
@@ -19,8 +29,9 @@ export async function sendAnswer(
   const answered: EventId[] = []
   const answerTo = (threads: EventId[]) =>
     ({ kind: 'comments-answered', threads, decision, text, omitsReplies: true }) as const
+  if (decision === 'rejected')
+    await takeBackAll(selected, ({ id }) => takeBackWording(target, id, answerTo([id])))
   for (const thread of selected) {
-    if (decision === 'rejected') await takeBackWording(target, thread.id, answerTo([thread.id]))
     const applies = decision === 'accepted' && suggestedText(thread) !== null
     const hasFailed = applies && !(await acceptSuggestion(target, thread.id))
     if (hasFailed && !confirmed.some(({ id }) => id === thread.id)) stale.push(thread)

@@ -46,6 +46,22 @@ test.each(['partly-accepted', 'rejected'] as const)('%s leaves the text alone', 
   expect(text()).toBe(TEXT)
 })
 
+test('[J15] 不采纳 takes back two wordings of which one replaced the other', async () => {
+  const { target, text } = await withSuggestions()
+  const { doc, journal } = target
+  const ids: string[] = []
+  const chosen = (from = 0) => journal.threads.get().filter(({ id }) => ids.slice(from).includes(id))
+  for (const [quote, suggestion] of Object.entries({ '120人': '260人', '260人': '330人' })) {
+    ids.push(
+      journal.propose({ kind: 'comment', ...basedOn(doc, anchorAt(doc, quote)), text: '', suggestion }),
+    )
+    await sendAnswer(target, chosen(-1), { decision: 'accepted', text: '' }, [])
+  }
+  expect(text()).toContain('330人')
+  await sendAnswer(target, chosen(), { decision: 'rejected', text: '再议' }, [])
+  expect(text()).toBe(TEXT)
+})
+
 describe.each([
   ['with its base', true],
   ['of an earlier release or a program', false],
