@@ -3,7 +3,7 @@ import type * as Y from 'yjs'
 import { type Block, type Front, hasNoText } from '#shared/plan/block.ts'
 import type { Period, Plan } from '#shared/plan/plan.ts'
 import { isReadPeriod, type StoredPeriod } from '#shared/plan/storedPeriod.ts'
-import { conventionsOf, keptPeriod, withBasis } from '#shared/reading/reader/entries.ts'
+import { conventionsOf, keptPeriod, usualPeriod, withBasis } from '#shared/reading/reader/entries.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writePeriod } from '#shared/text/period.ts'
@@ -63,20 +63,28 @@ export function periodOfText(text: Text, read: Read = makeReader()): StoredPerio
   return kept !== null && stored.lines !== undefined ? stored : next
 }
 
+/** A new title that names a school year or term gives a period, even if the schedule has no month headings. */
+function orUsual(period: StoredPeriod | null, text: Text, read: Read, before?: Text): StoredPeriod | null {
+  const plan = planWith(period, text, read)
+  const usual = plan.period.from === null ? usualPeriod(plan.title) : null
+  if (usual === null || (before && read(before.front, before.blocks).plan.title === plan.title)) return period
+  return toStore({ ...plan, period: usual }, text)
+}
+
 /** The front matter of a new plan. */
-export const withPeriod = (front: Front, blocks: readonly Block[]): Front => ({
-  ...front,
-  period: periodOfText({ front, blocks }),
-})
+export function withPeriod(front: Front, blocks: readonly Block[], read: Read = makeReader()): Front {
+  const text = { front, blocks }
+  return { ...front, period: orUsual(periodOfText(text, read), text, read) }
+}
 
 /** The period to store after an edit. A draft that had none keeps what it read before. */
 export function periodAfter(before: Text, after: Text, read: Read = makeReader()): StoredPeriod | null {
   const stored = after.front.period
   const isWholePlan = hasNoText(before.blocks) && after.blocks.length > before.blocks.length + FEW_BLOCKS
   if (isWholePlan && (stored === null || isReadPeriod(stored)))
-    return periodOfText({ ...after, front: { ...after.front, period: null } }, read)
+    return withPeriod({ ...after.front, period: null }, after.blocks, read).period
   const period = stored ?? periodOfText(before, read) ?? withQuarters(NO_PERIOD, before)
-  return periodOfText({ ...after, front: { ...after.front, period } }, read)
+  return orUsual(periodOfText({ ...after, front: { ...after.front, period } }, read), after, read, before)
 }
 
 /** The period that a writer chose. */

@@ -17,7 +17,7 @@ import { nodesOfBlocks, writeBlocks } from '#shared/text/toDoc.ts'
 import type { ImportQuery } from '#shared/wire/routes/imports.ts'
 import type { ReadPart } from '#shared/writing/import/readParts.ts'
 import { type LeftOut, plansToImport } from '#shared/writing/import/withoutPreview.ts'
-import { periodOfText } from '#shared/writing/period.ts'
+import { withPeriod } from '#shared/writing/period.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
 import type { FirstUpdate } from '../plans/lifecycle.ts'
 import { validateFirst } from '../plans/planJobs.ts'
@@ -44,7 +44,8 @@ function writeImport(doc: Y.Doc, { front, blocks, nodes = nodesOfBlocks(blocks) 
   doc.getMap(FRONT).delete('fields')
   if (isReadPeriod(frontOf(doc).period)) writePeriod(doc, null)
   writeBlocks(doc, { ...front, fields }, blocks, [...title, ...nodes])
-  writePeriod(doc, periodOfText(blocksOfDoc(doc)))
+  const text = blocksOfDoc(doc)
+  writePeriod(doc, withPeriod(text.front, text.blocks).period)
 }
 
 /** The update that writes a plan into a blank document. Null if the relay would refuse it, as it does a huge one. */

@@ -32,7 +32,7 @@ export {
   valuesIn,
 } from './fields/values.ts'
 export { formerRejections } from './formerRejections.ts'
-export { keptPeriod, withBasis } from './front/keptPeriod.ts'
+export { keptPeriod, usualPeriod, withBasis } from './front/keptPeriod.ts'
 export { conventionsOf } from './phrases/conventions.ts'
 export { COMMITMENT } from './goals/englishGoals.ts'
 export { goalsIn } from './goals/goals.ts'

@@ -356,3 +356,34 @@ describe('[R20] two devices that store a period apart', () => {
   test('have one if both chose other months', async () =>
     expect(await merged(choose('2027-08'), choose('2027-09'))).toMatchObject({ conflicts: 1 }))
 })
+
+describe('[R20] a title whose schedule has no month headings', () => {
+  const TASKS = '\n一、工作安排\n1、迎新（时间：9月）\n2、春游（时间：4月）'
+
+  test.each([
+    ['2026—2027学年', '2026-09 2027-08'],
+    ['2026学年度', '2026-09 2027-08'],
+  ])('gives the usual months once it is retyped as %s', async (year, period) => {
+    const text = new HeadlessEditor(`明年工会工作计划${TASKS}`)
+    await retype(text, '', '明年', year)
+    expect([periodOf(text.doc), monthOf(text.doc, '春游')]).toEqual([period, '2027-04'])
+  })
+
+  test.each([
+    ['a list', `2026—2027学年工会工作计划${TASKS}`],
+    [
+      'a table',
+      '# 2026-2027学年度工作计划\n## 安排\n| 工作内容 | 时间 |\n|---|---|\n| 迎新 | 9月 |\n| 春游 | 4月 |',
+    ],
+  ])('gives the usual months to %s that is imported', (_, source) => {
+    const doc = imported(source)
+    expect([periodOf(doc), monthOf(doc, '春游')]).toEqual(['2026-09 2027-08', '2027-04'])
+  })
+
+  test('gives an old draft none when another line is typed', async () => {
+    const text = new HeadlessEditor(`2026—2027学年工会工作计划${TASKS}`)
+    text.doc.getMap('front').delete('period')
+    await type(text, '4月）', '请各组留意。')
+    expect(periodOf(text.doc)).toBe('null null')
+  })
+})

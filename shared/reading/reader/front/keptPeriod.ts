@@ -106,6 +106,19 @@ export function keptPeriod(stored: StoredPeriod, text: Text): Period | null {
   return isOtherYear ? toPeriod({ from: own.from + shift, to: own.to + shift }, head.text) : null
 }
 
+/** 2026年上学期 is in spring in some provinces, and in autumn in others. */
+const isOfCalendarYear = (words: string): boolean =>
+  !SCHOOL.test(words) && !TWO_YEARS.test(words) && !/[春秋]/u.test(words)
+
+/** The usual months of the school year or term that a title names, for a plan whose schedule does not give them. */
+export function usualPeriod(title: string | null): Period | null {
+  const stated = statedIn(title)
+  if (stated === null) return null
+  const words = plain(stated.text)
+  const isKnown = (TERM.test(words) || SCHOOL.test(words)) && !isOfCalendarYear(words)
+  return isKnown ? toPeriod(stated, stated.text) : null
+}
+
 /**
  * The period that new words give. The reader takes a term's months from the schedule, which may be half written,
  * or still that of another term. Such a term gets its usual months.
@@ -123,10 +136,8 @@ export function wholePeriod(read: Period, title: string | null, { months: [first
     return first ? toPeriod({ from, to: from + 11 }, stated.text) : { ...read, from: null, to: null }
   }
   if (own === null) return read
-  // 2026年上学期 is in spring in some provinces, and in autumn in others.
-  const isOfCalendarYear = !SCHOOL.test(words) && !TWO_YEARS.test(words) && !/[春秋]/u.test(words)
   const season = monthOf(own.from) < FIRST_AUTUMN_MONTH ? SPRING_TERM : AUTUMN_TERM
-  const usual = (isOfCalendarYear && statedIn(stated.text, season)) || stated
+  const usual = (isOfCalendarYear(words) && statedIn(stated.text, season)) || stated
   const startsNear = Math.abs(own.from - usual.from) <= LEEWAY
   if (startsNear && Math.abs(own.to - usual.to) <= LEEWAY) return read
   const from = startsNear ? Math.min(own.from, usual.from) : usual.from
