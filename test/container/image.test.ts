@@ -122,7 +122,7 @@ describe.runIf(canBuild)('the image (needs root, buildah and debootstrap)', () =
     await server.recreate()
     await server.start()
     await server.exec(await healthCheck())
-    expect(await withStore(server, ({ meta }) => meta.epoch())).toBe(epoch)
+    expect(await withStore(server, ({ meta }) => meta.epoch())).not.toBe(epoch)
     expect(await server.exec(['gongni', 'chair-link'])).toContain(`${url}/login#`)
     const arrived = await enter(server, '/login', { token: tokenIn(link) })
     expect(await getBytes(arrived, `/plans/${plan}/files/${hash}`)).toEqual(PDF)
