@@ -5,9 +5,12 @@ import { backupOwner, type MissingFile } from '#shared/wire/restore.ts'
 import { keepWithdrawn } from '../features/recovery/keepWithdrawn.ts'
 import { errorMessage } from '../lib/errors.ts'
 import { bilingual, tr } from '../lib/locale.ts'
+import { hasCommittees } from '../store/backup/copy.ts'
 import { isUnverified, listDailies } from '../store/backup/dailyList.ts'
 import { findBackups } from '../store/backup/findBackups.ts'
-import { InvalidBackup, restoreBackup, restorePostgresBackup } from '../store/backup/restore.ts'
+import { InvalidBackup, restoreBackup, type RestoreSteps } from '../store/backup/restore.ts'
+import { restorePostgresBackup, UnconfirmedRestore } from '../store/backup/restorePostgres.ts'
+import { connectDatabase } from '../store/open.ts'
 import { createDataFolder, lockExclusive } from '../store/sqlite/folderLock.ts'
 import { command, prepareData, CliError } from './command.ts'
 import { confirmRestore, describeMissing } from './confirmRestore.ts'
@@ -60,10 +63,29 @@ async function requireFolder(file: string, missing: readonly MissingFile[]): Pro
   throw new CliError(`${describeMissing(missing)}\n${advice}`)
 }
 
+/** A new folder is how a backup is tried out, which must not replace the data in PostgreSQL. */
+async function refuseTrial(url: string, folder: string): Promise<void> {
+  const db = await connectDatabase(url, { asItIs: true })
+  try {
+    if ((await db.maintenance.schemaVersion()) === 0 || !(await hasCommittees(db))) return
+  } finally {
+    await db.maintenance.close()
+  }
+  throw new CliError(
+    tr(
+      `已设置 DATABASE_URL，恢复会替换 PostgreSQL 里的数据。要恢复到 ${folder}，请去掉 DATABASE_URL；要替换，请用 --data 指出已有的数据文件夹。`,
+      `DATABASE_URL is set, so this would replace the data in PostgreSQL. To restore into ${folder}, unset it. To replace the data, give --data a folder that exists.`,
+    ),
+  )
+}
+
+const keptIn = (aside: string | null): string =>
+  aside === null ? '' : `${tr('；', '; ')}${bilingual('原来的数据在', 'the data before is in')} ${aside}`
+
 /**
- * `restore FILE|FOLDER [--partial] [--unverified] [--data DIR]`: puts a backup in the place of the folder's data, which
- * is kept beside it. It begins a new epoch: what members' devices hold beyond the backup is set aside there, never
- * mixed in.
+ * `restore FILE|FOLDER [--partial] [--unverified] [--data DIR]`: puts a backup in the place of the data, which is
+ * kept in the data folder. It begins a new epoch: what members' devices hold beyond the backup is set aside there,
+ * never mixed in.
  */
 export const restore = command(OPTIONS, async ({ config, values, positionals: [given] }) => {
   if (given === undefined)
@@ -81,11 +103,12 @@ export const restore = command(OPTIONS, async ({ config, values, positionals: [g
       ),
     )
   try {
+    if (databaseUrl !== null && 'data' in values && !existsSync(config.data))
+      await refuseTrial(databaseUrl, config.data)
     if (databaseUrl !== null) await prepareData(config)
     const at = Date.now()
     let revoked = 0
-    const restoreInto = databaseUrl === null ? restoreBackup : restorePostgresBackup
-    const { aside, lateError } = await restoreInto(name, databaseUrl ?? config.data, at, {
+    const steps: RestoreSteps = {
       async confirm(undone, missing, damage) {
         if (!values.partial) await requireFolder(name, missing)
         if (damage !== null)
@@ -99,10 +122,11 @@ export const restore = command(OPTIONS, async ({ config, values, positionals: [g
       amend: async (store, staged) => {
         revoked = await keepWithdrawn(store, staged, at)
       },
-    })
-    const kept =
-      aside === null ? '' : `${tr('；', '; ')}${bilingual('原来的数据在', 'the data before is in')} ${aside}`
-    console.log(bilingual(`已恢复 ${name}`, 'restored') + kept)
+    }
+    const { aside, lateError } = await (databaseUrl === null
+      ? restoreBackup(name, config.data, at, steps)
+      : restorePostgresBackup(name, { url: databaseUrl, data: config.data }, at, steps))
+    console.log(bilingual(`已恢复 ${name}`, 'restored') + keptIn(aside))
     console.log(
       bilingual('邀请链接和登录链接已撤销，请重新生成', 'invitations and sign-in links were revoked'),
     )
@@ -120,6 +144,13 @@ export const restore = command(OPTIONS, async ({ config, values, positionals: [g
     return 1
   } catch (cause) {
     if (cause instanceof CliError) throw cause
+    if (cause instanceof UnconfirmedRestore)
+      throw new CliError(
+        tr(
+          `PostgreSQL 没有确认是否已恢复（${cause.message}）。请再运行一次，然后才启动服务器`,
+          `PostgreSQL did not confirm the restore (${cause.message}). Run it again before you start the relays`,
+        ) + keptIn(cause.aside),
+      )
     if (cause instanceof InvalidBackup)
       throw new CliError(
         tr(

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import { backup, DatabaseSync } from 'node:sqlite'
 import { errorMessage } from '../../lib/errors.ts'
 import { tr } from '../../lib/locale.ts'
+import type { Database } from '../database.ts'
 import { requireKnownSchema } from '../migrationFiles.ts'
 import { connectDatabase, openStore } from '../open.ts'
 import { databaseFile, SqliteConnection } from '../sqlite/connection.ts'
@@ -97,6 +98,14 @@ export async function writeNamedBackup(folder: string, file: string): Promise<vo
   syncDirectory(dirname(file))
 }
 
+export async function postgresBytes(db: Database): Promise<number> {
+  const { rows } = await db.execute<{ bytes: number }>(
+    'SELECT pg_database_size(current_database()) AS bytes',
+    [],
+  )
+  return rows[0]?.bytes ?? 0
+}
+
 /** Writes the same kind of file from PostgreSQL, in the schema that the database has. */
 export async function writePostgresBackup(url: string, file: string): Promise<void> {
   const db = await connectDatabase(url, { asItIs: true })
@@ -105,13 +114,9 @@ export async function writePostgresBackup(url: string, file: string): Promise<vo
     if ((await db.maintenance.schemaVersion()) === 0) await (await connectDatabase(url)).maintenance.close()
     const schema = await db.maintenance.schemaVersion()
     requireKnownSchema(schema)
-    const { rows } = await db.execute<{ bytes: number }>(
-      'SELECT pg_database_size(current_database()) AS bytes',
-      [],
-    )
     using staging = stagingIn(dirname(file))
     // The staged database and the backup exist side by side.
-    requireRoom(dirname(file), 2 * (rows[0]?.bytes ?? 0))
+    requireRoom(dirname(file), 2 * (await postgresBytes(db)))
     await copyDatabase(db, new SqliteDatabase(new SqliteConnection(staging.path, undefined, schema)))
     await writeNamedBackup(staging.path, file)
   } finally {

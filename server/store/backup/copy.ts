@@ -62,24 +62,32 @@ export async function hasRelays(postgres: Database): Promise<boolean> {
   return changes > 0
 }
 
+/** A running relay would keep serving the old epoch. */
+export async function requireNoRelays(target: Database): Promise<void> {
+  if (await hasRelays(target))
+    throw new Error(tr('目标数据库正在使用，请先停止服务器', 'the target is in use; stop its relays first'))
+}
+
+export const hasCommittees = async (db: Database): Promise<boolean> =>
+  (await db.query.selectFrom('committees').select('id').limit(1).execute()).length > 0
+
 async function requireUnused(target: Database): Promise<void> {
-  if ((await target.query.selectFrom('committees').select('id').limit(1).execute()).length > 0)
+  if (await hasCommittees(target))
     throw new Error(
       tr(
         '目标数据库里已有委员会，请使用空数据库',
         'the target already holds a committee; use an empty database',
       ),
     )
-  // A running relay would keep serving the old epoch.
-  if (await hasRelays(target))
-    throw new Error(tr('目标数据库正在使用，请先停止服务器', 'the target is in use; stop its relays first'))
+  await requireNoRelays(target)
 }
 
-async function copyTables(source: Database, target: Database): Promise<Copied[]> {
+/** Replaces all rows of `target`, in the caller's transaction. */
+export async function copyTables(source: Database, target: Database): Promise<Copied[]> {
   const toPostgres = target.engine === 'postgres'
-  if (toPostgres) await requireUnused(target)
   await deferForeignKeys(target)
   const tables = await tablesOf(toPostgres ? source : target)
+  // After TRUNCATE, a backup that is being written would read empty tables.
   for (const { name } of tables) await untyped(target).deleteFrom(name).execute()
   const renumber = logRenumberer()
   const copied: Copied[] = []
@@ -95,14 +103,21 @@ async function copyTables(source: Database, target: Database): Promise<Copied[]>
       throw new Error(`the digests of table ${table.name} differ`)
     copied.push(written)
   }
-  if (toPostgres) await target.execute(`SELECT setval('log_rows', max("row")) FROM log`, [])
+  // A rollback does not undo this, so the sequence must never go back.
+  if (toPostgres)
+    await target.execute(`SELECT setval('log_rows', greatest(max("row"), nextval('log_rows'))) FROM log`, [])
   return copied
 }
 
 /** Copies one consistent view into an empty store, and commits only if every table reads back with the same digest. */
 export const copyDatabase = (source: Database, target: Database): Promise<Copied[]> =>
   source
-    .readTransaction(() => target.transaction(() => copyTables(source, target)))
+    .readTransaction(() =>
+      target.transaction(async () => {
+        if (target.engine === 'postgres') await requireUnused(target)
+        return copyTables(source, target)
+      }),
+    )
     .finally(target.maintenance.close)
 
 export async function copyInstallation(from: string, to: string): Promise<Copied[]> {

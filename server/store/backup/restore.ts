@@ -1,5 +1,4 @@
 import { chmodSync, copyFileSync, existsSync, rmSync, statSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { planName } from '#shared/plan/planName.ts'
@@ -13,7 +12,6 @@ import { planScope } from '../record/journal.ts'
 import { databaseFile } from '../sqlite/connection.ts'
 import type { Store } from '../store.ts'
 import { DamagedData, findDamage } from './backup.ts'
-import { copyInstallation } from './copy.ts'
 import { listDailies, localBackups } from './dailyList.ts'
 import { ifSupported, requireRoom, syncDirectory, syncFile } from './disk.ts'
 import { fillSharedFiles, type Link } from './sharedFiles.ts'
@@ -29,6 +27,8 @@ type StageJob = {
   file: string
   staging: string
   data: string
+  /** The database that is to be replaced, if it is not the one in `data`. */
+  current?: string
   /** Further backup folders, which may hold a thin backup's files. */
   folders: readonly string[]
   /** Accepts a backup that fails its check. */
@@ -59,7 +59,14 @@ async function describeMissing(staging: string, links: readonly Link[]): Promise
 }
 
 /** Copies a backup into `staging`; completes, migrates and verifies it there; and compares it with the current data. */
-export async function stageBackup({ file, staging, data, folders, unverified }: StageJob): Promise<Staged> {
+export async function stageBackup({
+  file,
+  staging,
+  data,
+  current = databaseFile(data),
+  folders,
+  unverified,
+}: StageJob): Promise<Staged> {
   const staged = databaseFile(staging)
   requireRoom(staging, statSync(file).size)
   // A data folder that was copied from another computer may have its last edits in the write-ahead log.
@@ -78,15 +85,12 @@ export async function stageBackup({ file, staging, data, folders, unverified }: 
     const dailies = directories.map(async (directory) =>
       (await listDailies(directory)).map(({ name }) => join(directory, name)).toReversed(),
     )
-    const links = fillSharedFiles(staged, directories, [
-      ...(await Promise.all(dailies)).flat(),
-      databaseFile(data),
-    ])
+    const links = fillSharedFiles(staged, directories, [...(await Promise.all(dailies)).flat(), current])
     const damage = await findDamage(openStore(staging))
     if (damage !== null && unverified !== true) throw new DamagedData(damage)
     const missing = await describeMissing(staging, links)
-    const { undone, signingKey } = compareWithCurrent(staged, databaseFile(data))
-    const { withdrawals, isComplete } = readWithdrawals(staged, data)
+    const { undone, signingKey } = compareWithCurrent(staged, current)
+    const { withdrawals, isComplete } = readWithdrawals(staged, data, current)
     return { undone: isComplete ? undone : null, signingKey, missing, damage, withdrawals }
   } catch (cause) {
     if (failureCode(cause) === 'ENOSPC') throw cause
@@ -167,17 +171,4 @@ export async function restoreBackup(
   } catch (cause) {
     return { aside, lateError: errorMessage(cause) }
   }
-}
-
-/** Like `restoreBackup`, into an empty PostgreSQL database. */
-export async function restorePostgresBackup(
-  file: string,
-  url: string,
-  at: number,
-  steps: RestoreSteps,
-): Promise<Restored> {
-  using staging = stagingIn(tmpdir())
-  await restoreBackup(file, staging.path, at, steps)
-  await copyInstallation(staging.path, url)
-  return { aside: null, lateError: null }
 }

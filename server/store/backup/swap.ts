@@ -7,7 +7,7 @@ import { renameWithRetry, syncDirectory, syncFile } from './disk.ts'
 
 export const ASIDE_PREFIX = 'before-restore-'
 
-const asideFolder = (folder: string, at: number): string =>
+export const asideFolder = (folder: string, at: number): string =>
   join(folder, ASIDE_PREFIX + new Date(at).toISOString().replaceAll(':', ''))
 
 /** The databases that were taken out of service, with the time of that, oldest first. */

@@ -151,9 +151,9 @@ function readFrom(backup: string, file: string, until: number): Withdrawals {
  * `backup` must be at the latest schema. The data that earlier restores set aside counts too, so that trying one backup
  * after another forgets nothing.
  */
-export function readWithdrawals(backup: string, data: string): Withdrawals {
+export function readWithdrawals(backup: string, data: string, current = databaseFile(data)): Withdrawals {
   const earlier = listAsides(data).flatMap(({ file, at }) => readFrom(backup, file, at).withdrawals)
-  if (!existsSync(databaseFile(data))) return { withdrawals: earlier, isComplete: true }
-  const { withdrawals, isComplete } = readFrom(backup, databaseFile(data), Number.MAX_SAFE_INTEGER)
+  if (!existsSync(current)) return { withdrawals: earlier, isComplete: true }
+  const { withdrawals, isComplete } = readFrom(backup, current, Number.MAX_SAFE_INTEGER)
   return { withdrawals: [...earlier, ...withdrawals], isComplete }
 }
