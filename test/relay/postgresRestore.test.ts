@@ -1,20 +1,24 @@
 import { copyFileSync, existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { backup } from '../../server/cli/backup.ts'
+import { restore } from '../../server/cli/restore.ts'
 import { restorePostgresBackup, UnconfirmedRestore } from '../../server/store/backup/restorePostgres.ts'
 import { listAsides } from '../../server/store/backup/swap.ts'
 import { EventId } from '#shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { damage } from '../harness/backups.ts'
 import { on } from '../harness/cluster.ts'
-import { gongniWith } from '../harness/command.ts'
 import { postgresDatabases } from '../harness/engines.ts'
 import { hasPostgres, runSql } from '../harness/postgres.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { type Person, Server } from '../harness/relayProcess.ts'
+import { runCommand } from '../harness/runCommand.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { ANCHOR, newId } from '../harness/testApp.ts'
 import { startTestServer, textFor, withStore } from '../harness/testServer.ts'
+
+afterEach(() => vi.unstubAllEnvs())
 
 const [ERASED, KEPT] = ['电话号码', '留下的话']
 const done = (): Promise<void> => Promise.resolve()
@@ -32,7 +36,7 @@ async function commentsAt(url: string): Promise<string[]> {
 async function setUp(DATABASE_URL: string) {
   const { server, chair, member } = await startTestServer({ DATABASE_URL })
   onTestFinished(() => server.remove())
-  const run = (...words: string[]) => gongniWith({ DATABASE_URL, GONGNI_DATA: server.data }, ...words)
+  vi.stubEnv('DATABASE_URL', DATABASE_URL).stubEnv('GONGNI_DATA', server.data)
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const post = async (body: object): Promise<EventId> => {
     const id = EventId.parse(newId())
@@ -43,13 +47,13 @@ async function setUp(DATABASE_URL: string) {
   await post({ kind: 'comment', anchor: ANCHOR, text: KEPT })
   const invitation = await chair.invite('member')
   const file = join(tempFolder(), 'backup.sqlite')
-  expect(await run('backup', file)).toMatchObject({ code: 0 })
+  expect(await runCommand(backup, file)).toMatchObject({ code: 0 })
 
   await post({ kind: 'erase', event: comment })
   for (const path of [`/invites/${invitation.invite.id}`, `/members/${member.me.user.id}`])
     expect((await chair.request('DELETE', path)).status).toBe(200)
   const later = await chair.createPlan(SCHOOL_YEAR)
-  return { server, chair, member, plan, later, invitation, file, run }
+  return { server, chair, member, plan, later, invitation, file }
 }
 
 describe.runIf(hasPostgres)('a restore on PostgreSQL', () => {
@@ -57,10 +61,10 @@ describe.runIf(hasPostgres)('a restore on PostgreSQL', () => {
 
   test('[O3] replaces the data, keeps it aside, and repeats what was withdrawn', async () => {
     const url = await createDatabase()
-    const { server, chair, member, plan, later, invitation, file, run } = await setUp(url)
+    const { server, chair, member, plan, later, invitation, file } = await setUp(url)
     const epoch = await withStore(server, (store) => store.meta.epoch())
     await server.stop()
-    const { code, out } = await run('restore', file)
+    const { code, out } = await runCommand(restore, file)
     const [aside] = listAsides(server.data).map((one) => one.file)
     expect(code).toBe(0)
     expect(out).toMatch(new RegExp(`不在备份里.*/plan/${later}\n.*原来的数据在.*before-restore-`))
@@ -78,13 +82,14 @@ describe.runIf(hasPostgres)('a restore on PostgreSQL', () => {
     client.close()
     await server.stop()
 
-    expect(await run('restore', aside ?? '')).toMatchObject({ code: 0 })
+    expect(await runCommand(restore, aside ?? '')).toMatchObject({ code: 0 })
     expect(await withStore(server, (store) => store.verify())).toMatchObject({ plans: 2 })
     expect(await commentsAt(url)).toEqual([KEPT])
 
     // Only the asides know of the withdrawals now.
     const DATABASE_URL = await createDatabase()
-    expect(await gongniWith({ DATABASE_URL }, 'restore', file, '--data', server.data)).toMatchObject({
+    vi.stubEnv('DATABASE_URL', DATABASE_URL)
+    expect(await runCommand(restore, file, '--data', server.data)).toMatchObject({
       code: 0,
     })
     expect(listAsides(server.data)).toHaveLength(2)
@@ -96,23 +101,26 @@ describe.runIf(hasPostgres)('a restore on PostgreSQL', () => {
 
   test('[O3] changes nothing under a relay, for a bad backup or a trial folder, or when cancelled', async () => {
     const url = await createDatabase()
-    const { server, chair, later, file, run } = await setUp(url)
+    const { server, chair, later, file } = await setUp(url)
     const before = await stateOf(url)
-    expect(await run('restore', file)).toMatchObject({ code: 1, err: expect.stringContaining('正在使用') })
+    expect(await runCommand(restore, file)).toMatchObject({
+      code: 1,
+      err: expect.stringContaining('正在使用'),
+    })
     await server.stop()
 
     copyFileSync(file, `${file}-damaged`)
     damage(`${file}-damaged`, Buffer.from(KEPT))
-    expect((await run('restore', `${file}-damaged`)).err).toContain('不是完好的备份')
+    expect((await runCommand(restore, `${file}-damaged`)).err).toContain('不是完好的备份')
     const trial = join(server.data, 'trial')
-    expect((await run('restore', file, '--data', trial)).err).toContain('请去掉 DATABASE_URL')
+    expect((await runCommand(restore, file, '--data', trial)).err).toContain('请去掉 DATABASE_URL')
 
     const restoreWith = (confirm: () => Promise<void>) =>
       restorePostgresBackup(file, { url, data: server.data }, Date.now(), { confirm, amend: done })
     await expect(restoreWith(() => Promise.reject(new Error('cancelled')))).rejects.toThrow('cancelled')
     // A relay that connects during the question is found only after all rows were replaced.
     await withStore(server, async (store) => {
-      await expect(restoreWith(async () => void (await store.meta.epoch()))).rejects.toThrow('正在使用')
+      await expect(restoreWith(() => store.meta.epoch().then(done))).rejects.toThrow('正在使用')
     })
     expect(await stateOf(url)).toEqual(before)
     expect(readdirSync(server.data)).toEqual([])
@@ -127,7 +135,7 @@ describe.runIf(hasPostgres)('a restore on PostgreSQL', () => {
 
   test('[O3] keeps the aside if the commit fails, and replaces damaged data however long the answer takes', async () => {
     const url = await createDatabase()
-    const { server, file, run } = await setUp(url)
+    const { server, file } = await setUp(url)
     await server.stop()
     await runSql(
       url,
@@ -135,21 +143,22 @@ describe.runIf(hasPostgres)('a restore on PostgreSQL', () => {
        CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'no commit'; END $$;
        CREATE CONSTRAINT TRIGGER fail AFTER INSERT ON plans INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION fail()`,
     )
-    const impatient = { url: `${url}&idle_in_transaction_session_timeout=50`, data: server.data }
-    const confirm = async () => void (await runSql(url, 'SELECT pg_sleep(0.2)'))
+    const impatient = { url: `${url}&idle_in_transaction_session_timeout=2000`, data: server.data }
+    const confirm = () => runSql(url, 'SELECT pg_sleep(2.5)').then(done)
     await expect(
       restorePostgresBackup(file, impatient, Date.now(), { confirm, amend: done }),
     ).rejects.toThrow(UnconfirmedRestore)
-    expect((await run('restore', file)).err).toMatch(/没有确认.*no commit.*before-restore-/)
+    expect((await runCommand(restore, file)).err).toMatch(/没有确认.*no commit.*before-restore-/)
     expect(listAsides(server.data)).toHaveLength(2)
 
     await runSql(url, 'DROP TRIGGER fail ON plans')
-    expect(await run('restore', file)).toMatchObject({ code: 0 })
+    expect(await runCommand(restore, file)).toMatchObject({ code: 0 })
     expect(await commentsAt(url)).toEqual([KEPT])
     expect(await withStore(server, (store) => store.verify())).toMatchObject({ plans: 1 })
 
     const [DATABASE_URL, data] = [await createDatabase(), join(tempFolder(), 'none')]
-    expect(await gongniWith({ DATABASE_URL }, 'restore', file, '--data', data)).toMatchObject({ code: 0 })
+    vi.stubEnv('DATABASE_URL', DATABASE_URL)
+    expect(await runCommand(restore, file, '--data', data)).toMatchObject({ code: 0 })
     expect(existsSync(data)).toBe(false)
   }, 120_000)
 })
