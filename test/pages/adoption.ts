@@ -80,6 +80,8 @@ export class VoteForm extends Dialog {
 /** The steps from a draft to an adopted plan and its amendments. */
 export class Adoption extends Screen {
   readonly form = new VoteForm(this.page)
+  /** Under a step that the server does not have yet. */
+  readonly outboxNote = this.page.locator('p.plan-banner')
   readonly shell = new Shell(this.page)
   readonly primaryActions = this.root.locator('.primary:visible')
   readonly nextStep = this.shell.nextStep

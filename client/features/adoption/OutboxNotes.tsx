@@ -54,7 +54,8 @@ export function OutboxNotes({ session: { journal }, available, onStep }: Props) 
       })}
       {unsent && (
         <p className="plan-banner">
-          {words.unsentHint}
+          {/* A recovery file carries no votes or decisions to the new address. */}
+          {me.movingTo === undefined ? words.unsentHint : sentences.moving}
           {!unsent.tried && <Button onClick={() => journal.drop(unsent.id)}>{words.undo}</Button>}
         </p>
       )}

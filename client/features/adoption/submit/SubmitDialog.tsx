@@ -170,7 +170,9 @@ export function SubmitDialog(props: Props) {
       }}
     >
       {frontOf(doc).summary?.kind === 'year-end' && <p className="warning-note">{words.closesYear}</p>}
-      {!connected && <p className="warning-note">{words.offline}</p>}
+      {!connected && (
+        <p className="warning-note">{me.movingTo === undefined ? words.offline : sentences.moving}</p>
+      )}
       <div className="motion compact meeting-fields">
         <div>
           <MotionQuestions {...fields} />

@@ -1,9 +1,11 @@
 import { useState, useSyncExternalStore } from 'react'
 import { ProgressEvent } from '#shared/record/progress/events.ts'
+import { moveWords } from '../../../features/move/messages.ts'
 import { DraftsNote, VolatileDraftsWarning } from '../../../features/status/DraftsNote.tsx'
 import { commonWords } from '../../../i18n/common.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { useIsVolatile } from '../../../ui/useIsVolatile.ts'
+import { useMe } from '../../../ui/useMe.ts'
 import { useRefusalReason } from '../../../ui/useRefusalReason.ts'
 import { ReportBody } from './report/ReportBody.tsx'
 import { ReportDialog } from './report/ReportDialog.tsx'
@@ -15,6 +17,8 @@ import { Button } from '../../../ui/Button.tsx'
 export function SyncNotes({ view }: { view: ProgressView }) {
   const { words, terms } = useWords()
   const common = useMessages(commonWords)
+  const move = useMessages(moveWords)
+  const { movingTo } = useMe()
   const reasonOf = useRefusalReason()
   const { journal, files } = view
   const waiting = useSyncExternalStore(journal.waiting.subscribe, journal.waiting.get)
@@ -22,13 +26,14 @@ export function SyncNotes({ view }: { view: ProgressView }) {
   const uploads = useSyncExternalStore(files.status.subscribe, files.status.get)
   const [editing, setEditing] = useState<string | null>(null)
   const pending = waiting.filter(({ refused }) => refused === null).length + uploads.pending
+  const waits = movingTo === undefined ? words.pending(pending) : move.note
   return (
     <>
       <DraftsNote of={journal} />
       <VolatileDraftsWarning of={journal} />
       {pending > 0 && (
         <p className="warning-note progress-pending" role="status">
-          {isVolatile || uploads.volatile ? words.volatile : words.pending(pending)}
+          {isVolatile || uploads.volatile ? words.volatile : waits}
         </p>
       )}
       {waiting.map(({ id, body, refused }) => {
