@@ -1,16 +1,17 @@
 import { unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
+import { DownloadLink } from '#shared/documents/export/formats.ts'
 import { Attachment } from '#shared/plan/files/file.ts'
 import { parseImage } from '#shared/plan/files/imageFormats.ts'
 import { prepareFile } from '#shared/plan/files/prepareFile.ts'
 import { PlanId } from '#shared/plan/ids.ts'
-import { adopt, closeBallot, openBallot, post, vote } from '../harness/adoption.ts'
+import { adopt, closeBallot, openBallot, post, vote, withdraw } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { geotagged } from '../harness/images.ts'
 import { reported } from '../harness/progress.ts'
 import { wordText } from '../pages/adoption.ts'
 import { backend, mount, PHONE } from './harness/mount.ts'
-import { intercept } from './harness/setup.ts'
+import { asChair, intercept, storedText } from './harness/setup.ts'
 
 const PLAN = '2026年工会工作计划\n一、工作目标\n1、新建兴趣小组6个。'
 
@@ -105,4 +106,44 @@ test('the binder is saved with its photos upright', async () => {
     { width: 120, height: 240, orientation: 1 },
   ])
   await plan.materials.status.text('工作台账 2026年工会工作计划.docx').waitFor()
+})
+
+const titlesIn = async (file: Buffer) => [...new Set((await wordText(file)).match(/《.*?（草案）》/gu))]
+
+test('the minutes of an earlier vote have the title that was put to it, also from the server and in the binder', async () => {
+  const plan = await mount(PLAN)
+  const { materials } = plan
+  const [id, chair] = [PlanId.parse(plan.id), await backend().user('chair')]
+  const ballot = await openBallot(chair, id, [chair])
+  await withdraw(chair, ballot)
+  const name = '会议记录（第1次表决，已撤回）'
+  const [then, now] = ['《2026年工会工作计划（草案）》', '《2026年工作要点（草案）》']
+  await materials.open()
+  await materials.row(name).waitFor()
+  const cutOff = () => intercept(plan.page, '**/frozen?round=*', (route) => route.abort())
+  await cutOff()
+  // The device still has that text.
+  expect(await titlesIn(await materials.download(name))).toEqual([then])
+
+  await materials.backToText()
+  await plan.title('2026年工会工作计划').click()
+  await plan.titleField.fill('2026年工作要点')
+  await plan.titleField.press('Enter')
+  await expect.poll(() => storedText(id)).toContain('工作要点')
+  await materials.open()
+  await plan.page.unroute('**/frozen?round=*')
+  expect(await titlesIn(await materials.download(name))).toEqual([then])
+  expect(await titlesIn(await materials.download('会议记录'))).toEqual([now])
+  await cutOff()
+  expect(namesIn(await materials.downloadAll())).not.toContain(`${name}.docx`)
+  await plan.shows(`未包含：${name}`)
+
+  await adopt(chair, id)
+  const fromServer = async (choice: object): Promise<Buffer> => {
+    const body = { materials: { ...choice, today: '2026-01-08' } }
+    const { path } = DownloadLink.parse(await asChair('POST', `/plans/${id}/downloads`, body))
+    return Buffer.from(await (await backend().app.hono.request(path, {}, {})).arrayBuffer())
+  }
+  expect(await titlesIn(await fromServer({ kind: 'minutes', round: ballot.round }))).toEqual([then])
+  expect(await titlesIn(await fromServer({ kind: 'binder' }))).toEqual([now, then])
 })

@@ -1,15 +1,17 @@
 /** Writes the papers on this device, so that all but the server's parts work offline. */
 import type { Discussion } from '#shared/documents/export/discussion.ts'
 import { BUNDLE_MEDIA_TYPE } from '#shared/documents/export/formats.ts'
-import type {
-  Material,
-  MaterialKind,
-  MaterialsRequest,
-  MaterialsState,
+import {
+  type Material,
+  type MaterialKind,
+  type MaterialsRequest,
+  type MaterialsState,
+  pastRounds,
 } from '#shared/documents/papers/materials.ts'
 import { type MaterialsFile, writeMaterials } from '#shared/documents/papers/writeMaterials.ts'
-import type { PlanId } from '#shared/plan/ids.ts'
+import type { EventId, PlanId } from '#shared/plan/ids.ts'
 import type { FormerName } from '#shared/record/adoption/formerNames.ts'
+import { freeze } from '#shared/record/adoption/freeze.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { routeUrl } from '#shared/wire/route.ts'
@@ -40,6 +42,27 @@ const fetchBundle = (plan: PlanId): Promise<string> =>
     if (type !== BUNDLE_MEDIA_TYPE) throw new TypeError('unexpected content type')
     return new TextDecoder().decode(bytes)
   })
+
+/** From the device's text if that is unchanged, else from the server's copy. Offline, such a round is left out. */
+async function loadPastTitles(
+  { plan, doc }: PlanSession,
+  materials: readonly Material[],
+): Promise<Map<EventId, string | null>> {
+  const titles = new Map<EventId, string | null>()
+  for (const { id: round, fingerprint } of pastRounds(materials))
+    try {
+      const local = freeze(doc, fingerprint)
+      const { canonical } =
+        local.fingerprint === fingerprint
+          ? local
+          : await call(adoptionApi.frozen, { params: { plan }, query: { round } })
+      titles.set(round, parseFrozen(canonical).document.title)
+    } catch (error) {
+      if (error instanceof ApiError && error.code === 'not-found') titles.set(round, null)
+      else if (!(error instanceof NetworkError)) throw error
+    }
+  return titles
+}
 
 /** Offline, a zip leaves out what needs the server, and a single such file throws NetworkError. */
 export async function materialsFile(
@@ -73,6 +96,7 @@ export async function materialsFile(
     fetchFor(['bundle'], () => fetchBundle(plan)),
     fetchFor(['tasks'], () => loadKeptBudgets(me, session)),
   ])
+  const pastTitles = await loadPastTitles(session, materials)
   const file = await writeMaterials(
     {
       ...context,
@@ -83,6 +107,7 @@ export async function materialsFile(
       now: new Date(),
       loadFile: (hash) => files.load(hash),
       members,
+      pastTitles,
       isAmendment: amends !== null,
       original: original ? parseFrozen(original.canonical) : undefined,
       publicUrl: address?.url ?? undefined,

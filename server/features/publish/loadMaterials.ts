@@ -4,15 +4,16 @@ import {
   type Material,
   type MaterialKind,
   type MaterialsRequest,
+  pastRounds,
 } from '#shared/documents/papers/materials.ts'
-import type { PlanId } from '#shared/plan/ids.ts'
+import type { EventId, PlanId } from '#shared/plan/ids.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import { stateFor } from '#shared/record/withholding.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import type { Store } from '../../store/store.ts'
 import type { PlanRecord } from '../../store/text/plans.ts'
-import { loadFrozen } from '../adoption/frozenPlan.ts'
+import { isLost, loadCopy, loadFrozen } from '../adoption/frozenPlan.ts'
 import { amendedVersion } from '../adoption/versions.ts'
 import type { MaterialsJob } from '../export/exportJob.ts'
 import { type ExportDeps, loadKeptBudgets, loadPlan } from '../export/loadPlan.ts'
@@ -45,7 +46,13 @@ export async function loadPapers(
   // A recovered plan has no bundle, which must not cost it the other papers.
   const hasBundle =
     has('bundle') && (materials.length === 1 || !(await store.frozenTexts.sealOf(plan.id))?.recovered)
+  const pastTitles = new Map<EventId, string | null>()
+  for (const round of pastRounds(materials)) {
+    const copy = (await isLost(store, plan.id, round)) ? null : await loadCopy(store, plan.id, round)
+    pastTitles.set(round.id, copy && parseFrozen(copy.canonical).document.title)
+  }
   const record = {
+    pastTitles,
     state,
     isAmendment,
     committee: await store.committees.nameOf(plan.committee),

@@ -3,7 +3,7 @@ import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { maySeeHistory, mayWrite } from '#shared/record/permissions.ts'
 import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { createAmendment } from '../../features/adoption/amendment.ts'
-import { loadCopy } from '../../features/adoption/frozenPlan.ts'
+import { isLost, loadCopy } from '../../features/adoption/frozenPlan.ts'
 import { amendedVersion, nextVersion } from '../../features/adoption/versions.ts'
 import type { Deps } from '../../features/deps.ts'
 import { canSeePlan } from '../../features/plans/access.ts'
@@ -27,6 +27,7 @@ export function adoptionRoutes(deps: Deps): Hono {
     const round = rounds.find(({ id }) => id === wanted)
     if (round === undefined) throw new ApiError('not-found')
     if (round !== current && !maySeeHistory(by.role)) throw new ApiError('not-allowed')
+    if (round !== current && (await isLost(store, plan.id, round))) throw new ApiError('not-found')
     acquireResponseSlot(deps, c, by.user, by.session, plan.id)
     return withReadQuota(deps, by.user, () => loadCopy(store, plan.id, round))
   })

@@ -136,6 +136,10 @@ export const chooseMaterials = (materials: readonly Material[], request: Materia
       : kind === request.kind && past?.id === request.round,
   )
 
+/** The earlier rounds that these files are about. */
+export const pastRounds = (materials: readonly Material[]): Set<Round> =>
+  new Set(materials.flatMap(({ past }) => past ?? []))
+
 /** For the page in the screen's language, and for file names in the plan's. */
 export const MATERIAL_NAMES = inLanguages({
   'zh-Hans': {

@@ -1,4 +1,5 @@
 import type * as Y from 'yjs'
+import type { EventId } from '#shared/plan/ids.ts'
 import { paperLang } from '#shared/plan/lang.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { type Candidate, rollOf } from '#shared/record/adoption/bodies.ts'
@@ -23,6 +24,8 @@ export type PlanRecord = {
   /** Empty if they could not be fetched. */
   members: readonly (Candidate & { name: string })[]
   isAmendment: boolean
+  /** The titles that earlier rounds voted on. Null for a text that had none, or that is lost. */
+  pastTitles?: ReadonlyMap<EventId, string | null>
   /** The reader's region, for English dates. */
   locale?: string | undefined
 }
@@ -79,7 +82,7 @@ export function paperSource(record: PlanRecord, document: RenderedDocument, past
   return {
     lang,
     locale: record.locale,
-    title: document.title,
+    title: past ? (record.pastTitles?.get(past.id) ?? null) : document.title,
     committee: nameDuring(meeting.round, committee, record.formerNames),
     meeting,
     roll: rollNames(meeting, record.members),

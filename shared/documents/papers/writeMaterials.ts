@@ -45,7 +45,7 @@ const PAPERS = { notice, attendance, ballots, minutes, resolution }
 
 /** Undefined for a file that is not such a paper, or that lacks its part. */
 export function paperOf(
-  { kind }: Material,
+  { kind, past }: Material,
   facts: Facts,
   source: PlanRecord & ServerParts,
   text: Version,
@@ -53,6 +53,7 @@ export function paperOf(
 ): Paper | undefined {
   const { original, publicUrl, state } = source
   const { page } = state.publicity
+  if (kind === 'minutes' && past && !source.pastTitles?.has(past.id)) return undefined
   if (kind === 'comparison') return original && comparison(facts, original, text)
   if (kind === 'publicNotice') return page && publicUrl ? publicNotice(facts, page, publicUrl) : undefined
   return kind === 'plan' || kind === 'tasks' || kind === 'report' || kind === 'bundle' || kind === 'binder'
@@ -84,7 +85,7 @@ export async function writeMaterials(
   const write = async (material: Material, facts: Facts): Promise<Entry | null> => {
     const label = materialName(material, source.state, names)
     // The kind comes first, so that it survives the shortening of a long name.
-    const title = `${label} ${document.title ?? ''}`
+    const title = `${label} ${facts.title ?? ''}`.trimEnd()
     const entry = (extension: string, mediaType: string, bytes: Uint8Array): Entry => ({
       name: exportFileName(title, extension),
       short: exportFileName(label, extension),

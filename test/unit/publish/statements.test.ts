@@ -93,6 +93,7 @@ function read(state: Awaited<ReturnType<typeof readRecordState>>, source: string
     members,
     isAmendment: false,
     original,
+    pastTitles: new Map(state.rounds.map(({ id }) => [id, original.document.title])),
   }
   const all = listMaterials(state, { role: 'chair' }, true)
   const materials = all.some(({ past }) => past)

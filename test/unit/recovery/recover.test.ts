@@ -11,12 +11,15 @@ import { exportArchive } from '../../../server/store/archive/exportArchive.ts'
 import { importArchive } from '../../../server/store/archive/importArchive.ts'
 import { planScope } from '../../../server/store/record/journal.ts'
 import { loadProgress } from '../../../server/plugins/year/progress/loadProgress.ts'
+import { DownloadLink } from '#shared/documents/export/formats.ts'
+import { BLANK } from '#shared/documents/papers/words.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { PlanCreated } from '#shared/wire/api.ts'
 import { TokenMade } from '#shared/wire/routes/tokens.ts'
 import { adopt, correct, openBallot, post, withdraw } from '../../harness/adoption.ts'
 import { bundleOf } from '../../harness/bundle.ts'
+import { zipEntry } from '../../harness/exporting.ts'
 import { base64Of, fileOf, type Held, holdings } from '../../harness/recovery.ts'
 import { runCommand } from '../../harness/runCommand.ts'
 import { tempFolder } from '../../harness/tempFolder.ts'
@@ -132,6 +135,19 @@ test.each([true, false])(
     expect(await importArchive(path, tempFolder(), 2)).toMatchObject({ plans: 3 })
   },
 )
+
+test('the minutes of an earlier vote whose text is lost have a blank for its title', async () => {
+  const { chair, member } = await new TestApp().committee()
+  const plan = await chair.plan('2026年工会工作计划\n一、工作目标\n1、全年新建兴趣小组6个。\n')
+  const ballot = await openBallot(chair, plan, [chair, member])
+  await withdraw(chair, ballot)
+  const { app, chair: back } = await recovered(await device(chair))
+  expect((await back.send('GET', `/plans/${plan}/frozen?round=${ballot.round}`)).said).toBe('404 not-found')
+  const materials = { kind: 'minutes', round: ballot.round, today: '2026-01-08' }
+  const { path } = (await back.send('POST', `/plans/${plan}/downloads`, { materials })).as(DownloadLink)
+  const minutes = zipEntry(await (await app.hono.request(path, {}, {})).bytes(), 'word/document.xml')
+  expect(minutes.replaceAll(/<[^>]+>/gu, '')).toContain(`《${BLANK}（草案）》`)
+})
 
 test('a closed year keeps its totals', async () => {
   const old = new TestApp()
