@@ -4,6 +4,7 @@ import { isBelow } from '#shared/record/roles.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import type { Staged } from '../../store/backup/restore.ts'
 import type { Withdrawal } from '../../store/backup/withdrawals.ts'
+import { includedWorkOf } from '../../store/federation/submissions.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import type { Store } from '../../store/store.ts'
 import { EMPTY_UPDATE } from '../../store/text/plans.ts'
@@ -95,6 +96,13 @@ async function repeat(context: Context, one: Withdrawal): Promise<void> {
     case 'submission':
       await store.submissions.remove(one.plan)
       return store.journal.audit(await by(), at, { kind: 'submission', plan: one.plan, year: null })
+    case 'inclusion': {
+      const included = includedWorkOf(await store.submissions.ofPlan(one.plan))
+      return store.submissions.includeWork(
+        one.plan,
+        one.consents.filter((consent) => included.has(consent)),
+      )
+    }
     case 'affiliation':
       await store.federations.leave(committee)
       return store.journal.audit(await by(), at, {

@@ -33,6 +33,8 @@ const Withdrawal = z.discriminatedUnion('kind', [
   of('successor', { user: UserId, name: z.string() }),
   of('deletion', { plan: PlanId, isPurged: z.number() }),
   of('submission', { plan: PlanId }),
+  /** The added work that a federation may still see. */
+  of('inclusion', { plan: PlanId, consents: json.pipe(z.array(z.string())) }),
   of('affiliation', { federation: CommitteeId }),
 ])
 export type Withdrawal = z.infer<typeof Withdrawal>
@@ -102,6 +104,9 @@ const QUERIES: Record<Withdrawal['kind'], string> = {
   submission: `SELECT committee, plan FROM backup.submissions
     WHERE plan NOT IN (SELECT plan FROM main.submissions) AND EXISTS (SELECT 1 FROM later WHERE owner = committee
       AND (kind = 'submission' AND body ->> 'plan' = plan OR kind = 'affiliation' AND NOT body ->> 'joined'))`,
+  inclusion: `SELECT committee, plan, coalesce(s.included_work, '[]') AS consents FROM main.submissions s
+    WHERE plan IN (SELECT plan FROM backup.submissions WHERE included_work <> '[]')
+      AND plan IN (SELECT body ->> 'plan' FROM later WHERE kind = 'submission')`,
   affiliation: `SELECT committee, federation FROM backup.affiliations
     WHERE (committee, federation) NOT IN (SELECT committee, federation FROM main.affiliations)
       AND committee IN (SELECT owner FROM later WHERE kind = 'affiliation' AND NOT body ->> 'joined')`,
@@ -111,6 +116,7 @@ const QUERIES: Record<Withdrawal['kind'], string> = {
 const NEWER_COLUMNS = [
   { table: 'members', column: 'guest', used: 'm.guest' },
   { table: 'plans', column: 'purged_at', used: 'purged_at' },
+  { table: 'submissions', column: 'included_work', used: 's.included_work' },
 ]
 
 export type Withdrawals = {

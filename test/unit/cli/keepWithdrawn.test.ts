@@ -273,3 +273,18 @@ test('[O3][H4] on the screen, the new chair is offered, and a removal after the 
   expect([(await back.me()).role, (await on(restored, chair).me()).role]).toEqual(['chair', 'member'])
   expect([await statusOf(restored, member), app.faults]).toEqual([401, []])
 })
+
+test('[O3][C3] added work that the chair has unticked stays hidden from the federation', async () => {
+  const { app, district, school, plan, path } = await submitted()
+  const add = async (title: string): Promise<string> =>
+    (await post(school, plan, { kind: 'row-added', title, section: null, span: null, unplanned: false })).id
+  const [hidden, shown] = [await add('替某某垫付药费'), await add('组织合唱比赛')]
+  const include = (...includedWork: string[]) =>
+    school.send('PUT', `/plans/${plan}/submission`, { year: 2026, includedWork })
+  await include(hidden, shown)
+  const file = await backUp(app)
+  await include(shown)
+  const restored = await restoreInto(copyOf(app), file)
+  const seen = JSON.stringify((await on(restored, district).send('GET', path)).body)
+  expect([seen.includes('合唱比赛'), seen.includes('某某')]).toEqual([true, false])
+})
