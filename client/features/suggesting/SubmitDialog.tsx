@@ -17,6 +17,7 @@ import { FormDialog } from '../../ui/Dialog.tsx'
 import { AudienceChoice } from '../../ui/ThreadAudience.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { SuggestedChange } from '../comments/SuggestedChange.tsx'
+import { moveWords } from '../move/messages.ts'
 import { suggestingWords } from './messages.ts'
 import type { PrivateCopy } from './privateCopy.ts'
 
@@ -37,7 +38,9 @@ type Props = {
 export function SubmitDialog(props: Props) {
   const { session, copy, maySuggest, audience, onSubmitted, onDiscarded, onClose } = props
   const words = useMessages(suggestingWords)
-  const { user, role } = useMe()
+  const move = useMessages(moveWords)
+  const { user, role, movingTo } = useMe()
+  const whatHappens = movingTo === undefined ? words.submitBody : move.note
   const { doc, journal } = session
   const { stage } = useStage(session)
   const isTooLong = useMemo(() => isOversized(copy), [copy])
@@ -70,7 +73,7 @@ export function SubmitDialog(props: Props) {
         {events.length === 0 && !isTooLong ? (
           <p>{words.none}</p>
         ) : (
-          <p className="soft">{maySuggest ? words.submitBody : words.closed}</p>
+          <p className="soft">{maySuggest ? whatHappens : words.closed}</p>
         )}
         {isReady && <AudienceChoice role={role} stage={stage} value={audience} onChange={props.onAudience} />}
         {isBlocked && (
