@@ -56,6 +56,21 @@ test('[J7] a month has a comment button with its count, and keeps its comments w
     .toEqual(['一月份', '加上春节慰问', '五月份', '安排太满', '改在周五'])
 })
 
+test('[J7] the card of a month whose heading is retyped names the new month', async () => {
+  const plan = await mount('工会工作计划\n一、月度安排\n三月份：\n1、读书会。\n六月份：\n1、体检。')
+  const { comments, editor } = plan
+  await comments.open()
+  await comments.startOnSection('六月份')
+  await comments.post('安排太少')
+  await comments.thread('安排太少').shows('六月份')
+  await editor.pointInHeading('六月份', 1)
+  await plan.press('Backspace')
+  await plan.type('八')
+  await editor.clickEnd('读书会')
+  await expect.poll(() => comments.listing()).toEqual(['八月份', '安排太少'])
+  await comments.thread('安排太少').shows('八月份')
+})
+
 test('[soak] a delegate comments on a month from a phone', async () => {
   const chair = await mount(SCHOOL_YEAR)
   await startConsultation(chair.id)

@@ -41,6 +41,8 @@ export type ThreadCardProps = {
   place: ResolvedAnchor | undefined
   /** For a comment on a whole section, which has no quote: the heading that it is listed under. */
   heading: string | null
+  /** For a comment on a month: its heading today, which may have been retyped. */
+  month: string | null
   commenting: Commenting
   names: Names
   rights: Rights
@@ -82,7 +84,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const audience = useSyncExternalStore(journal.state.subscribe, () =>
     audienceOfThread(journal.state.get(), thread.id),
   )
-  const quote = heading ?? quoteOf(thread).slice(0, MAX_QUOTE_LENGTH)
+  const quote = heading ?? props.month ?? quoteOf(thread).slice(0, MAX_QUOTE_LENGTH)
   const name = names.get(thread.author) ?? words.unknown
   const isOrphaned = place?.kind === 'orphan'
   const mentionsMe = [thread, ...thread.replies].some(({ mentions }) => mentions?.some(rights.owns))

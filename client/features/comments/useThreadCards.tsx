@@ -54,6 +54,7 @@ export function useThreadCards({ commenting, session, editable, typed, onGo }: C
         onGo,
         // A month's card quotes the month, which sets it apart from the cards of its items.
         heading: part && part.kind !== 'month' ? part.heading || words.whole : null,
+        month: part?.kind === 'month' ? part.heading : null,
         isActive: thread.id === active,
         isWaiting: waiting.some(
           ({ body, refused }) =>
