@@ -19,7 +19,7 @@ const StoredPositions = z.union([
   /** One for each run of the words within a line. */
   z.array(z.object({ block: BlockId, from: z.string(), to: z.string() })).min(1),
   /** All the words were deleted. `withLine`: so was their block, which only a restore can bring back. */
-  z.object({ goneFrom: BlockId, withLine: z.boolean() }),
+  z.object({ goneFrom: BlockId, withLine: z.boolean(), isCut: z.boolean().optional() }),
 ])
 export type StoredPositions = z.infer<typeof StoredPositions>
 
@@ -67,13 +67,18 @@ export function positionsOf(
   source: DocPassages,
   spans: readonly SpotSpan[],
   block: BlockId,
+  isCut = false,
 ): StoredPositions {
   const ranges = spans.flatMap((span) => {
     const [line, ends] = [source.passages[span.from.passage], endsOf(source, span)]
     return line && ends ? { block: line.block, ...ends } : []
   })
   if (ranges.length > 0) return ranges
-  return { goneFrom: block, withLine: !source.passages.some((line) => line.block === block) }
+  return {
+    goneFrom: block,
+    withLine: !source.passages.some((line) => line.block === block),
+    ...(isCut && { isCut }),
+  }
 }
 
 function decode(encoded: string | null): Y.RelativePosition | null {

@@ -91,10 +91,10 @@ export function anchorResolver(
     const held = source && placeOfRuns(passages, anchor, storedSpans(doc, source, stored))
     if (held) return held
     // Someone who did not know of the comment has given its words new items, or has restored their line.
-    const block = passages.find((line) => line.block === lastBlockOf(stored))?.block ?? anchor.block
-    const found = resolveAnchor(search, { ...anchor, block }, null)
-    if (Array.isArray(stored)) return found
-    return stored.withLine && found.kind === 'range' && found.block === stored.goneFrom ? found : null
+    const block = passages.find((line) => line.block === lastBlockOf(stored))?.block
+    if (Array.isArray(stored)) return resolveAnchor(search, { ...anchor, block: block ?? anchor.block }, null)
+    const found = stored.withLine && block ? resolveAnchor(search, { ...anchor, block }, null) : null
+    return found?.kind === 'range' && found.block === block ? found : null
   }
   return (anchor) => {
     const orphan = { kind: 'orphan', quote: anchor.quote } as const

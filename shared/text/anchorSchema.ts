@@ -33,6 +33,11 @@ export const Anchor = z.object({
     .max(MAX_OTHERS)
     .optional()
     .describe('Where else the quote stood when the comment was made. The comment never moves there.'),
+  /** The places that resembled the quote and its sides, with their scores (rewordedWords.ts). */
+  lookAlikes: z
+    .array(z.object({ block: BlockId, score: z.int().min(0) }))
+    .max(MAX_OTHERS)
+    .optional(),
   /** The block that followed the quote's last one. Enter in the quote leaves its second half above this. */
   below: z.string().max(64).optional(),
   /** On a suggestion, the block above. Without `others`, its quote is then looked for only where a split or join would leave it. */

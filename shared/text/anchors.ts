@@ -6,7 +6,8 @@
  * 2. Else the quote is searched, without line breaks and labels (lineLabel.ts). Equal words that were elsewhere when
  *    the comment was made are never taken (followQuote.ts).
  * 3. Edited words stay marked (`changed`) while their surroundings or half of the quote are left (editedWords.ts).
- * 4. Everything else is an orphan. Nothing here throws, whatever an anchor holds: anchors come from other people.
+ * 4. Words that were edited and have also left their block are taken from a clear best match (rewordedWords.ts).
+ * 5. Everything else is an orphan. Nothing here throws, whatever an anchor holds: anchors come from other people.
  */
 import type { BlockId } from '#shared/plan/ids.ts'
 import { similarity } from '#shared/plan/similarity.ts'
@@ -27,6 +28,7 @@ import {
   type Spot,
   wordsOfSpan,
 } from './passages.ts'
+import { lookAlikesOf, rewordedWords } from './rewordedWords.ts'
 
 export type ResolvedAnchor =
   | {
@@ -73,7 +75,8 @@ export function anchorOn(source: DocPassages, span: SpotSpan): Anchor | null {
   }
   const search = searchTexts.get(source) ?? searchTextOf(passages)
   searchTexts.set(source, search)
-  return { ...anchor, others: othersOf(search, anchor, tight) }
+  const lookAlikes = lookAlikesOf(search, anchor, tight)
+  return { ...anchor, others: othersOf(search, anchor, tight), ...(lookAlikes && { lookAlikes }) }
 }
 
 /** The words on either side of a span, as an anchor keeps them. */
@@ -179,7 +182,12 @@ export function resolveAnchor(
   const own = inOwnBlock(passages, anchor, held)
   const hit = others ? null : findQuote(text, anchor, quote)
   const found = others ? followQuote(text, anchor, others, held) : hit && spanOfHit(text, hit, quote)
-  const edited = editedWords(text, anchor, own && holdsQuote(passages, anchor, own) ? null : own)
+  const inBlock = editedWords(passages, anchor, own && holdsQuote(passages, anchor, own) ? null : own)
+  const aligned = others && rewordedWords(text, anchor, found)
+  // Within their own line, the old sides tell better where the new wording ends.
+  const hasLeft =
+    aligned?.from.passage !== inBlock?.from.passage || aligned?.to.passage !== inBlock?.to.passage
+  const edited = (hasLeft && aligned) || inBlock
   if (edited === null) return found === null ? orphan : range(found, false)
   if (found !== null && !isOther(found) && isBetter(text, anchor, found, edited)) return range(found, false)
   return range(edited, !holdsQuote(passages, anchor, edited))

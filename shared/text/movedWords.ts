@@ -37,7 +37,7 @@ export function hasOldSides(anchor: Anchor, now: Sides): boolean {
 }
 
 /** Whether the quote left the rest of its line behind, as a cut does. Deleting the line takes the rest along. */
-function isRestLeft(text: SearchText, block: string, old: Sides): boolean {
+export function isRestLeft(text: SearchText, block: string, old: Sides): boolean {
   const { flat } = bareText(text)
   const [before, after] = [letters(old.before).slice(-CLEAR), letters(old.after).slice(0, CLEAR)]
   const own = letters(text.passages.map((one) => (one.block === block ? one.text : '')).join(''))

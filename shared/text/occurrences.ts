@@ -8,7 +8,7 @@ import { sharedEnd, sharedStart } from './sharedEnds.ts'
 /** The words on either side, without labels. A line break stands for the start or the end of a line. */
 export type Sides = Pick<Anchor, 'before' | 'after'>
 export type Occurrence = SpotSpan & Sides & Pick<Anchor, 'block'>
-type Quoted = Sides & Pick<Anchor, 'quote'>
+export type Quoted = Sides & Pick<Anchor, 'quote'>
 
 const bareTexts = new WeakMap<SearchText, SearchText>()
 

@@ -30,6 +30,7 @@ import {
 } from '#shared/text/followWords.ts'
 import { bareQuote } from '#shared/text/occurrences.ts'
 import type { SpotSpan } from '#shared/text/passages.ts'
+import { pastedQuote } from '#shared/text/rewordedWords.ts'
 import { FRONT } from '#shared/text/roots.ts'
 import { changeOf, type Cut, type Edit, EditLog, isKeystroke } from './editLog.ts'
 import { type EditorPassages, passagesOfEditor, samePassages } from './passages.ts'
@@ -45,6 +46,8 @@ type Track = {
   block: BlockId
   /** What a paste or an undo can bring back. */
   lost: (Removed & { cut: Cut | undefined })[]
+  /** They were cut before this page was opened, and so may still be on the clipboard. */
+  awaitsPaste: boolean
   caret?: number | undefined
   /** Who has removed or moved some of them since the last look. */
   touchedBy: readonly Edit['kind'][]
@@ -58,14 +61,18 @@ const MAX_LOST = 20
 const isSame = (a: readonly Range[], b: readonly Range[]): boolean =>
   a.length === b.length && a.every(({ from, to }, at) => from === b[at]?.from && to === b[at].to)
 
-/** The quote with its old sides, in words whose removal this page has not seen: they were copied, or restored. */
-function findQuoted({ anchor, block }: Track, change: TextChange, isPasted: boolean): Range[] {
+/** The quote with its old sides, in words whose removal this page has not seen: they were copied, restored, or cut before a reload. */
+function findQuoted({ anchor, block, awaitsPaste }: Track, change: TextChange, isPasted: boolean): Range[] {
   const added = addedBy(change)
+  const rangesAt = ({ from, to }: Range): Range[] =>
+    added.positions.slice(from, to).map((at) => ({ from: at, to: at + 1 }))
+  const cut = isPasted && awaitsPaste && pastedQuote(added, anchor)
+  if (cut) return rangesAt(cut)
   const { before, quote, after } = bareQuote(anchor)
   const start = added.text.indexOf(unbroken(before + quote + after))
   const from = start + unbroken(before).length
   if (start < 0 || !(isPasted || [block, anchor.block].some((one) => one === added.blocks[from]))) return []
-  return added.positions.slice(from, from + unbroken(quote).length).map((at) => ({ from: at, to: at + 1 }))
+  return rangesAt({ from, to: from + unbroken(quote).length })
 }
 
 const shifted = ({ kept }: TextChange, at: number): number =>
@@ -99,6 +106,7 @@ function advance(track: Track, { kind, cut, pasted }: Edit, change: TextChange):
     ranges: united(ranges),
     block: (lost[0] && blockAfterLoss(track.anchor, lost[0], change)) ?? track.block,
     lost: [...stillLost, ...lost.map((one) => ({ ...one, cut }))].slice(-MAX_LOST),
+    awaitsPaste: track.awaitsPaste,
     caret:
       kind === 'colleague'
         ? track.caret && shifted(change, track.caret)
@@ -149,7 +157,10 @@ export class WordTracker {
       const block = place && place.kind !== 'orphan' ? place.block : (last?.block ?? anchor.block)
       const caret = isEdited || edits.length === 0 ? last?.caret : undefined
       const ranges = shownRanges(passagesOfEditor(doc), place)
-      return [key, { anchor, ranges, block, lost: last?.lost ?? [], caret, touchedBy: [] }]
+      const lost = last?.lost ?? []
+      const stored = ranges.length + lost.length === 0 ? readPositions(this.doc, key) : undefined
+      const awaitsPaste = stored !== undefined && 'isCut' in stored
+      return [key, { anchor, ranges, block, lost, awaitsPaste, caret, touchedBy: [] }]
     })
     this.remember(doc, new Map(tracks))
     this.stored = new Map(tracked.map(({ key }) => [key, this.doc.getMap(FRONT).get(key)]))
@@ -224,16 +235,17 @@ export class WordTracker {
       const span = certainSpan(search, anchor, heldSpan(doc, source, anchor))
       return span ? spansByLine(source.passages, span) : []
     }
-    const stale = doubtful.flatMap(([key, { anchor, ranges, block }]) => {
+    const stale = doubtful.flatMap(([key, { anchor, ranges, block, lost }]) => {
       const spans = ranges.flatMap((range) => spansByLine(text.passages, spanOf(text, range)))
       const isHeld = spans.length > 0 && isSame(rangesOf(text, heldBy(key, anchor)), rangesOf(text, spans))
       return isHeld && isSame(shownRanges(text, found.get(key)), rangesOf(text, spans))
         ? []
-        : { key, spans, block }
+        : { key, spans, block, isCut: lost.at(-1)?.cut !== undefined }
     })
     if (stale.length === 0) return false
     doc.transact(() => {
-      for (const { key, spans, block } of stale) writePositions(doc, key, positionsOf(source, spans, block))
+      for (const { key, spans, block, isCut } of stale)
+        writePositions(doc, key, positionsOf(source, spans, block, isCut))
     })
     return true
   }

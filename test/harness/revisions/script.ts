@@ -1,8 +1,11 @@
 /** A seeded script of revisions. Each is made with keys in the editor, and by hand in the outline. */
 import * as Y from 'yjs'
+import { passagesOfEditor, positionOfSpot } from '../../../client/editor/comments/passages.ts'
 import { undoManagerOf } from '../../../client/editor/yjs/binding.ts'
 import { mergeBacklog } from '../../../client/sync/merge/backlog.ts'
+import { anchorResolver } from '#shared/text/anchorResolver.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { passagesOfDoc } from '#shared/text/passages.ts'
 import { commentedWords, commentOn } from '../commentsOn.ts'
 import { typedPlanOf } from '../merge/clientModules.ts'
 import { HeadlessEditor } from '../merge/headlessEditor.ts'
@@ -67,6 +70,8 @@ const REWORDING = [
   'cutAndPaste',
 ]
 
+export type Outcome = 'found' | 'gone' | 'falselyGone' | 'misplaced'
+
 type Place = { list: List; at: number }
 const squeezed = (text: string): string => text.replace(/\s/gu, '')
 
@@ -81,10 +86,15 @@ export class Script {
   private target = 10
 
   private readonly rewords: boolean
+  private readonly lacksComments: boolean
 
-  /** With `rewords`, the plan has a comment from the start, and commented words are reworded and moved as well. */
-  constructor(seed: number, rewords = false) {
+  /**
+   * With `rewords`, the plan has a comment from the start, and commented words are reworded and moved as well.
+   * With `lacksComments`, others make the comments, and her page never gets them.
+   */
+  constructor(seed: number, rewords = false, lacksComments = false) {
     this.rewords = rewords
+    this.lacksComments = lacksComments
     this.state = (Math.imul(seed, 2_654_435_761) >>> 1) % 2_147_483_646 || 1
     const style = STYLES[seed % 4] ?? ''
     this.words = /[-.]/u.test(style) && this.below(2) === 0 ? ENGLISH : CHINESE
@@ -168,6 +178,7 @@ export class Script {
 
   /** A quarter of a second without a key, after which the page looks its comments up. */
   private pause(): void {
+    if (this.lacksComments) return
     for (const { anchor } of this.comments.values()) commentedWords(this.page, anchor)
   }
 
@@ -311,8 +322,12 @@ export class Script {
     comment: (place, line) => {
       const index = this.below(line.length)
       const phrase = line[index] ?? { text: '' }
-      this.select(this.position(place, index), this.position(place, index) + phrase.text.length - 1)
-      this.comments.set(phrase, { anchor: commentOn(this.page) })
+      const [page, from] = [
+        this.lacksComments ? this.page.reopened() : this.page,
+        this.position(place, index),
+      ]
+      page.editor.commands.setTextSelection({ from, to: from + phrase.text.length - 1 })
+      this.comments.set(phrase, { anchor: commentOn(page) })
     },
     colleagueInsertsOffline: (place, anchor) => {
       const [base, colleague] = [new Y.Doc(), this.page.reopened()]
@@ -405,6 +420,22 @@ export class Script {
     this.page.leave()
   }
 
+  /** How each comment fares on a page that has only the stored text. */
+  outcomes(): Outcome[] {
+    const { doc, editor } = this.page
+    const [placeOf, text] = [anchorResolver(doc, passagesOfDoc(doc)), passagesOfEditor(editor.state.doc)]
+    return [...this.comments].map(([phrase, { anchor }]) => {
+      const [own] = this.places().flatMap((place) => {
+        const at = place.list.lines[place.at]?.indexOf(phrase) ?? -1
+        return at < 0 ? [] : { from: this.position(place, at), to: this.position(place, at + 1) }
+      })
+      const place = placeOf(anchor)
+      if (place.kind !== 'range') return own ? 'falselyGone' : 'gone'
+      const [from, to] = [positionOfSpot(text, place.from), positionOfSpot(text, place.to)]
+      return own && from < own.to && own.from < to ? 'found' : 'misplaced'
+    })
+  }
+
   /** What the page shows, and what the outline says that it should. */
   compare(): Record<'actual' | 'expected', Record<string, unknown>> {
     const plan = typedPlanOf(this.page.editor.state)?.plan
@@ -450,7 +481,7 @@ export class Script {
   }
 }
 
-const REVISIONS = 8
+export const REVISIONS = 8
 
 /** Null, or the first difference from the outline with the steps that led to it. */
 export function faultOf(seed: number, script = new Script(seed)): string | null {

@@ -1,8 +1,8 @@
 /**
- * Revisions among equal words. A model wrote them, with what it expects, without sight of the code. Six have `instead`:
- * words that are typed over stay marked as changed, and a cut is forgotten by a reload, so the comment says `gone`.
+ * Revisions among equal words. A model wrote them, with what it expects, without sight of the code. Four have `instead`:
+ * words that are typed over stay marked as changed.
  */
-import type { Slice } from '@tiptap/pm/model'
+import { Slice } from '@tiptap/pm/model'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { passagesOfEditor, positionOfSpot } from '../../../client/editor/comments/passages.ts'
@@ -52,15 +52,17 @@ test.each(CASES)('[J7] $name', ({ plan, comment, steps, ...one }) => {
   select(hers, { select: comment.words, nth: comment.nth })
   const anchor = commentOn(hers)
   let [base, his] = [hers, hers]
-  let clipboard: Slice | string = ''
+  // A reloaded page has a schema of its own, which takes no node of another.
+  let clipboard: unknown = null
   for (const step of steps as Step[]) {
     for (const open of [hers, his]) placeOn(open, anchor)
     const page = step.by ? his : hers
     undoManagerOf(page.editor.state)?.stopCapturing()
     if (step.key) page.press(step.key)
     else if (step.type) page.type(step.type)
-    else if (step.pasteText || step.do === 'paste') page.paste(step.pasteText ?? clipboard)
-    else if (step.do === 'cut') clipboard = page.cut()
+    else if (step.pasteText || step.do === 'paste')
+      page.paste(step.pasteText ?? Slice.fromJSON(page.editor.schema, clipboard))
+    else if (step.do === 'cut') clipboard = page.cut().toJSON()
     else if (step.do === 'reload') hers = page.reopened()
     else if (step.do === 'part') [base, his] = [page.reopened(), page.reopened()]
     else if (step.do === 'merge') merge(base, his, hers)

@@ -2,7 +2,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { scenario } from '../../harness/cases.ts'
-import { faultOf, Script } from '../../harness/revisions/script.ts'
+import { faultOf, REVISIONS, Script } from '../../harness/revisions/script.ts'
 
 scenario({
   title: '[T2][T11][J7] a revised plan has the numbers, months, rows and comments of its outline',
@@ -12,6 +12,27 @@ scenario({
     expect(faultOf(seed, new Script(seed, true))).toBeNull()
     // Pending timers hold on to the editors.
     await setTimeout()
+  },
+})
+
+const outcomes = { found: 0, gone: 0, falselyGone: 0, misplaced: 0 }
+scenario({
+  title: '[J7] comments stay through the revisions of a colleague who lacks them',
+  test: 12,
+  soak: 1000,
+  run: async (seed) => {
+    const script = new Script(seed, true, true)
+    for (let step = 0; step < REVISIONS; step++) {
+      script.revise()
+      for (const outcome of script.outcomes()) outcomes[outcome]++
+    }
+    await setTimeout()
+  },
+  checkTotals: () => {
+    const { found, gone, falselyGone, misplaced } = outcomes
+    expect(found / (found + falselyGone)).toBeGreaterThan(0.85)
+    // A script has few phrases, so she often writes a deleted one again, and that cannot be told from a paste.
+    expect(misplaced / (found + gone + falselyGone + misplaced)).toBeLessThan(0.1)
   },
 })
 
