@@ -161,7 +161,7 @@ export const ITEMS: readonly Item[] = [
     item: 31,
     what: 'revisions of typed and imported plans, against a model of the outline',
     files: ['unit/editor/revisionScripts'],
-    scenarios: 1,
+    scenarios: 2,
     weight: 6,
   },
   {
