@@ -39,8 +39,16 @@ export function commentOn(page: HeadlessEditor, words?: string, prefix = ''): An
   return anchor
 }
 
+const trackers: WordTracker[] = []
+
+/** Frees the pages so far. Node keeps a listener with a signal, and thus its editor, until that is aborted. */
+export function stopTracking(): void {
+  for (const { log } of trackers.splice(0)) log.destroy()
+}
+
 const lookups = memoizeWeak((page: HeadlessEditor) => {
   const tracker = new WordTracker(page.editor, yDocOf(page))
+  trackers.push(tracker)
   return { cache: new PlaceCache(), tracker, anchors: new Set<Anchor>() }
 })
 

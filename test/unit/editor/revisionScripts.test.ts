@@ -2,6 +2,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { scenario } from '../../harness/cases.ts'
+import { stopTracking } from '../../harness/commentsOn.ts'
 import { faultOf, REVISIONS, Script } from '../../harness/revisions/script.ts'
 
 scenario({
@@ -10,6 +11,7 @@ scenario({
   soak: 5000,
   run: async (seed) => {
     expect(faultOf(seed, new Script(seed, true))).toBeNull()
+    stopTracking()
     // Pending timers hold on to the editors.
     await setTimeout()
   },
@@ -26,6 +28,7 @@ scenario({
       script.revise()
       for (const outcome of script.outcomes()) outcomes[outcome]++
     }
+    stopTracking()
     await setTimeout()
   },
   checkTotals: () => {
