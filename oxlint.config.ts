@@ -18,7 +18,7 @@ const LAYERS: Record<string, string> = {
   'shared/record': 'reminders+search .+adoption+consultation+progress',
   'shared/reading': 'proofreading paper table budget inputs typing render reader',
   'shared/reading/reader': '. gaps lines sums repairs fields tables items goals front phrases values text',
-  'shared/writing': 'import merge doc .+costs+answers fields',
+  'shared/writing': 'import merge doc requests .+costs+answers+entries+schedule+change fields',
   'shared/text': 'merge .',
   'shared/text/merge': 'applying merging matching .',
   'shared/plugins/year': 'export+binder+routes summary nextYear view progress',

@@ -1,4 +1,4 @@
-import type { ExceededLimit, LinkEndReason, RefusalCode } from '#shared/plan/refusals.ts'
+import type { ExceededLimit, LinkEndReason, RefusalCode } from '#shared/plan/validation/refusals.ts'
 
 /** An error response from the server. `client/i18n/refusals.ts` has the message for each code. */
 export class ApiError extends Error {

@@ -1,6 +1,6 @@
 import type { UserId } from '#shared/plan/ids.ts'
-import { MIN_BYTES_PER_SECOND } from '#shared/plan/limits.ts'
-import { Refusal } from '#shared/plan/refusals.ts'
+import { MIN_BYTES_PER_SECOND } from '#shared/plan/validation/limits.ts'
+import { Refusal } from '#shared/plan/validation/refusals.ts'
 import { FROM_HEADER } from '#shared/wire/api.ts'
 import { isFromOurServer } from '../lib/ourServer.ts'
 import { ApiError, NetworkError } from './errors.ts'

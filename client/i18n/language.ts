@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import { englishLocale } from '#shared/plan/locale.ts'
+import { englishLocale } from '#shared/plan/calendar/locale.ts'
 
 /** The three languages of the screen; each has its own wording, none is converted from another. */
 export const LANGUAGES = ['zh-Hans', 'zh-Hant', 'en'] as const

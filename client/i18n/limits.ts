@@ -1,4 +1,4 @@
-import type { ExceededLimit } from '#shared/plan/refusals.ts'
+import type { ExceededLimit } from '#shared/plan/validation/refusals.ts'
 import { messages } from './messages.ts'
 
 /** A field over its limit. `fields` has the keys, in requests and events, of what people type. */

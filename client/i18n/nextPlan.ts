@@ -1,4 +1,4 @@
-import { namesTerm } from '#shared/plan/halfYear.ts'
+import { namesTerm } from '#shared/plan/calendar/halfYear.ts'
 import type { Language } from './language.ts'
 import { messages } from './messages.ts'
 

@@ -1,4 +1,4 @@
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import { messages } from './messages.ts'
 
 export const joined = (parts: readonly (string | null)[], separator: string): string =>

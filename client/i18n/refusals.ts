@@ -1,4 +1,4 @@
-import type { LinkEndReason, RefusalCode } from '#shared/plan/refusals.ts'
+import type { LinkEndReason, RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { type Messages, messages } from './messages.ts'
 
 type Sentences = Record<RefusalCode | `link-${LinkEndReason}`, string>

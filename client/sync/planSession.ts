@@ -10,7 +10,7 @@
 import type { Awareness } from 'y-protocols/awareness'
 import type * as Y from 'yjs'
 import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { OpenConflict, Choice } from '#shared/record/conflicts.ts'
 import type { ChoiceResult } from '#shared/writing/merge/resolve.ts'
 import type { AccessMessage } from '#shared/wire/messages.ts'

@@ -1,4 +1,4 @@
-import { type Piece, redlineOf } from '#shared/plan/wordDifference.ts'
+import { type Piece, redlineOf } from '#shared/plan/compare/wordDifference.ts'
 import { moveLabel, REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import type { SuggestedText } from '#shared/record/threads.ts'
 import { useMessages } from '../i18n/messages.ts'

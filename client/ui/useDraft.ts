@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react'
-import { hashOf } from '#shared/plan/hash.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
 import type { EventId } from '#shared/plan/ids.ts'
 import { newId } from '../lib/newId.ts'
 import type { FormDrafts } from '../sync/record/drafts.ts'

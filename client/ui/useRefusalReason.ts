@@ -1,4 +1,4 @@
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { PlanEventBody } from '#shared/record/events.ts'
 import { exceededLimit } from '#shared/wire/exceededLimit.ts'
 import { describeLimit, limitWords } from '../i18n/limits.ts'

@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import { DEFAULT_NUMBERING, type Front } from '#shared/plan/block.ts'
+import { DEFAULT_NUMBERING, type Front } from '#shared/plan/blocks/block.ts'
 import { BlockId, type CommitteeId, PlanId, type UserId } from '#shared/plan/ids.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { insertPlan } from '../features/plans/lifecycle.ts'

@@ -1,5 +1,5 @@
 import type { CommitteeId } from '#shared/plan/ids.ts'
-import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { MemberRow } from '#shared/wire/api.ts'
 import { isJoinedChair } from '../features/people/chairs.ts'
 import { createCommittee } from '../features/people/founding.ts'

@@ -8,10 +8,10 @@ import {
   SHEET_GROUPINGS,
 } from '#shared/documents/export/formats.ts'
 import { LOSS_MESSAGES } from '#shared/documents/export/losses.ts'
-import { FIELD_PLACEMENTS } from '#shared/plan/block.ts'
+import { FIELD_PLACEMENTS } from '#shared/plan/blocks/block.ts'
 import { PlanId } from '#shared/plan/ids.ts'
-import { MAX_EXPORT_ROWS } from '#shared/plan/limits.ts'
-import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
+import { MAX_EXPORT_ROWS } from '#shared/plan/validation/limits.ts'
+import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/blocks/masthead.ts'
 import { runExportJob, type StoredPlan } from '../features/export/exportJob.ts'
 import { loadForExport } from '../features/export/loadPlan.ts'
 import { planOfFile } from '../features/export/planOfFile.ts'

@@ -1,5 +1,5 @@
 import { PlanId } from '#shared/plan/ids.ts'
-import { planName } from '#shared/plan/planName.ts'
+import { planName } from '#shared/plan/blocks/planName.ts'
 import { encodePlan } from '../features/import/importJobs.ts'
 import { storePlan } from '../features/plans/lifecycle.ts'
 import { tr } from '../lib/locale.ts'

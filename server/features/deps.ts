@@ -1,5 +1,5 @@
 import type { PlanId } from '#shared/plan/ids.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { HttpsOffer } from '#shared/wire/https.ts'
 import type { Proxy } from '../lib/proxy.ts'
 import type { Ops } from '../ops/ops.ts'

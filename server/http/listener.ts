@@ -3,7 +3,7 @@ import { createServer as createHttpServer } from 'node:http'
 import { createServer as createHttpsServer, Server as HttpsServer } from 'node:https'
 import type { Socket } from 'node:net'
 import { createAdaptorServer, type ServerType } from '@hono/node-server'
-import { MAX_FRAME_BYTES, MAX_VECTOR_BYTES, MIN_BYTES_PER_SECOND } from '#shared/plan/limits.ts'
+import { MAX_FRAME_BYTES, MAX_VECTOR_BYTES, MIN_BYTES_PER_SECOND } from '#shared/plan/validation/limits.ts'
 import { isLoopback } from '../lib/clientAddress.ts'
 import { isWebSocketUpgrade } from '../relay/transport/upgrade.ts'
 

@@ -1,4 +1,10 @@
-import type { ExceededLimit, Fault, InvalidField, LinkEndReason, RefusalCode } from '#shared/plan/refusals.ts'
+import type {
+  ExceededLimit,
+  Fault,
+  InvalidField,
+  LinkEndReason,
+  RefusalCode,
+} from '#shared/plan/validation/refusals.ts'
 
 export type ErrorDetails = {
   reason?: LinkEndReason

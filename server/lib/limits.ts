@@ -7,11 +7,11 @@ import {
   MAX_RECORD_MIB_PER_WRITER,
   MAX_SOCKETS_PER_PLAN,
   MAX_SOCKETS_PER_SESSION,
-} from '#shared/plan/limits.ts'
+} from '#shared/plan/validation/limits.ts'
 
 const count = z.coerce.number().int().min(1)
 
-/** Configurable limits (docs/operate/deployment.md). Those that clients need are in shared/plan/limits.ts. */
+/** Configurable limits (docs/operate/deployment.md). Those that clients need are in shared/plan/validation/limits.ts. */
 export const Limits = z.object({
   socketsPerSession: count.default(MAX_SOCKETS_PER_SESSION),
   /** An API token may serve thousands of clients. */

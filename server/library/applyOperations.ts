@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import type { OperationRequest } from '#shared/writing/operationSchema.ts'
+import type { OperationRequest } from '#shared/writing/requests/operationSchema.ts'
 import type { PlanDocument } from './planDocument.ts'
 import { stateOf } from './state.ts'
 

@@ -1,6 +1,6 @@
 import { DownloadRequest } from '#shared/documents/export/formats.ts'
 import { LOSS_MESSAGES } from '#shared/documents/export/losses.ts'
-import { MAX_EXPORT_ROWS } from '#shared/plan/limits.ts'
+import { MAX_EXPORT_ROWS } from '#shared/plan/validation/limits.ts'
 import { firstFault } from '#shared/wire/firstFault.ts'
 import { GongniError } from './error.ts'
 import type { PlanDocument } from './planDocument.ts'

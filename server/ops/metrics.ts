@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs'
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from '@prometheus-io/client'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { databaseFile } from '../store/sqlite/connection.ts'
 import type { TextStore } from '../store/text/textStore.ts'
 

@@ -1,5 +1,5 @@
 import type { PlanId } from '#shared/plan/ids.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 
 /** The counters that the relay reports to. */
 export type RelayMetrics = {

@@ -1,6 +1,6 @@
 import * as decoding from 'lib0/decoding'
 import type { UserId } from '#shared/plan/ids.ts'
-import { MAX_VECTOR_BYTES } from '#shared/plan/limits.ts'
+import { MAX_VECTOR_BYTES } from '#shared/plan/validation/limits.ts'
 import { SYNC } from '#shared/wire/messages.ts'
 import { Backpressure, MAX_PENDING_FRAMES } from '../ops/limits/backpressure.ts'
 import type { PendingFrame } from './batch/validateFrame.ts'

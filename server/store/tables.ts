@@ -1,7 +1,7 @@
 import type { Generated } from 'kysely'
 import type { FileHash, FileType } from '#shared/plan/files/file.ts'
 import type { CommitteeId, EventId, InviteId, PlanId, UserId } from '#shared/plan/ids.ts'
-import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import type { Category } from '#shared/record/category.ts'
 import type { Locale, RobotService } from '#shared/record/reminders/robot.ts'
 import type { Role, Stage } from '#shared/record/roles.ts'

@@ -1,5 +1,5 @@
 /** Asks about a value that can be read in several ways: 完成调研35项 may be 3—5项. */
-import { asReadKey } from '#shared/plan/verdicts.ts'
+import { asReadKey } from '#shared/plan/decisions/verdicts.ts'
 import type { Entry } from '#shared/reading/budget/total.ts'
 import { entryQuestions } from '#shared/reading/reader/gaps.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'

@@ -1,9 +1,9 @@
 /** What 检查 lists, each place once. Its badge, its panel and the last look all count these. */
-import type { Finding } from '#shared/plan/check.ts'
+import type { Finding } from '#shared/plan/check/check.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { maskedYearIn } from '#shared/plan/maskedYear.ts'
+import { maskedYearIn } from '#shared/plan/check/maskedYear.ts'
 import type { Amount, MonthlyItem } from '#shared/plan/plan.ts'
-import { verdictKey } from '#shared/plan/verdicts.ts'
+import { verdictKey } from '#shared/plan/decisions/verdicts.ts'
 import type { ProofFinding } from '#shared/reading/proofreading/finding.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
 import { excessOf, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'

@@ -1,11 +1,11 @@
 /** What the screen asks the author. The table, 检查 and the last look show the same list (questions.ts). */
-import type { Block, Front } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Amount, LeftOutSum, Plan, Sum } from '#shared/plan/plan.ts'
 import type { Entry } from '#shared/reading/budget/total.ts'
 import type { EntryQuestion } from '#shared/reading/reader/gaps.ts'
 import type { Span } from '#shared/reading/reader/text.ts'
-import type { Change } from '#shared/writing/change.ts'
+import type { Change } from '#shared/writing/change/change.ts'
 import type { EntryRef, Operation } from '#shared/writing/operations.ts'
 
 export type ReadPlan = { plan: Plan; blocks: readonly Block[]; front?: Front | undefined }

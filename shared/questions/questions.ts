@@ -1,7 +1,7 @@
 /** The one list of what the screen asks. Programs get the reader's longer list (reader/questions.ts). */
 import { withoutStruck } from '#shared/reading/reader/text.ts'
 import { type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { combinationQuestions } from './combination.ts'
 import { doubtAnswers, doubtQuestions } from './doubt.ts'
 import type { Answer, Question, ReadPlan } from './question.ts'

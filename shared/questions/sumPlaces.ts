@@ -1,6 +1,6 @@
 /** Where the table shows a sum: in the row that has its words, or else in the list, with the words around it. */
-import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { type Passage, passageOf } from '#shared/reading/reader/gaps.ts'
 import { markerLength } from '#shared/reading/reader/entries.ts'

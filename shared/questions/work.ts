@@ -1,6 +1,6 @@
 /** Asks whether a row is work, if she had dropped one in its line and the line has since changed beyond recognition. */
-import { isMarked } from '#shared/plan/readAs.ts'
-import { asReadKey } from '#shared/plan/verdicts.ts'
+import { isMarked } from '#shared/plan/blocks/readAs.ts'
+import { asReadKey } from '#shared/plan/decisions/verdicts.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
 import { entryPlace } from './entryPlace.ts'
 import { type Answer, confirming, type QuestionOf } from './question.ts'

@@ -1,6 +1,6 @@
 /** Asks about a total that its parts do not add up to, and about the wrong result of a working: 20张×40元=900元. */
 import type { Sum } from '#shared/plan/plan.ts'
-import { verdictKey } from '#shared/plan/verdicts.ts'
+import { verdictKey } from '#shared/plan/decisions/verdicts.ts'
 import { wrongTotals } from '#shared/reading/budget/total.ts'
 import { lineSums } from '#shared/reading/reader/sums.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
@@ -8,7 +8,7 @@ import { showAmount } from '#shared/reading/render/notes.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
 import { balanceEdit } from '#shared/writing/costs/balance.ts'
 import { withValue } from '#shared/writing/costs/costWords.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { type Answer, confirming, type QuestionOf, type ReadPlan } from './question.ts'
 import { placeSums } from './sumPlaces.ts'
 

@@ -1,4 +1,4 @@
-import { codeOf, type RefusalCode, type Rejection } from '#shared/plan/refusals.ts'
+import { codeOf, type RefusalCode, type Rejection } from '#shared/plan/validation/refusals.ts'
 import { roleIn } from './consultation.ts'
 import type { KindRules, Proposal } from './subject.ts'
 import { type PlanState, subjects } from './subjects.ts'

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { FileHash } from '#shared/plan/files/file.ts'
 import { CommitteeId, EventId, InviteId, PlanId, UserId } from '#shared/plan/ids.ts'
-import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import { rulesOf } from './decide.ts'
 import { Erase } from './entries.ts'
 import { LostSummary } from './lostSummary.ts'

@@ -1,6 +1,6 @@
 /** The order of the dates that a meeting's papers print (RULES V11). Stored events are never checked. */
 import { dayAt, isoDate } from '#shared/plan/calendar/days.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { currentRound, type Round } from './adoption/rounds.ts'
 import { heldMeetingDates, isWithin } from './dates.ts'
 import type { PlanEventBody, PlanState } from './subject.ts'

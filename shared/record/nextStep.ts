@@ -1,6 +1,6 @@
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { UserId } from '#shared/plan/ids.ts'
-import { yearsBehind } from '#shared/plan/outdated.ts'
+import { yearsBehind } from '#shared/plan/calendar/outdated.ts'
 import type { Period } from '#shared/plan/plan.ts'
 import type { Actor } from './adoption/decide.ts'
 import { currentRound, recordOf, type Round, stuckTellers } from './adoption/rounds.ts'

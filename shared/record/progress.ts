@@ -1,5 +1,5 @@
 import { EventId, type UserId } from '#shared/plan/ids.ts'
-import type { RefusalCode, Rejection } from '#shared/plan/refusals.ts'
+import type { RefusalCode, Rejection } from '#shared/plan/validation/refusals.ts'
 import { faultInReport, ProgressEvent, type ScoreColumn, type DateSpan } from './progress/events.ts'
 import { mergeTarget } from './progress/merges.ts'
 import type { ProgressState, Report, RowChange, ScoreCells } from './progress/state.ts'

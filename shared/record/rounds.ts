@@ -1,4 +1,4 @@
-import type { RefusalCode, Rejection } from '#shared/plan/refusals.ts'
+import type { RefusalCode, Rejection } from '#shared/plan/validation/refusals.ts'
 import { decideAdoption } from './adoption/decide.ts'
 import { AdoptionEvent } from './adoption/events.ts'
 import { applyEvent, type Rounds, stageAfter } from './adoption/rounds.ts'

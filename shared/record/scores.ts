@@ -1,4 +1,4 @@
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { checkWriter, mayScore } from './progress.ts'
 import { type RowEdits, SheetEvent } from './progress/scoreEvents.ts'
 import type { PlanState, Proposal, Subject } from './subject.ts'

@@ -1,7 +1,7 @@
 import type { Draft } from 'immer'
 import type { z } from 'zod'
 import type { EventId, UserId } from '#shared/plan/ids.ts'
-import type { RefusalCode, Rejection } from '#shared/plan/refusals.ts'
+import type { RefusalCode, Rejection } from '#shared/plan/validation/refusals.ts'
 import type { Role, Stage } from './roles.ts'
 
 /** Augmented by subjects.ts, so that a subject can use the whole state's type without an import cycle. */

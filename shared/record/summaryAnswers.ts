@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { mayReport } from './progress.ts'
 import { Key, MAX_TITLE_LENGTH } from './progress/events.ts'
 import type { Subject } from './subject.ts'

@@ -2,7 +2,7 @@
  * Finds the places that resemble a quote with its sides. Runs of characters that both texts share are chained in their
  * order, so that a chain passes over a changed word, a new line break or a lost one.
  */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Range } from './followWords.ts'
 import type { Quoted } from './occurrences.ts'
 

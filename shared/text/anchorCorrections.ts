@@ -3,7 +3,7 @@
  * or says that they are gone. None is written any more, and stored positions (anchorPositions.ts) overrule them.
  */
 import type * as Y from 'yjs'
-import { hashOf } from '#shared/plan/hash.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
 import { type ResolvedAnchor, resolveAnchor } from './anchors.ts'
 import type { Anchor } from './anchorSchema.ts'
 import type { SearchText } from './findQuote.ts'

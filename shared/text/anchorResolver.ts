@@ -1,5 +1,5 @@
 import type * as Y from 'yjs'
-import { typedNumber, blockLabels } from '#shared/plan/numbering.ts'
+import { typedNumber, blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { correctionsOf, resolveCorrected } from './anchorCorrections.ts'
 import {
   heldSpan,

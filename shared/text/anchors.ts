@@ -10,7 +10,7 @@
  * 5. Everything else is an orphan. Nothing here throws, whatever an anchor holds: anchors come from other people.
  */
 import type { BlockId } from '#shared/plan/ids.ts'
-import { similarity } from '#shared/plan/similarity.ts'
+import { similarity } from '#shared/plan/compare/similarity.ts'
 import { endsOf } from './anchorPositions.ts'
 import { type Anchor, SIDE_LENGTH } from './anchorSchema.ts'
 import { editedWords, resembles } from './editedWords.ts'

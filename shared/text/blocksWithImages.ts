@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
-import { ImageAttrs } from '#shared/plan/image.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { ImageAttrs } from '#shared/plan/blocks/image.ts'
 import { blocksOfNodes, bodyNodes, type TextNode } from './fromDoc.ts'
 import { NODES } from './schema.ts'
 

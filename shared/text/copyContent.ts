@@ -1,5 +1,5 @@
 import type * as Y from 'yjs'
-import type { Front } from '#shared/plan/block.ts'
+import type { Front } from '#shared/plan/blocks/block.ts'
 import { frontOf } from './fromDoc.ts'
 import { NODES } from './schema.ts'
 import { storedNodes } from './storedNodes.ts'

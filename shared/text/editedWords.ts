@@ -1,5 +1,5 @@
 /** What is left of a comment's words in their own block, when the quote no longer stands there whole. */
-import { similarity } from '#shared/plan/similarity.ts'
+import { similarity } from '#shared/plan/compare/similarity.ts'
 import type { Anchor } from './anchorSchema.ts'
 import { unbroken } from './findQuote.ts'
 import { bareQuote } from './occurrences.ts'

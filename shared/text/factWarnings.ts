@@ -1,8 +1,8 @@
 /** What a pasted version says differently, until the chair settles it. Keys of `front`: synced, but never adopted. */
 import type * as Y from 'yjs'
 import { z } from 'zod'
-import type { Block } from '#shared/plan/block.ts'
-import { hashOf } from '#shared/plan/hash.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
 import { FRONT } from './roots.ts'
 
 /** Includes the format's version. */

@@ -3,8 +3,8 @@
  * removes are looked for among those that it adds, since a split, a join or a move deletes and inserts.
  */
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { pairBy } from '#shared/plan/pairBy.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { pairBy } from '#shared/plan/compare/pairBy.ts'
 import { labelLength } from './lineLabel.ts'
 import type { Passage, SpotSpan } from './passages.ts'
 import { sharedEnd, sharedStart } from './sharedEnds.ts'

@@ -10,16 +10,16 @@ import {
   HEADING_LEVELS,
   type HeadingLevel,
   parseColumnRole,
-} from '#shared/plan/block.ts'
-import { widthsField } from '#shared/plan/columns.ts'
-import { printFix } from '#shared/plan/fix.ts'
-import { fixIn } from '#shared/plan/fixAttributes.ts'
+} from '#shared/plan/blocks/block.ts'
+import { widthsField } from '#shared/plan/blocks/columns.ts'
+import { printFix } from '#shared/plan/decisions/fix.ts'
+import { fixIn } from '#shared/plan/decisions/fixAttributes.ts'
 import { BlockId } from '#shared/plan/ids.ts'
-import { type Layout, layoutFields, pageField } from '#shared/plan/layout.ts'
-import { joinMarkedText, type Mark, type MarkedText } from '#shared/plan/marks.ts'
-import { mastheadOf } from '#shared/plan/masthead.ts'
-import { isSameReadAs, parseReadAs, READ_AS, type ReadAs } from '#shared/plan/readAs.ts'
-import { SummaryRef } from '#shared/plan/summaryRef.ts'
+import { type Layout, layoutFields, pageField } from '#shared/plan/blocks/layout.ts'
+import { joinMarkedText, type Mark, type MarkedText } from '#shared/plan/blocks/marks.ts'
+import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
+import { isSameReadAs, parseReadAs, READ_AS, type ReadAs } from '#shared/plan/blocks/readAs.ts'
+import { SummaryRef } from '#shared/plan/blocks/summaryRef.ts'
 import { placeCells } from './placeCells.ts'
 import { parsePeriod } from './period.ts'
 import { BODY, FRONT, NODE_DEPTH, NODES } from './schema.ts'
@@ -243,7 +243,7 @@ export const bodyNodes = (doc: Y.Doc): TextNode[] => bodyElements(doc).map((chil
 export const headingsOf = (doc: Y.Doc): Block[] =>
   blocksOfNodes(bodyElements(doc).flatMap((child) => (child.nodeName === NODES.heading ? nodeOf(child) : [])))
 
-/** A plan's text as plain data (shared/plan/block.ts). Nodes that we do not know are passed over, never an error. */
+/** A plan's text as plain data (shared/plan/blocks/block.ts). Nodes that we do not know are passed over, never an error. */
 export function blocksOfDoc(doc: Y.Doc): { front: Front; blocks: Block[] } {
   return { front: frontOf(doc), blocks: blocksOfNodes(bodyNodes(doc)) }
 }

@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import { digestOf } from '#shared/plan/hash.ts'
+import { digestOf } from '#shared/plan/lib/hash.ts'
 import { unlabelled } from './lineLabel.ts'
 import type { DocPassages, SpotSpan } from './passages.ts'
 import { NODES } from './schema.ts'

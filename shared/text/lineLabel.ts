@@ -2,9 +2,9 @@
  * A line's label is what a writer types before its words, such as 3月： or 1、. It leaves the text when the line becomes
  * a heading, a goal or an item, and it changes when a list is renumbered. So anchors compare words without it.
  */
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
-import { listMarker } from '#shared/plan/paragraphNumbers.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 
 /** Looser than the reader's grammar, which may not have loaded. */
 const MONTH = new RegExp(

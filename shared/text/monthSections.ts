@@ -3,9 +3,9 @@
  * its items. In all else it is an anchor on the first item, which is where earlier releases show it.
  */
 import type * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
-import { digestOf } from '#shared/plan/hash.ts'
-import { type BlockLabel, blockLabels } from '#shared/plan/numbering.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { digestOf } from '#shared/plan/lib/hash.ts'
+import { type BlockLabel, blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { anchorOnSection } from './anchors.ts'
 import { type Anchor, MAX_ANCHORED_ITEMS } from './anchorSchema.ts'
 import { blocksOfDoc } from './fromDoc.ts'

@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
 import { z } from 'zod'
-import { isReadPeriod, PERIOD_KEY, StoredPeriod } from '#shared/plan/storedPeriod.ts'
+import { isReadPeriod, PERIOD_KEY, StoredPeriod } from '#shared/plan/blocks/storedPeriod.ts'
 import { FRONT } from './roots.ts'
 
 const Text = z.string().nullable().catch(null)

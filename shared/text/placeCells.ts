@@ -1,4 +1,4 @@
-import { CELL_COLUMNS, CELL_ROWS } from '#shared/plan/block.ts'
+import { CELL_COLUMNS, CELL_ROWS } from '#shared/plan/blocks/block.ts'
 
 type Covering = { rows?: number; columns?: number }
 

@@ -2,7 +2,7 @@
  * Finds a comment's words after an edit that both changed them and gave them new items. 走访困难职工 has the comment, and
  * 走访退休职工 stood elsewhere from the start. The anchor lists that as a look-alike, so it is never taken for a rewording.
  */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { type Alignment, alignQuote, HAN_WEIGHT, LETTER_WEIGHT, ONE_CHANGE, weightOf } from './alignQuote.ts'
 import { type Anchor, MAX_OTHERS } from './anchorSchema.ts'
 import { type SearchText, unbroken } from './findQuote.ts'

@@ -1,4 +1,4 @@
-import { FIX_ATTRIBUTES, ITEM_FIX_ATTRIBUTES } from '#shared/plan/fixAttributes.ts'
+import { FIX_ATTRIBUTES, ITEM_FIX_ATTRIBUTES } from '#shared/plan/decisions/fixAttributes.ts'
 
 /**
  * The vocabulary of a plan's text: node, attribute and mark names as they are in the Yjs document.
@@ -17,13 +17,13 @@ import { FIX_ATTRIBUTES, ITEM_FIX_ATTRIBUTES } from '#shared/plan/fixAttributes.
  * 4: a corrected sum may be a range.
  * 5: a corrected sum has its bound (约, 不超过), and each of a goal’s corrected figures an attribute.
  * 6: a level of headings may have no numbers.
- * 7: every node in TEXT_BLOCKS has `textAlign` (shared/plan/align.ts); null is automatic. A table's cells
+ * 7: every node in TEXT_BLOCKS has `textAlign` (shared/plan/blocks/align.ts); null is automatic. A table's cells
  *    have `columnRole`; null leaves it to the header's wording.
- *    Text blocks have `indent` (shared/plan/layout.ts), and text may have the mark `highlight`.
- *    The `image` block (shared/plan/image.ts).
- * 8: the mark `readAs` (shared/plan/readAs.ts).
- *    The marks `superscript`, `subscript` and `red`. Text blocks and tables have `page` (shared/plan/layout.ts).
- *    Cells have `widths` (shared/plan/columns.ts). TipTap's `colwidth` stays unread: older texts may hold it, and
+ *    Text blocks have `indent` (shared/plan/blocks/layout.ts), and text may have the mark `highlight`.
+ *    The `image` block (shared/plan/blocks/image.ts).
+ * 8: the mark `readAs` (shared/plan/blocks/readAs.ts).
+ *    The marks `superscript`, `subscript` and `red`. Text blocks and tables have `page` (shared/plan/blocks/layout.ts).
+ *    Cells have `widths` (shared/plan/blocks/columns.ts). TipTap's `colwidth` stays unread: older texts may hold it, and
  *    printing it would change their fingerprints.
  * 10: drafts are read differently, so a page of 9 would put another fingerprint to the vote than the server's.
  * 11, 12: the same for a page of the version before.

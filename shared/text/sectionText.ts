@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
-import { digestOf } from '#shared/plan/hash.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { digestOf } from '#shared/plan/lib/hash.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { wordsAfter } from './anchors.ts'
 import { type Anchor, MAX_OTHERS, OTHER_SIDE_LENGTH } from './anchorSchema.ts'

@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import { parseReadAs, READ_AS } from '#shared/plan/readAs.ts'
+import { parseReadAs, READ_AS } from '#shared/plan/blocks/readAs.ts'
 import { mayLink } from './mayLink.ts'
 import { BODY, LINK, MARKS, NODE_DEPTH } from './schema.ts'
 import type { NodeJson } from './toDoc.ts'

@@ -1,5 +1,5 @@
-import { tokenEdges } from '#shared/plan/splitTokens.ts'
-import { type Piece, redlineOf, wordDifference } from '#shared/plan/wordDifference.ts'
+import { tokenEdges } from '#shared/plan/compare/splitTokens.ts'
+import { type Piece, redlineOf, wordDifference } from '#shared/plan/compare/wordDifference.ts'
 import type { Anchor } from './anchorSchema.ts'
 
 export type Edit = { from: number; to: number; insert: string }

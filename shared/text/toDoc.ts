@@ -1,16 +1,16 @@
 import * as Y from 'yjs'
-import type { Block, Front, PlacedImage } from '#shared/plan/block.ts'
-import { parseFix } from '#shared/plan/fix.ts'
-import { fixChanges } from '#shared/plan/fixAttributes.ts'
-import { indentField } from '#shared/plan/layout.ts'
+import type { Block, Front, PlacedImage } from '#shared/plan/blocks/block.ts'
+import { parseFix } from '#shared/plan/decisions/fix.ts'
+import { fixChanges } from '#shared/plan/decisions/fixAttributes.ts'
+import { indentField } from '#shared/plan/blocks/layout.ts'
 import {
   sameMarkTypes,
   type MarkType,
   markTypesPerUnit,
   type MarkedText,
   splitMarkedLines,
-} from '#shared/plan/marks.ts'
-import { mastheadOf } from '#shared/plan/masthead.ts'
+} from '#shared/plan/blocks/marks.ts'
+import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { mayLink } from './mayLink.ts'
 import { ATTRIBUTES, BODY, FRONT, LINK, NODES } from './schema.ts'
 import { writeVerdicts } from './verdicts.ts'

@@ -1,6 +1,6 @@
 /** Each verdict is a key of the `front` map, so that answers given at the same time all survive a merge. */
 import type * as Y from 'yjs'
-import { isSumKey, Verdicts } from '#shared/plan/verdicts.ts'
+import { isSumKey, Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { FRONT } from './roots.ts'
 
 /** Includes the format's version. */

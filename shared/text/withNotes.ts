@@ -1,8 +1,8 @@
 import type * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
-import type { Finding } from '#shared/plan/check.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import type { Finding } from '#shared/plan/check/check.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { staleYearIn } from '#shared/plan/staleYears.ts'
+import { staleYearIn } from '#shared/plan/check/staleYears.ts'
 import { readNotes } from './draftNotes.ts'
 
 /** Adds the draft's notes to the check's findings. A year that has a note is not also reported as stale. */

@@ -1,7 +1,7 @@
 /** The entries of the `front` map that can keep words which the text has lost. Only writers get them (RULES W20). */
 import * as Y from 'yjs'
-import { ownerAnswersOf } from '#shared/plan/ownerAnswers.ts'
-import { givenName, namesOf } from '#shared/plan/nameKeys.ts'
+import { ownerAnswersOf } from '#shared/plan/decisions/ownerAnswers.ts'
+import { givenName, namesOf } from '#shared/plan/decisions/nameKeys.ts'
 import { BODY } from './roots.ts'
 
 /** Begins the key that others get in such an entry's place. */

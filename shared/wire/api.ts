@@ -1,7 +1,7 @@
 /** The resources that the HTTP API returns. The routes are in ./routes. */
 import { z } from 'zod'
 import { CommitteeId, InviteId, PlanId, UserId } from '#shared/plan/ids.ts'
-import { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { FormerName } from '#shared/record/adoption/formerNames.ts'
 import { Role, Stage } from '#shared/record/roles.ts'
 import { LinkToken } from './fields.ts'

@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import type { ExceededLimit } from '#shared/plan/refusals.ts'
+import type { ExceededLimit } from '#shared/plan/validation/refusals.ts'
 
 /** A record's keys are the sender's own. Ids and secrets have 22 characters or more. */
 const SHOWN_KEY = /^[\w-]{1,21}$/u

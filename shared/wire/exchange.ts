@@ -14,7 +14,7 @@
  */
 import * as decoding from 'lib0/decoding'
 import * as encoding from 'lib0/encoding'
-import { MAX_EXCHANGE_FRAMES } from '#shared/plan/limits.ts'
+import { MAX_EXCHANGE_FRAMES } from '#shared/plan/validation/limits.ts'
 
 export type Exchange = { protocol: string; epoch: string; seq: number; frames: readonly Uint8Array[] }
 

@@ -1,7 +1,7 @@
 /** Schemas that several route groups use. */
 import { z } from 'zod'
 import { PlanId, UserId } from '#shared/plan/ids.ts'
-import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 
 export const Empty = z.object({})
 export const PlanParams = z.object({ plan: PlanId })

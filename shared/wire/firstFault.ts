@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import type { Fault } from '#shared/plan/refusals.ts'
+import type { Fault } from '#shared/plan/validation/refusals.ts'
 import { fieldPath } from './exceededLimit.ts'
 
 /** Room for the list of all kinds of event. */

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { BlockId, UserId } from '#shared/plan/ids.ts'
-import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import { MAX_QUERY_LENGTH } from '#shared/record/search/hits.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES } from '#shared/plan/limits.ts'
-import { Refusal } from '#shared/plan/refusals.ts'
+import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES } from '#shared/plan/validation/limits.ts'
+import { Refusal } from '#shared/plan/validation/refusals.ts'
 import { Role } from '#shared/record/roles.ts'
 import { API_BASE, isRaw, type RawBody, type Route } from './route.ts'
 import { ROUTE_TABLE } from './routeTable.ts'

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { FileHash, MAX_FILE_BYTES } from '#shared/plan/files/file.ts'
 import { PlanId, UserId } from '#shared/plan/ids.ts'
-import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { Seal } from '#shared/record/adoption/seal.ts'
 import { RawEvent } from '#shared/record/events.ts'
 import type { Sha256 } from '#shared/record/journal.ts'

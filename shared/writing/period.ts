@@ -1,8 +1,8 @@
 /** Decides which period to store for a text. See docs/develop/reader.md#the-period. */
 import type * as Y from 'yjs'
-import { type Block, type Front, hasNoText } from '#shared/plan/block.ts'
+import { type Block, type Front, hasNoText } from '#shared/plan/blocks/block.ts'
 import type { Period, Plan } from '#shared/plan/plan.ts'
-import { isReadPeriod, type StoredPeriod } from '#shared/plan/storedPeriod.ts'
+import { isReadPeriod, type StoredPeriod } from '#shared/plan/blocks/storedPeriod.ts'
 import { conventionsOf, keptPeriod, usualPeriod, withBasis } from '#shared/reading/reader/entries.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'

@@ -1,6 +1,6 @@
 /** Hands one operation to the code that writes it. */
 import { isSameValue } from '#shared/reading/reader/entries.ts'
-import { addEntry } from './addEntry.ts'
+import { addEntry } from './entries/addEntry.ts'
 import { addCost } from './costs/addCost.ts'
 import { reorderCosts } from './costs/editCost.ts'
 import {
@@ -16,12 +16,12 @@ import { decideSection } from './costs/sectionSums.ts'
 import { setBudget } from './costs/setBudget.ts'
 import { costAt, type PlacedSum, sumsOfBlock } from './costs/sums.ts'
 import { countAs, countFigure } from './costs/typedSum.ts'
-import { deleteEntry, deleteProse, dropEntry } from './deleteEntry.ts'
+import { deleteEntry, deleteProse, dropEntry } from './entries/deleteEntry.ts'
 import { type Entry, entryIn, entryOfSource } from './fields/entry.ts'
 import type { ChangeKind, CostRef, DecideSum, EntryRef, Operation, Refusal, SetFields } from './operations.ts'
-import { reorderEntries } from './reorder.ts'
-import { moveItem, setFields } from './setFields.ts'
-import type { WorkingCopy } from './workingCopy.ts'
+import { reorderEntries } from './entries/reorder.ts'
+import { moveItem, setFields } from './entries/setFields.ts'
+import type { WorkingCopy } from './change/workingCopy.ts'
 
 type OnRow = Extract<Operation, { entry: object }>
 

@@ -1,6 +1,6 @@
 /** The processor time that a server with a small heap spends on the longest and deepest bodies of every route. */
 import { z } from 'zod'
-import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES } from '#shared/plan/limits.ts'
+import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES } from '#shared/plan/validation/limits.ts'
 import { JSON_HEADER } from '#shared/reading/inputs/planJson.ts'
 import { type Route, routeUrl } from '#shared/wire/route.ts'
 import { eventApi } from '#shared/wire/routes/events.ts'

@@ -1,7 +1,7 @@
 /** A whole plan is typed on a blank page, with one Enter after each line, while a colleague types in it. */
 import mammoth from 'mammoth'
 import { expect, test } from 'vitest'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { TypedPlan } from '#shared/wire/routes/typedPlan.ts'
 import { TYPED_PLANS } from '../fixtures/typedPlans.ts'
 import { PHONE } from '../harness/device.ts'

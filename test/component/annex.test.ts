@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
-import type { FieldPlacement } from '#shared/plan/block.ts'
+import type { FieldPlacement } from '#shared/plan/blocks/block.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { FRONT } from '#shared/text/roots.ts'
 import { adopt } from '../harness/adoption.ts'

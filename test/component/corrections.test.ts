@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { FixFields } from '#shared/plan/fix.ts'
+import type { FixFields } from '#shared/plan/decisions/fix.ts'
 import { docOfFile } from '../fixtures/formattedPlan.ts'
 import { violations } from '../harness/axe.ts'
 import { correctable, correctIn } from '../harness/correcting.ts'

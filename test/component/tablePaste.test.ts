@@ -1,7 +1,7 @@
 /** Rows that come back from a spreadsheet with their titles. */
 import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
-import { NEW_ANNEX } from '#shared/plan/block.ts'
+import { NEW_ANNEX } from '#shared/plan/blocks/block.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { writeFront } from '#shared/text/toDoc.ts'
 import { annexDoc } from '../fixtures/review/annexPlan.ts'

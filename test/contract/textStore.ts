@@ -4,7 +4,7 @@ import * as Y from 'yjs'
 import { callOffMove, declareMove } from '../../server/features/move/departure.ts'
 import { type Append, updatesOf } from '../../server/store/text/textStore.ts'
 import { PlanId, type UserId } from '#shared/plan/ids.ts'
-import { MAX_NEW_CLIENT_IDS } from '#shared/plan/limits.ts'
+import { MAX_NEW_CLIENT_IDS } from '#shared/plan/validation/limits.ts'
 import type { OpenWorld } from './world.ts'
 
 const doc = new Y.Doc()

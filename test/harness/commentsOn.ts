@@ -9,7 +9,7 @@ import {
 import { type Anchored, PlaceCache } from '../../client/editor/comments/placeCache.ts'
 import { WordTracker } from '../../client/editor/comments/wordTracker.ts'
 import { bindingOf } from '../../client/editor/yjs/binding.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { anchorOn, type ResolvedAnchor } from '#shared/text/anchors.ts'
 import { Anchor } from '#shared/text/anchorSchema.ts'
 import { wordsOfSpan } from '#shared/text/passages.ts'

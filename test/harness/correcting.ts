@@ -1,6 +1,6 @@
 import * as Y from 'yjs'
-import { correct, type Fix, type FixFields } from '#shared/plan/fix.ts'
-import { fixChanges, fixIn } from '#shared/plan/fixAttributes.ts'
+import { correct, type Fix, type FixFields } from '#shared/plan/decisions/fix.ts'
+import { fixChanges, fixIn } from '#shared/plan/decisions/fixAttributes.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { BODY, NODES } from '#shared/text/schema.ts'

@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import type { SummaryRef } from '#shared/plan/summaryRef.ts'
+import type { SummaryRef } from '#shared/plan/blocks/summaryRef.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { PlanCreated, type PlanRow } from '#shared/wire/api.ts'

@@ -1,12 +1,12 @@
 /** The writer's operations on a text, without an editor. */
-import type { Block } from '#shared/plan/block.ts'
-import { blockLabels } from '#shared/plan/numbering.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts'
-import { applyToText } from '#shared/writing/change.ts'
+import { applyToText } from '#shared/writing/change/change.ts'
 import type { CostRef, EntryRef, Operation } from '#shared/writing/operations.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { testId } from './ids.ts'
 

@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import { endOfWords } from '#shared/plan/fields.ts'
+import { endOfWords } from '#shared/plan/fields/fields.ts'
 import { BlockId, EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
@@ -13,7 +13,7 @@ import type { RosterEntry } from '#shared/plugins/year/progress/owners.ts'
 import { type Progress, rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import type { Text } from '#shared/writing/change.ts'
+import type { Text } from '#shared/writing/change/change.ts'
 import type { EntryRef } from '#shared/writing/operations.ts'
 
 export const YEAR_PLAN = `2026年工会工作计划

@@ -1,4 +1,4 @@
-import { blockLabels } from '#shared/plan/numbering.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { readParts } from '#shared/writing/import/readParts.ts'
 import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import type { ProofFinding } from '#shared/reading/proofreading/finding.ts'

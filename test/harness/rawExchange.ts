@@ -2,7 +2,7 @@
 import * as decoding from 'lib0/decoding'
 import * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { Refusal } from '#shared/plan/refusals.ts'
+import { Refusal } from '#shared/plan/validation/refusals.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { type Exchange, readFrames, writeExchange } from '#shared/wire/exchange.ts'
 import {

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import type { Plan } from '#shared/plan/plan.ts'
-import { sourceOf } from '#shared/plan/sourceOf.ts'
+import { sourceOf } from '#shared/plan/blocks/sourceOf.ts'
 import { goalsIn } from '#shared/reading/reader/goals/goals.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'

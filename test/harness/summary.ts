@@ -1,4 +1,4 @@
-import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 import type { ProgressEvent, ReportContent } from '#shared/record/progress/events.ts'
 import type { RowChoice, SummaryAnswers } from '#shared/record/summaryAnswers.ts'

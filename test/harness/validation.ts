@@ -7,7 +7,7 @@ import { PlanText } from '../../server/relay/planText.ts'
 import { Replica } from '../../server/relay/replica/replica.ts'
 import { type Candidate, TextIndex, type Verdict } from '../../server/relay/validate/textIndex.ts'
 import { PlanId, UserId } from '#shared/plan/ids.ts'
-import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 
 const PLAN = PlanId.parse('p'.repeat(22))

@@ -1,7 +1,7 @@
 /** Takes a story's plan from its review to its reports, and stops at each screen that the docs show. */
 import type { Browser, Locator } from 'playwright-core'
 import { randomId } from '../../server/store/secrets.ts'
-import { NEW_ANNEX } from '#shared/plan/block.ts'
+import { NEW_ANNEX } from '#shared/plan/blocks/block.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { adopt, post, UNANIMOUS } from '../harness/adoption.ts'

@@ -1,8 +1,8 @@
 /** Random edits, moves and merges of answered lines, checked against what their authors said. */
 import { expect } from 'vitest'
-import { isHeldKey } from '#shared/plan/answers.ts'
+import { isHeldKey } from '#shared/plan/decisions/answers.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { isMarked } from '#shared/plan/readAs.ts'
+import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { undoManagerOf } from '../../client/editor/yjs/binding.ts'
 import {
   answerLine,

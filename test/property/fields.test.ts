@@ -2,7 +2,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
-import { type FieldName, fieldsIn, runsOf } from '#shared/plan/fields.ts'
+import { type FieldName, fieldsIn, runsOf } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type EntryKind, FIELDS_OF, type FieldValues } from '#shared/reading/reader/fields/values.ts'

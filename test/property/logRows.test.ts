@@ -7,7 +7,7 @@ import { toAppend, type BatchRow, groupIntoRows } from '../../server/relay/batch
 import type { AcceptedFrame } from '../../server/relay/batch/validateFrame.ts'
 import { docOf } from '../../server/store/text/apply.ts'
 import { PlanId } from '#shared/plan/ids.ts'
-import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { BODY, FRONT } from '#shared/text/schema.ts'
 import { sampled } from '../harness/cases.ts'
 import { paragraphOf } from '../harness/rawClient.ts'

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { printChinese } from '#shared/plan/numerals.ts'
+import { printChinese } from '#shared/plan/numbering/numerals.ts'
 import { at } from '#shared/text/merge/node.ts'
 import { sampled } from '../harness/cases.ts'
 import { describeWarning, PolishedPlan, polishedSummary, REPORTS } from '../harness/polish.ts'

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { redlineMarks } from '#shared/documents/review/redlineMarks.ts'
-import { type Piece, redlineOf } from '#shared/plan/wordDifference.ts'
+import { type Piece, redlineOf } from '#shared/plan/compare/wordDifference.ts'
 import { drawnEdits, type Edit, shownWording } from '#shared/text/suggestion.ts'
 
 /** Each family's members differ in little, which tempts a diff to keep the rest. */

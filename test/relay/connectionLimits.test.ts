@@ -11,7 +11,7 @@ import {
   MAX_FRAME_BYTES,
   MAX_READER_FRAME_BYTES,
   MAX_SOCKETS_PER_SESSION,
-} from '#shared/plan/limits.ts'
+} from '#shared/plan/validation/limits.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { type TestServer, logRows, startTestServer, textFor } from '../harness/testServer.ts'

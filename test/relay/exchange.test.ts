@@ -12,7 +12,7 @@ import {
   MAX_READER_FRAME_BYTES,
   MAX_SOCKETS_PER_SESSION,
   MAX_VECTOR_BYTES,
-} from '#shared/plan/limits.ts'
+} from '#shared/plan/validation/limits.ts'
 import { TEXT_SCHEMA } from '#shared/text/schema.ts'
 import { writeExchange } from '#shared/wire/exchange.ts'
 import { ackFrame, SUBPROTOCOL, SUBPROTOCOL_PREFIX, SYNC, syncFrame } from '#shared/wire/messages.ts'

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { MAX_FRAME_BYTES, MAX_UNSENT_BYTES, MAX_UPDATE_BYTES } from '#shared/plan/limits.ts'
+import { MAX_FRAME_BYTES, MAX_UNSENT_BYTES, MAX_UPDATE_BYTES } from '#shared/plan/validation/limits.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { type TestServer, logRows, startTestServer, textFor } from '../harness/testServer.ts'

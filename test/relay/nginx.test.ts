@@ -5,7 +5,11 @@ import { join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import * as Y from 'yjs'
-import { MAX_FRAME_BYTES, MAX_FAILED_ATTEMPTS_PER_MINUTE, MAX_VECTOR_BYTES } from '#shared/plan/limits.ts'
+import {
+  MAX_FRAME_BYTES,
+  MAX_FAILED_ATTEMPTS_PER_MINUTE,
+  MAX_VECTOR_BYTES,
+} from '#shared/plan/validation/limits.ts'
 import { writeExchange } from '#shared/wire/exchange.ts'
 import { SUBPROTOCOL, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'

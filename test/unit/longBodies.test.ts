@@ -1,8 +1,8 @@
 /** What keeps a long body cheap. `npm run bench -- bodies` measures it. */
 import { expect, test } from 'vitest'
 import { z } from 'zod'
-import { failFast } from '#shared/plan/failFast.ts'
-import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES } from '#shared/plan/limits.ts'
+import { failFast } from '#shared/plan/validation/failFast.ts'
+import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES } from '#shared/plan/validation/limits.ts'
 import { exceededLimit } from '#shared/wire/exceededLimit.ts'
 import { structureOf } from '../../server/lib/jsonStructure.ts'
 import { validate } from '../../server/http/routes/body.ts'

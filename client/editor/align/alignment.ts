@@ -1,6 +1,6 @@
 import { TextAlign } from '@tiptap/extension-text-align'
 import type { EditorState } from '@tiptap/pm/state'
-import { type Align, parseAlign } from '#shared/plan/align.ts'
+import { type Align, parseAlign } from '#shared/plan/blocks/align.ts'
 import { htmlAlign } from '#shared/reading/inputs/html/element.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import { signatureIds } from '../readings/blockDecorations.ts'

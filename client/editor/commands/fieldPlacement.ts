@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
-import type { Front } from '#shared/plan/block.ts'
+import type { Front } from '#shared/plan/blocks/block.ts'
 import { FRONT } from '#shared/text/roots.ts'
 import { undoManagerOf } from '../yjs/binding.ts'
 

@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { type Judged, type Verdict, verdictKey } from '#shared/plan/verdicts.ts'
+import { type Judged, type Verdict, verdictKey } from '#shared/plan/decisions/verdicts.ts'
 import { applyToEditor } from './write.ts'
 
 /** Confirms or rejects readings, as one undo step. The text stays as it is. */

@@ -1,7 +1,7 @@
 /** A line of a list is a goal or an item, whose marker is an attribute, or a paragraph that starts with its marker. */
 import { type Attrs, Fragment, type Node } from '@tiptap/pm/model'
 import type { Transaction } from '@tiptap/pm/state'
-import { listMarker } from '#shared/plan/paragraphNumbers.ts'
+import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { inlineText } from './replaceText.ts'
 import { newBlockId } from '../schema/ids.ts'

@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import type * as Y from 'yjs'
-import { type Masthead, MASTHEAD_FIELDS } from '#shared/plan/masthead.ts'
+import { type Masthead, MASTHEAD_FIELDS } from '#shared/plan/blocks/masthead.ts'
 import { FRONT } from '#shared/text/roots.ts'
 import { undoManagerOf } from '../yjs/binding.ts'
 

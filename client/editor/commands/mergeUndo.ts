@@ -4,7 +4,7 @@
  */
 import { prosemirrorToYXmlFragment } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'
-import { FIELD_NAMES, type FieldName } from '#shared/plan/fields.ts'
+import { FIELD_NAMES, type FieldName } from '#shared/plan/fields/fields.ts'
 import { hasSameCells } from '#shared/reading/reader/matchRows.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { changedKeys, withoutSource } from '#shared/text/merge/node.ts'
@@ -12,7 +12,7 @@ import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { BODY, FRONT } from '#shared/text/schema.ts'
 import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
-import { type AnyRow, followRows, rowsOf, valueOf } from '#shared/writing/rowValues.ts'
+import { type AnyRow, followRows, rowsOf, valueOf } from '#shared/writing/change/rowValues.ts'
 import { readText } from '#shared/writing/write.ts'
 import type { Reverse, Snapshot } from '../yjs/undo.ts'
 

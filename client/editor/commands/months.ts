@@ -1,11 +1,11 @@
 /** Items that come under another month's heading: she drags or pastes them, or retypes the heading. */
 import type { Node } from '@tiptap/pm/model'
 import { Transform } from '@tiptap/pm/transform'
-import { withoutFields } from '#shared/plan/fix.ts'
-import { fixChanges, fixIn } from '#shared/plan/fixAttributes.ts'
-import { langOf } from '#shared/plan/lang.ts'
+import { withoutFields } from '#shared/plan/decisions/fix.ts'
+import { fixChanges, fixIn } from '#shared/plan/decisions/fixAttributes.ts'
+import { langOf } from '#shared/plan/blocks/lang.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { editsOfMove } from '#shared/writing/setFields.ts'
+import { editsOfMove } from '#shared/writing/entries/setFields.ts'
 import { inlineText } from './replaceText.ts'
 
 /** The calendar months of an item, 1 to 12. */

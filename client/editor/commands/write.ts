@@ -1,7 +1,7 @@
 /** Runs the writer's operations (shared/writing) on the editor's text. */
 import type { Editor } from '@tiptap/core'
 import { FRONT } from '#shared/text/schema.ts'
-import type { Change, Step } from '#shared/writing/change.ts'
+import type { Change, Step } from '#shared/writing/change/change.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import type { Operation, Refusal } from '#shared/writing/operations.ts'
 import { write } from '#shared/writing/write.ts'

@@ -1,7 +1,7 @@
 import { type Editor, Extension } from '@tiptap/core'
 import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
 import { Decoration, DecorationSet } from '@tiptap/pm/view'
-import { blockLabels } from '#shared/plan/numbering.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { forEachTextBlock, inlineText } from '../commands/replaceText.ts'
 import { settle } from '../layout/chunks.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'

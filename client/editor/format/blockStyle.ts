@@ -1,6 +1,6 @@
 import type { Command, Editor } from '@tiptap/core'
 import type { Attrs, Node } from '@tiptap/pm/model'
-import { hasSignatureLayout, SIGNATURE_LAYOUT } from '#shared/plan/layout.ts'
+import { hasSignatureLayout, SIGNATURE_LAYOUT } from '#shared/plan/blocks/layout.ts'
 import { MARKS, NODES } from '#shared/text/schema.ts'
 import { editorWords } from '../messages/editor.ts'
 import { messagesNow } from '../../i18n/messages.ts'

@@ -1,5 +1,5 @@
 import { type Command, Extension } from '@tiptap/core'
-import { INDENT_EM, MAX_INDENT, parseIndent } from '#shared/plan/layout.ts'
+import { INDENT_EM, MAX_INDENT, parseIndent } from '#shared/plan/blocks/layout.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import { selectedBlocks } from '../commands/selectedBlocks.ts'
 

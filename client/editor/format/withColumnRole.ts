@@ -1,4 +1,4 @@
-import type { Block, ColumnRole } from '#shared/plan/block.ts'
+import type { Block, ColumnRole } from '#shared/plan/blocks/block.ts'
 import { cellsOfRow, type TableLayout } from '#shared/reading/reader/entries.ts'
 
 /** Stores a column's role in the header cells. The role moves there, unless several columns can or do share it. */

@@ -7,7 +7,7 @@ import {
 } from '@tiptap/react'
 import { AlignCenter, AlignLeft, AlignRight, Trash2 } from 'lucide-react'
 import { type CSSProperties, useState } from 'react'
-import { ImageAttrs, maxImageSize, MIN_IMAGE_SIZE, printedSize } from '#shared/plan/image.ts'
+import { ImageAttrs, maxImageSize, MIN_IMAGE_SIZE, printedSize } from '#shared/plan/blocks/image.ts'
 import { StoredImage } from '../../ui/files/StoredImage.tsx'
 import { alignWords } from '../messages/align.ts'
 import { fileWords } from '../../ui/files/messages.ts'

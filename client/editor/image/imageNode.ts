@@ -1,6 +1,6 @@
 import { type Editor, Node, type NodeViewRenderer } from '@tiptap/core'
 import { Plugin, Selection } from '@tiptap/pm/state'
-import { ImageAttrs } from '#shared/plan/image.ts'
+import { ImageAttrs } from '#shared/plan/blocks/image.ts'
 import { parseJson } from '#shared/text/merge/node.ts'
 import { ATTRIBUTES, NODES } from '#shared/text/schema.ts'
 import { fileWords } from '../../ui/files/messages.ts'

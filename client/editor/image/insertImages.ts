@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { TextSelection } from '@tiptap/pm/state'
 import { FileError } from '#shared/plan/files/file.ts'
-import { imageAttrs, type ImageAttrs } from '#shared/plan/image.ts'
+import { imageAttrs, type ImageAttrs } from '#shared/plan/blocks/image.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { IMAGE_ACCEPT, readUpload } from '../../ui/files/readUpload.ts'
 import { fileWords } from '../../ui/files/messages.ts'

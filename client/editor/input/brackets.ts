@@ -1,6 +1,6 @@
 import type { ResolvedPos } from '@tiptap/pm/model'
-import { fieldsIn } from '#shared/plan/fields.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { isListEntry, textMarker } from '../commands/listLines.ts'
 

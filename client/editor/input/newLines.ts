@@ -2,7 +2,7 @@
 import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import type { Transaction } from '@tiptap/pm/state'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { NewLine } from '#shared/reading/typing/parts.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
 import { isParagraph, SUPPLIES_NUMBERS } from '../commands/listLines.ts'

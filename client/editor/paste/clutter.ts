@@ -1,4 +1,4 @@
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { clutterIn } from '#shared/reading/inputs/clutter.ts'
 
 /**

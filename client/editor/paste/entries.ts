@@ -2,8 +2,8 @@
 import type { Editor } from '@tiptap/core'
 import { Fragment, type Node, type ResolvedPos } from '@tiptap/pm/model'
 import { TextSelection, type Transaction } from '@tiptap/pm/state'
-import { printNumber, typedNumber } from '#shared/plan/numbering.ts'
-import { listMarker } from '#shared/plan/paragraphNumbers.ts'
+import { printNumber, typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { inlineText } from '../commands/replaceText.ts'
 import {

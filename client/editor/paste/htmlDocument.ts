@@ -1,5 +1,5 @@
-import type { HeadingLevel } from '#shared/plan/block.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import type { HeadingLevel } from '#shared/plan/blocks/block.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { alignsByLine } from '#shared/reading/inputs/alignBlocks.ts'
 import type { Cell } from '#shared/reading/inputs/docx/cell.ts'
 import type { DocumentText } from '#shared/reading/inputs/docx/document.ts'

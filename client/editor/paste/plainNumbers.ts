@@ -1,4 +1,4 @@
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 
 const stripWhitespace = (line: string): string => line.replace(/\s+/gu, '')
 

@@ -1,7 +1,7 @@
 /** The words that the paper prints in its annex. They stay text, and only look like notes. */
 import { Decoration } from '@tiptap/pm/view'
-import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { Reading } from '#shared/reading/reader/entries.ts'
 import { annexedRanges, entriesByBlock } from '#shared/reading/render/printedFields.ts'

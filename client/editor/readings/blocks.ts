@@ -1,6 +1,6 @@
 import { Fragment, type Node } from '@tiptap/pm/model'
-import type { Block } from '#shared/plan/block.ts'
-import { READ_AS } from '#shared/plan/readAs.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { READ_AS } from '#shared/plan/blocks/readAs.ts'
 import { blocksOfNodes, isNamed, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
 import { NODES } from '#shared/text/schema.ts'
 

@@ -1,6 +1,6 @@
 /** Between the readings of a plan and the references that open their fields. */
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { kindOf, type Reading } from '#shared/reading/reader/entries.ts'
 import type { EntryRef } from './fixRequest.ts'

@@ -1,4 +1,4 @@
-import type { FieldName } from '#shared/plan/fields.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { EntryRef } from '#shared/writing/operations.ts'
 

@@ -2,7 +2,7 @@
 import { type Editor, type EditorEvents, Extension } from '@tiptap/core'
 import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
 import type * as Y from 'yjs'
-import { PERIOD_KEY } from '#shared/plan/storedPeriod.ts'
+import { PERIOD_KEY } from '#shared/plan/blocks/storedPeriod.ts'
 import { BODY, FRONT } from '#shared/text/roots.ts'
 import { bindingOf } from '../yjs/binding.ts'
 import { Pacer } from './pacer.ts'

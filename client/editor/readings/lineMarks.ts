@@ -1,7 +1,7 @@
 /** Shows which lines gave a row, and where the sums are. */
 import type { Node } from '@tiptap/pm/model'
 import { Decoration } from '@tiptap/pm/view'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan, Sum } from '#shared/plan/plan.ts'
 
 /** A line with rows of both kinds has a goal's bar. */

@@ -1,6 +1,6 @@
 import type { Node } from '@tiptap/pm/model'
 import { type Decoration, DecorationSet, type DecorationSource } from '@tiptap/pm/view'
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { NO_NOTES, noteDecorations, notesOf, sameItems } from './annexNotes.ts'
 import { barDecoration, BlockDecorations } from './blockDecorations.ts'

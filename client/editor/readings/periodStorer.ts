@@ -1,4 +1,4 @@
-import type { StoredPeriod } from '#shared/plan/storedPeriod.ts'
+import type { StoredPeriod } from '#shared/plan/blocks/storedPeriod.ts'
 import type { makeReader } from '#shared/reading/reader/read.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { writePeriod } from '#shared/text/period.ts'

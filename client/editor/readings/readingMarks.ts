@@ -1,7 +1,7 @@
 import type { Node } from '@tiptap/pm/model'
 import { TextSelection } from '@tiptap/pm/state'
 import { Decoration, DecorationSet, type EditorView } from '@tiptap/pm/view'
-import { tailsIn } from '#shared/plan/fields.ts'
+import { tailsIn } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { type Reading, valueSpans } from '#shared/reading/reader/entries.ts'
 import type { Span } from '#shared/reading/reader/text.ts'

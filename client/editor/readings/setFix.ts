@@ -1,6 +1,6 @@
 import type { Transaction } from '@tiptap/pm/state'
-import type { Fix } from '#shared/plan/fix.ts'
-import { fixChanges } from '#shared/plan/fixAttributes.ts'
+import type { Fix } from '#shared/plan/decisions/fix.ts'
+import { fixChanges } from '#shared/plan/decisions/fixAttributes.ts'
 
 /** Sets a block's corrections, writing only the attributes that change. */
 export function setFix(transaction: Transaction, position: number, fix: Fix): Transaction {

@@ -1,4 +1,4 @@
-import type { FieldName } from '#shared/plan/fields.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
 import type { Amount, Goal } from '#shared/plan/plan.ts'
 import { FIX_KEYS } from '#shared/writing/fields/fieldWords.ts'
 import { isSymbol, type readingWords } from '../../i18n/readings.ts'

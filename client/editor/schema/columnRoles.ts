@@ -1,5 +1,5 @@
 import { Extension } from '@tiptap/core'
-import { parseColumnRole } from '#shared/plan/block.ts'
+import { parseColumnRole } from '#shared/plan/blocks/block.ts'
 import { NODES } from '#shared/text/schema.ts'
 
 /** Keeps the column roles chosen on import with a table's header cells. */

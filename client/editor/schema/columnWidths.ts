@@ -3,8 +3,14 @@ import type { Node } from '@tiptap/pm/model'
 import type { Transaction } from '@tiptap/pm/state'
 import { cellAround, TableMap } from '@tiptap/pm/tables'
 import { textWidth } from '#shared/documents/export/characters.ts'
-import { type ColumnCell, contentShares, storedShares, TABLE_EMS, widthsField } from '#shared/plan/columns.ts'
-import type { Orientation } from '#shared/plan/layout.ts'
+import {
+  type ColumnCell,
+  contentShares,
+  storedShares,
+  TABLE_EMS,
+  widthsField,
+} from '#shared/plan/blocks/columns.ts'
+import type { Orientation } from '#shared/plan/blocks/layout.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { currentPages } from './pages.ts'
 

@@ -8,8 +8,8 @@ import {
   Node,
 } from '@tiptap/core'
 import { Heading } from '@tiptap/extension-heading'
-import type { Block } from '#shared/plan/block.ts'
-import { blockLabels } from '#shared/plan/numbering.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { ATTRIBUTES, NODES } from '#shared/text/schema.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'
 import { isConvertible } from './lists.ts'
@@ -125,7 +125,7 @@ export const PlanHeading = Heading.extend({
 /** Attributes that would print a label twice, or count a corrected amount twice, if both halves had them. */
 const FIRST_HALF_ONLY = /^(?:monthHeading$|number$|page$|fix)/u
 
-/** The source characters around a paragraph (shared/plan/block.ts). */
+/** The source characters around a paragraph (shared/plan/blocks/block.ts). */
 export const SourceAttributes = Extension.create({
   name: 'sourceAttributes',
   addGlobalAttributes: () => [{ types: [NODES.paragraph], attributes: dataAttributes(ATTRIBUTES.paragraph) }],

@@ -1,7 +1,7 @@
 import { type Command, Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import type { EditorState } from '@tiptap/pm/state'
-import { type Orientation, parsePage } from '#shared/plan/layout.ts'
+import { type Orientation, parsePage } from '#shared/plan/blocks/layout.ts'
 import { isAttachmentLabel } from '#shared/reading/reader/frontMatter.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import { asOneUndo } from '../yjs/undo.ts'

@@ -1,7 +1,7 @@
 import { Mark } from '@tiptap/core'
-import { parseReadAs, READ_AS } from '#shared/plan/readAs.ts'
+import { parseReadAs, READ_AS } from '#shared/plan/blocks/readAs.ts'
 
-/** What a member said some words are (shared/plan/readAs.ts). Typing after them does not extend it. */
+/** What a member said some words are (shared/plan/blocks/readAs.ts). Typing after them does not extend it. */
 export const ReadAsMark = Mark.create({
   name: READ_AS,
   inclusive: false,

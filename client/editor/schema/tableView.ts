@@ -1,8 +1,8 @@
 import type { NodeViewRenderer, NodeViewRendererProps } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import type { Decoration, NodeView, ViewMutationRecord } from '@tiptap/pm/view'
-import { sum, TOTAL_SHARES } from '#shared/plan/columns.ts'
-import type { Orientation } from '#shared/plan/layout.ts'
+import { sum, TOTAL_SHARES } from '#shared/plan/blocks/columns.ts'
+import type { Orientation } from '#shared/plan/blocks/layout.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 import { moveBorder, setShares, sharesOf } from './columnWidths.ts'
 

@@ -1,4 +1,4 @@
-import type { ColumnRole } from '#shared/plan/block.ts'
+import type { ColumnRole } from '#shared/plan/blocks/block.ts'
 import { columnWords } from '../messages/columns.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { optionsOf, SelectField } from '../../ui/Select.tsx'

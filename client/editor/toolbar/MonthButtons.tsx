@@ -1,6 +1,6 @@
 import type { KeyboardEvent } from 'react'
 import type { Plan } from '#shared/plan/plan.ts'
-import { monthOrder } from '#shared/plan/term.ts'
+import { monthOrder } from '#shared/plan/calendar/term.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'

@@ -1,6 +1,6 @@
 /** Makes undo and redo take whole fields out of a bracket that a colleague has also written in. */
 import * as Y from 'yjs'
-import { type Tail, tailsIn } from '#shared/plan/fields.ts'
+import { type Tail, tailsIn } from '#shared/plan/fields/fields.ts'
 import { idsOf, itemsOf, latestCopy } from './items.ts'
 import { type Character, type Step, UndoPreview } from './undoPreview.ts'
 

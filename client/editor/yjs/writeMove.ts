@@ -2,7 +2,7 @@
 import type { Node } from '@tiptap/pm/model'
 import { type ProsemirrorBinding, updateYFragment } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'
-import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
+import { longestIncreasingSubsequence } from '#shared/plan/compare/longestIncreasingSubsequence.ts'
 
 /** The elements that the new text still has, each with its index there. They are matched by node identity or id. */
 function placesOf({ type, mapping }: ProsemirrorBinding, doc: Node): [Y.XmlElement, number][] {

@@ -1,4 +1,4 @@
-import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { MeetingDetails } from '#shared/record/adoption/events.ts'
 import { MAX_VOTERS, type Rule } from '#shared/record/adoption/rule.ts'
 import { useMessages } from '../../i18n/messages.ts'

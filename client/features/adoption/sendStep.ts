@@ -1,4 +1,4 @@
-import { codeOf } from '#shared/plan/refusals.ts'
+import { codeOf } from '#shared/plan/validation/refusals.ts'
 import { decideAdoption } from '#shared/record/adoption/decide.ts'
 import { AdoptionEvent, opensRound } from '#shared/record/adoption/events.ts'
 import type { PlanEventBody } from '#shared/record/events.ts'

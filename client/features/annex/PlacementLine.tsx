@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useCallback, useRef, useState, useSyncExternalStore } from 'react'
-import type { FieldPlacement } from '#shared/plan/block.ts'
+import type { FieldPlacement } from '#shared/plan/blocks/block.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { setFieldPlacement } from '../../editor/commands/fieldPlacement.ts'
 import { hasAnnexFields, hasEntries } from '../../editor/readings/annexNotes.ts'

@@ -1,8 +1,8 @@
 /** An answer is written whole or not at all, and only for the words that she saw. */
 import type { Editor } from '@tiptap/core'
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { write } from '#shared/writing/write.ts'
 import { applyToEditor } from '../../editor/commands/write.ts'

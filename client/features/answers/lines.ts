@@ -1,8 +1,8 @@
 /** The words that the line menu is about, what they are now, and the operations for each answer. */
-import type { Block } from '#shared/plan/block.ts'
-import { withoutLabelled } from '#shared/plan/fields.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { kindOf, overlap, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
 import { monthHeadingOf } from '#shared/reading/reader/values.ts'
 import { signatureLines } from '#shared/reading/render/signatures.ts'

@@ -1,6 +1,6 @@
 import * as Y from 'yjs'
-import type { Block, Front } from '#shared/plan/block.ts'
-import { difference } from '#shared/plan/difference.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
+import { difference } from '#shared/plan/compare/difference.ts'
 import type { UserId } from '#shared/plan/ids.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useMemo, useRef, useSyncExternalStore } from 'react'
-import type { Finding } from '#shared/plan/check.ts'
+import type { Finding } from '#shared/plan/check/check.ts'
 import type { BlockId, UserId } from '#shared/plan/ids.ts'
 import { listPlaces, type Places, placesToCheck } from '#shared/questions/placesToCheck.ts'
 import { amountWords } from '../../editor/readings/targetWords.ts'

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
-import type { Finding } from '#shared/plan/check.ts'
-import { parseFix } from '#shared/plan/fix.ts'
+import type { Finding } from '#shared/plan/check/check.ts'
+import { parseFix } from '#shared/plan/decisions/fix.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { makeFirstLineTitle, firstLinePosition } from '../../editor/commands/title.ts'
 import { markReviewed, replaceQuote } from '../../editor/draftNotes.ts'

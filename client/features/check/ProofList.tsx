@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import type * as Y from 'yjs'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { standardNumber } from '#shared/plan/numbering.ts'
+import { standardNumber } from '#shared/plan/numbering/numbering.ts'
 import {
   FAMILIES,
   type Family,

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import type * as Y from 'yjs'
-import type { Finding } from '#shared/plan/check.ts'
+import type { Finding } from '#shared/plan/check/check.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { markDraftedFrom } from '#shared/text/draftedFrom.ts'
 import { setIgnored } from '#shared/text/ignoredFindings.ts'

@@ -1,5 +1,5 @@
 /** Sentences that state another value than their entry has, for 检查 and the last look. */
-import type { Finding } from '#shared/plan/check.ts'
+import type { Finding } from '#shared/plan/check/check.ts'
 import {
   type Contradiction,
   contradictionsOf,

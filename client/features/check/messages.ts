@@ -1,5 +1,5 @@
-import type { FieldName } from '#shared/plan/fields.ts'
-import { FINDING_TITLES } from '#shared/plan/checkWords.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
+import { FINDING_TITLES } from '#shared/plan/check/checkWords.ts'
 import { messages } from '../../i18n/messages.ts'
 import { plural } from '../../i18n/readings.ts'
 

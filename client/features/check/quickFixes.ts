@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
-import type { Finding } from '#shared/plan/check.ts'
-import { type FigureField, lapsedFigures } from '#shared/plan/figureFix.ts'
+import type { Finding } from '#shared/plan/check/check.ts'
+import { type FigureField, lapsedFigures } from '#shared/plan/decisions/figureFix.ts'
 import {
   correct,
   type Fix,
@@ -9,9 +9,9 @@ import {
   isSameFigure,
   type Said,
   withoutLapsed,
-} from '#shared/plan/fix.ts'
+} from '#shared/plan/decisions/fix.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { inlineText, KEEPS_IDS } from '../../editor/commands/replaceText.ts'
 import { runOperations } from '../../editor/commands/write.ts'
 import { currentFix, writeFix } from '../fieldEditor/writeFix.ts'

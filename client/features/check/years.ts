@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { maskedYearIn, proposedYears, yearsNamed } from '#shared/plan/maskedYear.ts'
+import { maskedYearIn, proposedYears, yearsNamed } from '#shared/plan/check/maskedYear.ts'
 import type { ReadPlan } from '#shared/questions/question.ts'
 import { planYear } from '../../lib/planYear.ts'
 

@@ -1,5 +1,5 @@
 import { type ReactNode, type SyntheticEvent, useEffect, useId, useRef, useSyncExternalStore } from 'react'
-import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { ThreadAudience } from '#shared/record/roles.ts'
 import { submitOnCtrlEnter } from '../../ui/submitOnCtrlEnter.ts'
 import { commentWords } from './messages.ts'

@@ -1,6 +1,6 @@
 import { type ComponentProps, type KeyboardEvent, type RefObject, useId, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { ThreadAudience } from '#shared/record/roles.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { commentWords } from './messages.ts'

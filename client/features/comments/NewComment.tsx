@@ -1,5 +1,5 @@
 import { useEffect, useId, useSyncExternalStore } from 'react'
-import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import { defaultAudience } from '#shared/record/permissions.ts'
 import { canSuggestOn } from '#shared/record/threads.ts'
 import { audienceFields } from '#shared/record/visibility.ts'

@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { MessageSquarePlus } from 'lucide-react'
 import { useMemo, useRef, useSyncExternalStore } from 'react'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { beginOnSection } from '../../editor/comments/beginComment.ts'

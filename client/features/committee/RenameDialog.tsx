@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { MemberRow } from '#shared/wire/api.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../../api/call.ts'

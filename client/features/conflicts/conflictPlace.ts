@@ -1,6 +1,6 @@
 /** Where a conflict is, for naming its row and tracing its authors. */
 import type * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { type Conflict, CONTEXT_LENGTH } from '#shared/text/merge/merging/conflict.ts'

@@ -1,7 +1,7 @@
 /** How a conflict's two choices differ in the task table. */
 import * as Y from 'yjs'
 import { type ChangedField, entryName } from '#shared/documents/fieldChanges/compareFields.ts'
-import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
+import { longestIncreasingSubsequence } from '#shared/plan/compare/longestIncreasingSubsequence.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { type CostRow, costRows } from '#shared/reading/table/costRows.ts'
 import { matchRows } from '#shared/reading/reader/matchRows.ts'

@@ -1,5 +1,5 @@
 /** The values that go with a choice although its words on the card lack them: "Summer fair, kind: Goal". */
-import { fieldsIn } from '#shared/plan/fields.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import type { Choice } from '#shared/record/conflicts.ts'
 import { describe, type Patch } from '#shared/text/merge/merging/conflict.ts'
 import type { Language } from '../../i18n/language.ts'

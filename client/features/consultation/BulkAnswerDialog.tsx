@@ -1,7 +1,7 @@
 import { useRef, useState, useSyncExternalStore } from 'react'
 import { excerpt, threadText } from '#shared/documents/export/discussion.ts'
 import type { EventId, UserId } from '#shared/plan/ids.ts'
-import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { Decision } from '#shared/record/consultation.ts'
 import { unanswered } from '#shared/record/consultation/progress.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'

@@ -1,5 +1,5 @@
 import { type FormEvent, useEffect, useRef, useState, useSyncExternalStore } from 'react'
-import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import { Decision } from '#shared/record/consultation.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { mayWrite } from '#shared/record/permissions.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { JOIN_REQUEST_MS } from '#shared/plan/limits.ts'
+import { JOIN_REQUEST_MS } from '#shared/plan/validation/limits.ts'
 import { type AskBody, joinRequestApi } from '#shared/wire/routes/joinRequests.ts'
 import { serverApi } from '#shared/wire/routes/server.ts'
 import { call } from '../../api/call.ts'

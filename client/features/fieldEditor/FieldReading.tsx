@@ -1,4 +1,4 @@
-import type { FieldName } from '#shared/plan/fields.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
 import { doubtedField } from '#shared/reading/reader/entries.ts'
 import { spellTime } from '#shared/reading/reader/values.ts'
 import { useMessages } from '../../i18n/messages.ts'

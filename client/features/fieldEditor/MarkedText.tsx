@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { redlineOf } from '#shared/plan/wordDifference.ts'
+import { redlineOf } from '#shared/plan/compare/wordDifference.ts'
 import type { Span } from '#shared/reading/reader/text.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
 

@@ -1,4 +1,4 @@
-import type { Block, Front } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'

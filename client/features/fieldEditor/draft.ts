@@ -1,6 +1,6 @@
 /** What the text would become with the words that were typed in an entry's fields. */
-import type { FieldName } from '#shared/plan/fields.ts'
-import { narrow } from '#shared/plan/numerals.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type Entry, readingOf, withText } from '#shared/writing/fields/entry.ts'
 import {

@@ -1,5 +1,5 @@
 /** Between the form's fields, which hold words, and the values that the typed plan has. */
-import type { FieldName } from '#shared/plan/fields.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type EntryKind, type FieldValues, parseField } from '#shared/reading/reader/entries.ts'
 import { formatAmount, formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'

@@ -1,4 +1,4 @@
-import type { FixFields } from '#shared/plan/fix.ts'
+import type { FixFields } from '#shared/plan/decisions/fix.ts'
 import type { Goal } from '#shared/plan/plan.ts'
 import { correctedAmount } from '#shared/reading/reader/entries.ts'
 import { formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'

@@ -1,6 +1,6 @@
 /** The people and months that one click adds to a field's words, or takes out. */
 import type { Plan } from '#shared/plan/plan.ts'
-import { monthOrder } from '#shared/plan/term.ts'
+import { monthOrder } from '#shared/plan/calendar/term.ts'
 import { parseField } from '#shared/reading/reader/entries.ts'
 import { namesIn } from '#shared/reading/reader/values.ts'
 import { readingWords } from '../../i18n/readings.ts'

@@ -1,5 +1,5 @@
 /** A goal or an item as it was when its fields were opened. Every save is a change from that. */
-import { type FieldName, isBlank } from '#shared/plan/fields.ts'
+import { type FieldName, isBlank } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { budgetWords } from '#shared/reading/budget/total.ts'
 import { type Entry, entryIn, newEntry, wordsOfField } from '#shared/writing/fields/entry.ts'

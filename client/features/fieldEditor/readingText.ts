@@ -1,4 +1,4 @@
-import type { FieldName } from '#shared/plan/fields.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
 import type { Amount } from '#shared/plan/plan.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { amountWords, type ReadingWords, targetWords } from '../../editor/readings/targetWords.ts'

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
-import type { Fix } from '#shared/plan/fix.ts'
-import { fixIn } from '#shared/plan/fixAttributes.ts'
+import type { Fix } from '#shared/plan/decisions/fix.ts'
+import { fixIn } from '#shared/plan/decisions/fixAttributes.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { positionOf } from '../../editor/navigation/findBlock.ts'
 import { setFix } from '../../editor/readings/setFix.ts'

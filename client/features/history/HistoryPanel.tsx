@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useRef, useState } from 'react'
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { VersionRow } from '#shared/wire/history.ts'
 import { listVersions, POLLING, saveVersion, whenSaved } from './versions.ts'
 import { commonWords } from '../../i18n/common.ts'

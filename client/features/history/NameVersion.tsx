@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { historyWords } from './messages.ts'

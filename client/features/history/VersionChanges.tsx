@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { useMemo, useReducer, useState } from 'react'
 import * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'

@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { type RefObject, useEffect, useRef, useState } from 'react'
 
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { VersionRow } from '#shared/wire/history.ts'
 import { openVersion, saveVersion, whenSaved } from './versions.ts'
 import { restoreText } from '../../editor/yjs/restoreText.ts'

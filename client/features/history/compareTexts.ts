@@ -1,7 +1,7 @@
 import type * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
-import { difference, type Change, ownShape } from '#shared/plan/difference.ts'
-import { shiftedIds } from '#shared/plan/listLines.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { difference, type Change, ownShape } from '#shared/plan/compare/difference.ts'
+import { shiftedIds } from '#shared/plan/numbering/listLines.ts'
 import { rebuiltBlocks } from '#shared/text/rebuiltBlocks.ts'
 
 const headingOf = ({ months, monthHeading }: Block): string => JSON.stringify([months, monthHeading])

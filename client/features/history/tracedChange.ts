@@ -1,5 +1,5 @@
-import type { Block } from '#shared/plan/block.ts'
-import { type Change, ownShape } from '#shared/plan/difference.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { type Change, ownShape } from '#shared/plan/compare/difference.ts'
 import type { TracedChange } from '#shared/wire/history.ts'
 
 const textOf = ({ id, text }: Block): TracedChange['before'] => ({ id, text })

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import { hashOf } from '#shared/plan/hash.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
 import { maySeeHistory } from '#shared/record/permissions.ts'
 import {
   type ChangeAuthors,

@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { type ReactNode, useMemo, useRef, useState } from 'react'
 import type * as Y from 'yjs'
-import type { Change } from '#shared/plan/difference.ts'
+import type { Change } from '#shared/plan/compare/difference.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { applyToPlan } from '#shared/writing/merge/applyToPlan.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'

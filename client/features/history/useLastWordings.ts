@@ -1,5 +1,5 @@
-import type { Change } from '#shared/plan/difference.ts'
-import { hashOf } from '#shared/plan/hash.ts'
+import type { Change } from '#shared/plan/compare/difference.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
 import { maySeeHistory } from '#shared/record/permissions.ts'
 import { type Deletion, MAX_DELETIONS } from '#shared/wire/history.ts'
 import type { PlanSession } from '../../sync/planSession.ts'

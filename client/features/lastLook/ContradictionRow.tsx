@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { withoutLabelled } from '#shared/plan/fields.ts'
+import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Contradiction } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import { judge } from '../../editor/commands/judge.ts'
 import { useMessages } from '../../i18n/messages.ts'

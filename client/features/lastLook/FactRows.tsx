@@ -1,5 +1,5 @@
 import type { TextReview } from '#shared/documents/lastLook/lastLook.ts'
-import { FINDING_TITLES } from '#shared/plan/checkWords.ts'
+import { FINDING_TITLES } from '#shared/plan/check/checkWords.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { proofMessage } from '#shared/reading/proofreading/words.ts'
 import { useLanguage } from '../../i18n/language.ts'

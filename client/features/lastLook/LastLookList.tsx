@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { use, useRef, useState } from 'react'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
-import { paperLang } from '#shared/plan/lang.ts'
+import { paperLang } from '#shared/plan/blocks/lang.ts'
 import { fixPlaces } from '../../editor/commands/fixPlaces.ts'
 import { setPlanTitle } from '../../editor/commands/title.ts'
 import { removeClutter } from '../../editor/paste/removeClutter.ts'

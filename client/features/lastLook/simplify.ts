@@ -1,5 +1,5 @@
 import { Converter } from 'opencc-js/t2cn'
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { Place } from '#shared/reading/proofreading/finding.ts'
 
 const convert = Converter({ from: 'tw', to: 'cn' })

@@ -8,7 +8,7 @@ import {
   type SheetGrouping,
 } from '#shared/documents/export/formats.ts'
 import { MATERIAL_NAMES } from '#shared/documents/papers/materials.ts'
-import { MASTHEAD_FIELDS, MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
+import { MASTHEAD_FIELDS, MAX_LETTERHEAD_LENGTH } from '#shared/plan/blocks/masthead.ts'
 import { codeOf } from '#shared/record/adoption/code.ts'
 import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { mayWrite } from '#shared/record/permissions.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { MATERIAL_GROUPS, type MaterialsState } from '#shared/documents/papers/materials.ts'
-import { formatDate } from '#shared/plan/formatDate.ts'
+import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import { meetingName } from '#shared/record/adoption/bodies.ts'
 import { meetingOf, wasOnline } from '#shared/record/meeting.ts'
 import { mayWrite } from '#shared/record/permissions.ts'

@@ -1,5 +1,5 @@
-import { type LunarFestival, lunarDates } from '#shared/plan/lunar.ts'
-import type { TermMonth } from '#shared/plan/term.ts'
+import { type LunarFestival, lunarDates } from '#shared/plan/calendar/lunar.ts'
+import type { TermMonth } from '#shared/plan/calendar/term.ts'
 
 /** Festivals with a fixed solar date, as month and day. */
 const SOLAR_FESTIVALS = {

@@ -1,5 +1,5 @@
 import type { SolarFestival } from './festivalDays.ts'
-import type { LunarFestival } from '#shared/plan/lunar.ts'
+import type { LunarFestival } from '#shared/plan/calendar/lunar.ts'
 import { messages } from '../../i18n/messages.ts'
 import { enMonth } from '../../i18n/readings.ts'
 

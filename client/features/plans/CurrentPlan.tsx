@@ -1,4 +1,4 @@
-import { langOf } from '#shared/plan/lang.ts'
+import { langOf } from '#shared/plan/blocks/lang.ts'
 import { planApi } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
 import { commonWords } from '../../i18n/common.ts'

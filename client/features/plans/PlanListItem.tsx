@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronRight, Ellipsis } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { langOf } from '#shared/plan/lang.ts'
+import { langOf } from '#shared/plan/blocks/lang.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import { localeOf } from '../../i18n/language.ts'
 import { commonWords } from '../../i18n/common.ts'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { sectionsOf, withInstruction, writeLines } from '#shared/documents/polish/copy.ts'
 import { planLines } from '#shared/documents/review/planLines.ts'
-import { langOfBlocks } from '#shared/plan/lang.ts'
+import { langOfBlocks } from '#shared/plan/blocks/lang.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { today } from '../../lib/dates.ts'

@@ -9,7 +9,7 @@ import {
 } from '#shared/documents/polish/paste.ts'
 import type { Sources } from '#shared/documents/polish/sources.ts'
 import type { ReviewItem } from '#shared/documents/review/review.ts'
-import { type Change, difference } from '#shared/plan/difference.ts'
+import { type Change, difference } from '#shared/plan/compare/difference.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'

@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import { EventId } from '#shared/plan/ids.ts'
-import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import { dayOf } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { joinWords } from '../../lib/joinWords.ts'

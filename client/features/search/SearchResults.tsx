@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react'
 import type { UserId } from '#shared/plan/ids.ts'
-import { langOf } from '#shared/plan/lang.ts'
+import { langOf } from '#shared/plan/blocks/lang.ts'
 import type { PlanMatches } from '#shared/wire/routes/search.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { isOfficeLink } from '#shared/documents/papers/officeLink.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { MAX_INVITE_USES } from '#shared/plan/limits.ts'
+import { MAX_INVITE_USES } from '#shared/plan/validation/limits.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'
 import type { InviteMade } from '#shared/wire/api.ts'
 import { defaultMaxUses, inviteApi } from '#shared/wire/routes/invites.ts'

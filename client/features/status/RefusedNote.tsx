@@ -1,5 +1,5 @@
-import type { RefusalCode } from '#shared/plan/refusals.ts'
-import { sourceOf } from '#shared/plan/sourceOf.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
+import { sourceOf } from '#shared/plan/blocks/sourceOf.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { deviceWords } from './messages/device.ts'

@@ -1,5 +1,5 @@
 import { useContext, useMemo, useState, useSyncExternalStore } from 'react'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { refusals } from '../../i18n/refusals.ts'
 import type { PlanSession } from '../../sync/planSession.ts'

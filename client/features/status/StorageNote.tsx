@@ -1,6 +1,6 @@
 import { useEffect, useState, useSyncExternalStore } from 'react'
 import { createPortal } from 'react-dom'
-import { sourceOf } from '#shared/plan/sourceOf.ts'
+import { sourceOf } from '#shared/plan/blocks/sourceOf.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { wordsOfEvent } from '../../sync/holdings/unsentWords.ts'

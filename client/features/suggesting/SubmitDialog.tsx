@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { draftEvents, isOversized } from '#shared/documents/review/draft.ts'
 import { isTooLarge } from '#shared/documents/review/suggest.ts'
-import { MAX_SUGGESTED_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_SUGGESTED_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { ThreadAudience } from '#shared/record/roles.ts'
 import { suggestedText } from '#shared/record/threads.ts'
 import { textOf } from '#shared/text/merge/node.ts'

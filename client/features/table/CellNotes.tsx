@@ -1,6 +1,6 @@
 /** What a row shows in its cells besides their words. The data is in `RowNotes`, and the answers in `useRowActions`. */
 import type { ComponentProps, ComponentType } from 'react'
-import { FIELD_NAMES } from '#shared/plan/fields.ts'
+import { FIELD_NAMES } from '#shared/plan/fields/fields.ts'
 import { hasOpenDoubt } from '#shared/questions/doubt.ts'
 import { isCorrected } from '../../editor/readings/targetWords.ts'
 import { useMessages } from '../../i18n/messages.ts'

@@ -1,5 +1,5 @@
 /** The grid's headings and rows in screen order, and the ways between them. */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { type Column, type Cursor, cursorAt, isShown, type Place, stopsAt } from './cursor.ts'
 import type { ShownGroup, ShownRow } from './rows.ts'
 

@@ -1,8 +1,8 @@
 /** Compares the table with other versions of its text: the base of a private copy, and the other side of a conflict. */
 import { useMemo, useSyncExternalStore } from 'react'
-import type { Block, Front } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
 import type { TaskRow } from '#shared/reading/table/table.ts'

@@ -1,7 +1,7 @@
 /** The table as the screen shows it: the plan's groups, and below them its costs and deleted rows. */
 import { useMemo, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import type { Entry } from '#shared/reading/budget/total.ts'
 import { sumsOf } from '#shared/reading/reader/sums.ts'

@@ -4,7 +4,7 @@
  */
 import type { ReactNode } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
-import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import type { Rounds } from '#shared/record/adoption/rounds.ts'
 import type { StepName } from '#shared/record/standing.ts'
 import { beginComment } from '../../editor/comments/beginComment.ts'

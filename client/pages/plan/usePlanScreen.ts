@@ -1,7 +1,7 @@
 import type { Editor, Extensions } from '@tiptap/core'
 import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState } from 'react'
 import { useRoute } from 'wouter'
-import type { Finding } from '#shared/plan/check.ts'
+import type { Finding } from '#shared/plan/check/check.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
 import { mayComment } from '#shared/record/permissions.ts'

@@ -1,9 +1,9 @@
 import type { Editor } from '@tiptap/core'
 import type * as Y from 'yjs'
-import { type Block, hasNoText } from '#shared/plan/block.ts'
+import { type Block, hasNoText } from '#shared/plan/blocks/block.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { planName } from '#shared/plan/planName.ts'
-import type { SummaryRef } from '#shared/plan/summaryRef.ts'
+import { planName } from '#shared/plan/blocks/planName.ts'
+import type { SummaryRef } from '#shared/plan/blocks/summaryRef.ts'
 import { usePlanSelector } from '../../editor/readings/planStore.ts'
 import { type DocReading, useDocReading } from '../../ui/useDocReading.ts'
 

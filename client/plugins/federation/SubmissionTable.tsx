@@ -2,7 +2,7 @@ import { categoriesOf, hasSubmitted } from '#shared/plugins/federation/categorie
 import { CORRECTION_WORDS } from '#shared/record/adoption/explainCorrections.ts'
 import type { Category } from '#shared/record/category.ts'
 import { FEDERATION_WORDS } from '#shared/plugins/federation/words.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { PROGRESS_WORDS } from '#shared/plugins/year/progress/words.ts'
 import type { Affiliate, Overview, SubmissionRow } from '#shared/plugins/federation/schemas.ts'
 import { commonWords } from '../../i18n/common.ts'

@@ -2,7 +2,7 @@
 import { fromBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 import { z } from 'zod'
-import { failFast } from '#shared/plan/failFast.ts'
+import { failFast } from '#shared/plan/validation/failFast.ts'
 import { detectType } from '#shared/plan/files/detectType.ts'
 import type { FileContent, FileHash } from '#shared/plan/files/file.ts'
 import { hashFile } from '#shared/plan/files/prepareFile.ts'

@@ -1,6 +1,6 @@
 /** A plan's line in the recovery file, with the keys that only a device reads (docs/develop/formats.md). */
 import { z } from 'zod'
-import { RefusalCode } from '#shared/plan/refusals.ts'
+import { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { Decision } from '#shared/record/consultation.ts'
 import { ProposedEvent } from '#shared/record/events.ts'
 import { LostEvent } from '#shared/record/lost.ts'

@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import { hashOf } from '#shared/plan/hash.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
 import { blockOf, type Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'

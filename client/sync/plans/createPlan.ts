@@ -3,10 +3,10 @@
  * idempotent by id, so retries are safe.
  */
 import * as Y from 'yjs'
-import { type Block, type Front, NEW_ANNEX } from '#shared/plan/block.ts'
+import { type Block, type Front, NEW_ANNEX } from '#shared/plan/blocks/block.ts'
 import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
 import { PlanId } from '#shared/plan/ids.ts'
-import { planName } from '#shared/plan/planName.ts'
+import { planName } from '#shared/plan/blocks/planName.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { markDraftedFrom, type Stamps } from '#shared/text/draftedFrom.ts'
 import { type DraftNote, writeNotes } from '#shared/text/draftNotes.ts'

@@ -1,4 +1,4 @@
-import { firstPlacement } from '#shared/plan/fieldPlacement.ts'
+import { firstPlacement } from '#shared/plan/fields/fieldPlacement.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
 import type { DraftNote } from '#shared/text/draftNotes.ts'
 import { commonWords } from '../../i18n/common.ts'

@@ -1,5 +1,5 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { Me, PlanRow } from '#shared/wire/api.ts'
 import { planApi, type RecentPlans } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'

@@ -1,6 +1,6 @@
 /** On a shared computer another user's text can be viewed and downloaded, but only its owner can send it (RULES L2). */
 import type { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
-import { sourceOf } from '#shared/plan/sourceOf.ts'
+import { sourceOf } from '#shared/plan/blocks/sourceOf.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { unsentWork } from '../holdings/holdings.ts'
 import { readStored } from '../holdings/storedText.ts'

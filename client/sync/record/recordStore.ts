@@ -1,5 +1,5 @@
 import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { Decision } from '#shared/record/consultation.ts'
 import { erasureIn } from '#shared/record/entries.ts'
 import type { ProposedEvent, RawEvent } from '#shared/record/events.ts'

@@ -9,7 +9,7 @@
 import { uint32 } from 'lib0/random'
 import * as Y from 'yjs'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { EXCLUSIVE } from '#shared/text/exclusive.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import type { AccessMessage } from '#shared/wire/messages.ts'

@@ -1,6 +1,6 @@
 /** Sends pending creations. Separate from createPlan.ts so that the plan page does not load the importer. */
 import type { PlanId } from '#shared/plan/ids.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { planApi } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
 import { ApiError, isRetryable, NetworkError } from '../../api/errors.ts'

@@ -1,5 +1,5 @@
 import type { PlanId } from '#shared/plan/ids.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { BODY, FRONT, SCHEMA_VERSION } from '#shared/text/schema.ts'
 import type { AccessMessage } from '#shared/wire/messages.ts'
 import { diagnoseConnection } from '../../api/diagnoseConnection.ts'

@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
-import { planName } from '#shared/plan/planName.ts'
+import { planName } from '#shared/plan/blocks/planName.ts'
 import { Stage } from '#shared/record/roles.ts'
 import { frontOf, headingsOf } from '#shared/text/fromDoc.ts'
 import type { AccessMessage } from '#shared/wire/messages.ts'

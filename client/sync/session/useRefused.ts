@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { PlanSession } from '../planSession.ts'
 
 /** The server's refusal, if any; 'not-found' means the plan was deleted. */

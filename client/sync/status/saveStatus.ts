@@ -1,4 +1,4 @@
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { SyncState } from '../planSession.ts'
 
 export const INITIAL_SYNC_STATE: SyncState = {

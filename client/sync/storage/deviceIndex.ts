@@ -2,7 +2,7 @@
  * The device's users and, per user, opened plans and pending creations. If the store fails, the lists are empty.
  */
 import type { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { mayCreatePlan } from '#shared/record/permissions.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import { Account, Me, type PlanRow } from '#shared/wire/api.ts'

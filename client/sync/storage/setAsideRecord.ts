@@ -1,4 +1,4 @@
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 
 /** Why the local text was reset: it diverged, or the server restored a backup. */
 export type ResetReason = 'diverged' | 'restored'

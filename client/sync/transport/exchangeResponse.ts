@@ -1,5 +1,5 @@
 import * as decoding from 'lib0/decoding'
-import { RefusalCode } from '#shared/plan/refusals.ts'
+import { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { readFrames } from '#shared/wire/exchange.ts'
 import {
   MESSAGE,

@@ -1,5 +1,5 @@
 import * as decoding from 'lib0/decoding'
-import { MAX_UPDATE_BYTES } from '#shared/plan/limits.ts'
+import { MAX_UPDATE_BYTES } from '#shared/plan/validation/limits.ts'
 import { type Basis, basisFrame, MESSAGE, SYNC } from '#shared/wire/messages.ts'
 import { backlogBasis } from './basis.ts'
 import { shallowEqual } from '../../lib/observable.ts'

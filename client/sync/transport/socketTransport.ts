@@ -10,7 +10,7 @@
  */
 import * as decoding from 'lib0/decoding'
 import { WebsocketProvider } from 'y-websocket'
-import { RefusalCode } from '#shared/plan/refusals.ts'
+import { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import {
   digestRequestFrame,
   MESSAGE,

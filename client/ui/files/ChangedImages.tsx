@@ -1,6 +1,6 @@
 import { use } from 'react'
-import type { Change } from '#shared/plan/difference.ts'
-import { type ImageAttrs, printedSize } from '#shared/plan/image.ts'
+import type { Change } from '#shared/plan/compare/difference.ts'
+import { type ImageAttrs, printedSize } from '#shared/plan/blocks/image.ts'
 import { FilesContext } from './filesContext.ts'
 import { StoredImage } from './StoredImage.tsx'
 

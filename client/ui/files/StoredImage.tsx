@@ -1,4 +1,4 @@
-import type { ImageAttrs } from '#shared/plan/image.ts'
+import type { ImageAttrs } from '#shared/plan/blocks/image.ts'
 import { fileWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanFiles } from '../../sync/files/planFiles.ts'

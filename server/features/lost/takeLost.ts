@@ -1,5 +1,5 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
-import { MAX_JSON_BYTES } from '#shared/plan/limits.ts'
+import { MAX_JSON_BYTES } from '#shared/plan/validation/limits.ts'
 import { erasedFiles } from '#shared/record/erasures.ts'
 import { canonical } from '#shared/record/journal.ts'
 import { attachedFiles, factsOf, isResentBy, isTrackingChange, type LostEvent } from '#shared/record/lost.ts'

@@ -1,6 +1,6 @@
 /** Worker jobs that find a program's quote in a plan's text. */
 import { CurrentText } from '#shared/documents/review/currentText.ts'
-import type { Fault } from '#shared/plan/refusals.ts'
+import type { Fault } from '#shared/plan/validation/refusals.ts'
 import { anchorOnSection, resolveAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { searchTextOf } from '#shared/text/findQuote.ts'

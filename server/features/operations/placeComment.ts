@@ -1,6 +1,6 @@
 /** Programs have no Yjs positions, so they name a place by its block and its words. */
 import { z } from 'zod'
-import { failFast } from '#shared/plan/failFast.ts'
+import { failFast } from '#shared/plan/validation/failFast.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { ProposedEvent } from '#shared/record/events.ts'
 import { hasPositions } from '#shared/text/anchorPositions.ts'

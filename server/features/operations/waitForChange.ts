@@ -1,5 +1,5 @@
 import type { PlanId } from '#shared/plan/ids.ts'
-import { RefusalCode } from '#shared/plan/refusals.ts'
+import { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { MESSAGE, SYNC } from '#shared/wire/messages.ts'
 import type { Head } from '#shared/wire/routes/operations.ts'

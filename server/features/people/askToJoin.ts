@@ -1,6 +1,6 @@
 /** The visitor's side of a request to be let in (RULES H11). */
 import { randomInt } from 'node:crypto'
-import { JOIN_REQUEST_MS, MAX_WAITING_REQUESTS } from '#shared/plan/limits.ts'
+import { JOIN_REQUEST_MS, MAX_WAITING_REQUESTS } from '#shared/plan/validation/limits.ts'
 import type { AskBody } from '#shared/wire/routes/joinRequests.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { Invite } from '../../store/people/invites.ts'

@@ -1,4 +1,4 @@
-import type { LinkEndReason } from '#shared/plan/refusals.ts'
+import type { LinkEndReason } from '#shared/plan/validation/refusals.ts'
 import type { Role } from '#shared/record/roles.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { Session } from '../../store/people/sessions.ts'

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { InviteId, type PlanId } from '#shared/plan/ids.ts'
-import { MAX_INVITE_USES } from '#shared/plan/limits.ts'
+import { MAX_INVITE_USES } from '#shared/plan/validation/limits.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { ApiError } from '../../lib/apiError.ts'

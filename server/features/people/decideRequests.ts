@@ -1,6 +1,6 @@
 /** The committee's side of a request to be let in (RULES H11). */
 import type { CommitteeId, UserId } from '#shared/plan/ids.ts'
-import { JOIN_REQUEST_MS } from '#shared/plan/limits.ts'
+import { JOIN_REQUEST_MS } from '#shared/plan/validation/limits.ts'
 import type { Voter } from '#shared/record/adoption/events.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { isBelow } from '#shared/record/roles.ts'

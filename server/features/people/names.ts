@@ -1,4 +1,4 @@
-import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import { ApiError, malformed } from '../../lib/apiError.ts'
 
 /** NFC, single spaces, no control or invisible characters. */

@@ -1,6 +1,6 @@
 /** Refuses what a wrong server clock would spoil, and says that the clock is to blame (RULES O6). */
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { ClockFault } from '#shared/wire/routes/server.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { ClockWatch } from '../../ops/clockWatch.ts'

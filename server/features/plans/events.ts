@@ -1,4 +1,4 @@
-import { failFast } from '#shared/plan/failFast.ts'
+import { failFast } from '#shared/plan/validation/failFast.ts'
 import { EventId, type PlanId, type UserId } from '#shared/plan/ids.ts'
 import { rejectionOf } from '#shared/record/decide.ts'
 import { isErasure } from '#shared/record/erasable.ts'

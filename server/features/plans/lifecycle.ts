@@ -1,6 +1,6 @@
 import type { FileContents, FileHash } from '#shared/plan/files/file.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
-import type { SummaryRef } from '#shared/plan/summaryRef.ts'
+import type { SummaryRef } from '#shared/plan/blocks/summaryRef.ts'
 import { mayCreatePlan, mayDeletePlan } from '#shared/record/permissions.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { Session } from '../../store/people/sessions.ts'

@@ -1,6 +1,6 @@
 import { withImageSources } from '#shared/documents/export/html.ts'
 import { type Bytes, type FileContent, type FileHash, isImageType } from '#shared/plan/files/file.ts'
-import { formatDate } from '#shared/plan/formatDate.ts'
+import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'

@@ -1,6 +1,6 @@
 /** Rebuilds a committee from its members' recovery files, by way of the archive's import (RULES O9). */
 import { type PlanId, UserId } from '#shared/plan/ids.ts'
-import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { RawEvent } from '#shared/record/events.ts'
 import { Recovered } from '#shared/record/recovered.ts'
 import { MAX_RECOVERY_BYTES, MAX_RECOVERY_FILES } from '#shared/wire/recoveryFile.ts'

@@ -1,6 +1,6 @@
 /** Rebuilds the member list from what the devices knew of it. */
 import type { UserId } from '#shared/plan/ids.ts'
-import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import { isProgramName } from '#shared/record/programs.ts'
 import type { MemberRow } from '#shared/wire/api.ts'
 import type { RecoveryFile } from './readRecoveryFile.ts'

@@ -6,7 +6,7 @@ import {
   MAX_FRAME_BYTES,
   MAX_READER_FRAME_BYTES,
   MAX_VECTOR_BYTES,
-} from '#shared/plan/limits.ts'
+} from '#shared/plan/validation/limits.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import { FROM_HEADER } from '#shared/wire/api.ts'
 import { type Exchange, readExchange, writeFrames } from '#shared/wire/exchange.ts'

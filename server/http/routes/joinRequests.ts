@@ -1,5 +1,5 @@
 import type { Hono } from 'hono'
-import { MAX_JOIN_REQUESTS_PER_MINUTE } from '#shared/plan/limits.ts'
+import { MAX_JOIN_REQUESTS_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import { joinRequestApi, type JoinRequestRow } from '#shared/wire/routes/joinRequests.ts'
 import type { Deps } from '../../features/deps.ts'
 import { askToJoin, pollRequest } from '../../features/people/askToJoin.ts'

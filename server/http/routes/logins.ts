@@ -1,5 +1,5 @@
 import type { Context, Hono } from 'hono'
-import { MAX_LOGINS_PER_MINUTE } from '#shared/plan/limits.ts'
+import { MAX_LOGINS_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import type { LoginMade } from '#shared/wire/api.ts'
 import { loginApi } from '#shared/wire/routes/logins.ts'
 import type { Deps } from '../../features/deps.ts'

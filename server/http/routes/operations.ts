@@ -1,5 +1,5 @@
 import type { Hono } from 'hono'
-import { MAX_EXCHANGES_PER_MINUTE } from '#shared/plan/limits.ts'
+import { MAX_EXCHANGES_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import { operationsApi } from '#shared/wire/routes/operations.ts'
 import type { Deps } from '../../features/deps.ts'
 import { operate } from '../../features/operations/operate.ts'

@@ -1,7 +1,7 @@
 import { Hono } from 'hono'
 import { BUNDLE_MEDIA_TYPE } from '#shared/documents/export/formats.ts'
 import { FILE_MEDIA_TYPES, FileHash } from '#shared/plan/files/file.ts'
-import { englishLocale } from '#shared/plan/locale.ts'
+import { englishLocale } from '#shared/plan/calendar/locale.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { publishingApi } from '#shared/wire/routes/publishing.ts'
 import type { Deps } from '../../features/deps.ts'

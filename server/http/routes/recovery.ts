@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers'
 import type { Hono } from 'hono'
 import { type Decoder, readAny } from 'lib0/decoding'
-import { MAX_JSON_BYTES } from '#shared/plan/limits.ts'
+import { MAX_JSON_BYTES } from '#shared/plan/validation/limits.ts'
 import { MAX_RECOVERY_BYTES } from '#shared/wire/recoveryFile.ts'
 import { recoveryApi, RecoveryUpload, START_HEADER } from '#shared/wire/routes/recovery.ts'
 import type { Deps } from '../../features/deps.ts'

@@ -1,5 +1,5 @@
 import type { Hono } from 'hono'
-import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
+import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 import { templateApi, type TemplateRow } from '#shared/wire/routes/templates.ts'
 import type { Deps } from '../../features/deps.ts'
 import { runPlanJob } from '../../features/plans/runPlanJob.ts'

@@ -1,6 +1,6 @@
 import type { Hono } from 'hono'
 import { recoverFileKey } from '#shared/documents/review/stampKeys.ts'
-import { MAX_VERSIONS_PER_MINUTE } from '#shared/plan/limits.ts'
+import { MAX_VERSIONS_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import { versionApi } from '#shared/wire/routes/versions.ts'
 import type { Deps } from '../../features/deps.ts'
 import { ChangeAuthorFinder } from '../../features/plans/changeAuthors.ts'

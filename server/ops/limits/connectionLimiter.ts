@@ -1,5 +1,5 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
-import { MAX_DEVICES, MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { MAX_DEVICES, MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { DEFAULT_LIMITS, type Limits } from '../../lib/limits.ts'
 import { isTokenSession } from '../../store/people/tokenSession.ts'
 import type { RelayMetrics } from '../relayMetrics.ts'

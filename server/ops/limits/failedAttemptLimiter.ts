@@ -1,7 +1,7 @@
 import { isIPv6 } from 'node:net'
 import type { Context } from 'hono'
 import { MINUTE_MS } from '#shared/plan/calendar/durations.ts'
-import { MAX_FAILED_ATTEMPTS_PER_MINUTE } from '#shared/plan/limits.ts'
+import { MAX_FAILED_ATTEMPTS_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { clientAddressResolver } from '../../lib/clientAddress.ts'
 import { Mutex } from '../../lib/mutex.ts'

@@ -1,5 +1,5 @@
 /** A plan's progress as its federation sees it. Only adopted words leave the committee, unless the chair includes others (RULES C3). */
-import { digestOf } from '#shared/plan/hash.ts'
+import { digestOf } from '#shared/plan/lib/hash.ts'
 import type { AddedWork } from '#shared/plugins/federation/routes/affiliation.ts'
 import { SharedProgress } from '#shared/plugins/federation/schemas.ts'
 import { formatChange, formatWhen } from '#shared/plugins/year/progress/format.ts'

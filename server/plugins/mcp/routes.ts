@@ -1,6 +1,6 @@
 import { type Context, Hono } from 'hono'
 import { z } from 'zod'
-import { MAX_EXCHANGES_PER_MINUTE } from '#shared/plan/limits.ts'
+import { MAX_EXCHANGES_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import type { Deps } from '../../features/deps.ts'
 import { unlessMoving } from '../../features/move/departure.ts'
 import { visiblePlans } from '../../features/plans/access.ts'

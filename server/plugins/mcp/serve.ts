@@ -1,6 +1,6 @@
 /** Answers one request with the official SDK. */
 import { type CallToolResult, createMcpHandler, McpServer } from '@modelcontextprotocol/server'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { actOnPlan } from '../../features/plans/access.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { withFlatSchema } from './flatSchema.ts'

@@ -1,7 +1,7 @@
 /** Worker jobs that give a plan's parts the short form in which a model reads them. */
 import { tableBlocksOf } from '#shared/documents/export/tableBlocks.ts'
-import { isBlank } from '#shared/plan/fields.ts'
-import { blockLabels } from '#shared/plan/numbering.ts'
+import { isBlank } from '#shared/plan/fields/fields.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import type { Amount } from '#shared/plan/plan.ts'
 import { type KeptBudgets, withYearBudgets } from '#shared/reading/budget/kept.ts'
 import { checkDoc } from '#shared/reading/proofreading/report.ts'

@@ -1,7 +1,11 @@
 import * as decoding from 'lib0/decoding'
 import { z } from 'zod'
 import type { UserId } from '#shared/plan/ids.ts'
-import { MAX_AWARENESS_BYTES, MAX_AWARENESS_ENTRIES, MAX_AWARENESS_PER_SECOND } from '#shared/plan/limits.ts'
+import {
+  MAX_AWARENESS_BYTES,
+  MAX_AWARENESS_ENTRIES,
+  MAX_AWARENESS_PER_SECOND,
+} from '#shared/plan/validation/limits.ts'
 import { colourOf } from '#shared/wire/personColour.ts'
 import { Caret } from './caret.ts'
 import { type AwarenessEntry, awarenessFrame } from './frames.ts'

@@ -1,4 +1,4 @@
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { Append, LogEntry } from '../../store/text/textStore.ts'
 import type { PlanText } from '../planText.ts'
 import { scanUpdate } from '../validate/scanUpdate.ts'

@@ -1,5 +1,5 @@
-import { MAX_FRAME_BYTES, MAX_UPDATE_BYTES } from '#shared/plan/limits.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import { MAX_FRAME_BYTES, MAX_UPDATE_BYTES } from '#shared/plan/validation/limits.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { Basis } from '#shared/wire/messages.ts'
 import { type Outcome, refusalToWrite } from '../connection/ackState.ts'
 import type { ConnectionState } from '../connection/connectionState.ts'

@@ -1,4 +1,4 @@
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import type { Role, Stage } from '#shared/record/roles.ts'
 import { TEXT_SCHEMA } from '#shared/text/schema.ts'

@@ -1,5 +1,5 @@
-import { MAX_FRAME_BYTES, MAX_READER_FRAME_BYTES } from '#shared/plan/limits.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import { MAX_FRAME_BYTES, MAX_READER_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { maySeeHistory } from '#shared/record/permissions.ts'
 import type { Role, Stage } from '#shared/record/roles.ts'
 import type { View } from '#shared/text/digest.ts'

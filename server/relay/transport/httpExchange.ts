@@ -1,5 +1,5 @@
 import type { PlanId } from '#shared/plan/ids.ts'
-import { RefusalCode } from '#shared/plan/refusals.ts'
+import { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { ackFrame, MESSAGE, SYNC } from '#shared/wire/messages.ts'
 import type { Connection, Person } from '../connection/connection.ts'
 import type { Relay } from '../relay.ts'

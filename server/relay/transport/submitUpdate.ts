@@ -1,6 +1,6 @@
 import * as decoding from 'lib0/decoding'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { RefusalCode } from '#shared/plan/refusals.ts'
+import { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { basisFrame, MESSAGE, readAck, readRefused, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import type { Person } from '../connection/connection.ts'

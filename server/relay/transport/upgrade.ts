@@ -2,7 +2,7 @@ import { type IncomingMessage, STATUS_CODES } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import type { Person } from '../connection/connection.ts'
 import { offeredSchema } from './webSocket.ts'
 

@@ -1,7 +1,11 @@
 import type { Duplex } from 'node:stream'
 import { WebSocket } from 'ws'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { MAX_READER_FRAME_BYTES, MIN_BYTES_PER_SECOND, MAX_UNSENT_BYTES } from '#shared/plan/limits.ts'
+import {
+  MAX_READER_FRAME_BYTES,
+  MIN_BYTES_PER_SECOND,
+  MAX_UNSENT_BYTES,
+} from '#shared/plan/validation/limits.ts'
 import { SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
 import type { Backpressure } from '../../ops/limits/backpressure.ts'
 import type { ConnectionLimiter, Slot } from '../../ops/limits/connectionLimiter.ts'

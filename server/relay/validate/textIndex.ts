@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { type CacheData, FastPathCache } from './fastPathCache.ts'
 import { scanUpdate } from './scanUpdate.ts'
 import { compareClocks, type UpdateSummary } from './validateUpdate.ts'

@@ -1,6 +1,10 @@
 import * as Y from 'yjs'
-import { MAX_CLIENTS_PER_UPDATE, MAX_CLOCKS_PER_UPDATE, MAX_UPDATE_BYTES } from '#shared/plan/limits.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import {
+  MAX_CLIENTS_PER_UPDATE,
+  MAX_CLOCKS_PER_UPDATE,
+  MAX_UPDATE_BYTES,
+} from '#shared/plan/validation/limits.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { type ClockRange, hasPendingUpdates, nextClock } from '#shared/text/yjsInternals.ts'
 import { applyAll, ApplyTimeoutError } from '../../store/text/apply.ts'
 import { areAllDeleted } from './deleteSet.ts'

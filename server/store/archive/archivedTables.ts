@@ -6,7 +6,7 @@
 import { z } from 'zod'
 import { FileHash } from '#shared/plan/files/file.ts'
 import { CommitteeId, EventId, PlanId, UserId } from '#shared/plan/ids.ts'
-import { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { Role, Stage } from '#shared/record/roles.ts'
 import type { SqlRow } from '../backup/readPages.ts'
 import type { Tables } from '../tables.ts'

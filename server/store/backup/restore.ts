@@ -1,7 +1,7 @@
 import { chmodSync, copyFileSync, existsSync, rmSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
-import { planName } from '#shared/plan/planName.ts'
+import { planName } from '#shared/plan/blocks/planName.ts'
 import { contentOf, erasableItems } from '#shared/record/erasable.ts'
 import { knownEvents } from '#shared/record/events.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'

@@ -1,5 +1,5 @@
 import { type CommitteeId, InviteId } from '#shared/plan/ids.ts'
-import type { LinkEndReason } from '#shared/plan/refusals.ts'
+import type { LinkEndReason } from '#shared/plan/validation/refusals.ts'
 import type { InviteRow } from '#shared/wire/api.ts'
 import { linkEndReason } from '../people/invites.ts'
 import { Repository } from '../repository.ts'

@@ -1,6 +1,6 @@
 /** What one step of the log did to the words of each block. */
-import { pairBy } from '#shared/plan/pairBy.ts'
-import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { pairBy } from '#shared/plan/compare/pairBy.ts'
+import { wordDifference } from '#shared/plan/compare/wordDifference.ts'
 import type { LoggedBlock } from './blockStates.ts'
 
 /** A block of which this share was written over counts as lost whole. */

@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import { ownShape } from '#shared/plan/difference.ts'
+import { ownShape } from '#shared/plan/compare/difference.ts'
 import { comparableBlocks } from '#shared/text/blocksWithImages.ts'
 import { isNamed, nodeOf } from '#shared/text/fromDoc.ts'
 import { BODY } from '#shared/text/schema.ts'

@@ -1,5 +1,5 @@
 import type { UserId } from '#shared/plan/ids.ts'
-import { type Piece, tokenDifference } from '#shared/plan/wordDifference.ts'
+import { type Piece, tokenDifference } from '#shared/plan/compare/wordDifference.ts'
 import type { ChangeAuthors, TracedChange } from '#shared/wire/history.ts'
 import { blockIn, type BlockState, hasMoved, type LoggedBlock, type Sighting } from './blockStates.ts'
 

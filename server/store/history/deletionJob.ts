@@ -1,6 +1,6 @@
 /** The worker job that lists deleted passages. */
 import type { UserId } from '#shared/plan/ids.ts'
-import { endOfText, startOfText } from '#shared/plan/splitTokens.ts'
+import { endOfText, startOfText } from '#shared/plan/compare/splitTokens.ts'
 import type { DeletedPassage, Deletion, DeletionQuery } from '#shared/wire/history.ts'
 import { type Chunk, playChunks } from './blockLog.ts'
 import type { LoggedBlock } from './blockStates.ts'

@@ -3,7 +3,7 @@
  * neither compaction nor the thinning of versions loses a passage.
  */
 import type { UserId } from '#shared/plan/ids.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { addTo } from '#shared/text/merge/node.ts'
 import { type BlockEdit, editsBetween, lostRanges, type Range, replacedRange } from './blockEdits.ts'
 import type { Origin } from './blockLog.ts'

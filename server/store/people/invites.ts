@@ -1,6 +1,6 @@
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { type CommitteeId, InviteId, type PlanId, UserId } from '#shared/plan/ids.ts'
-import type { LinkEndReason } from '#shared/plan/refusals.ts'
+import type { LinkEndReason } from '#shared/plan/validation/refusals.ts'
 import { Role } from '#shared/record/roles.ts'
 import type { InviteRow } from '#shared/wire/api.ts'
 import { Repository } from '../repository.ts'

@@ -1,5 +1,5 @@
 import type { CommitteeId, UserId } from '#shared/plan/ids.ts'
-import { MAX_WAITING_REQUESTS } from '#shared/plan/limits.ts'
+import { MAX_WAITING_REQUESTS } from '#shared/plan/validation/limits.ts'
 import { Repository } from '../repository.ts'
 import { hashSecret, randomId } from '../secrets.ts'
 import type { Tables } from '../tables.ts'

@@ -1,4 +1,4 @@
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import type { Database, LockScope } from '../database.ts'
 import type { AutoVersions } from '../history/autoVersions.ts'

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
-import { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { Stage } from '#shared/record/roles.ts'
 import type { Database } from '../database.ts'
 import { prepare } from '../prepare.ts'

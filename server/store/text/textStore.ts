@@ -1,5 +1,5 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { Access, AccessKey } from '../people/permissions.ts'
 import type { Snapshot } from './snapshot.ts'
 

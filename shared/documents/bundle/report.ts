@@ -1,5 +1,5 @@
 /** A verdict in words, for the command line and the page. */
-import { formatDate } from '#shared/plan/formatDate.ts'
+import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { explainResult } from '#shared/record/adoption/explain.ts'
 import {

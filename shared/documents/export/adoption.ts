@@ -1,4 +1,4 @@
-import { formatDate } from '#shared/plan/formatDate.ts'
+import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'

@@ -1,5 +1,5 @@
 /** The widths of an annex's columns. Most of its cells are short or empty, so the titles get most of the room. */
-import { sum, toShares } from '#shared/plan/columns.ts'
+import { sum, toShares } from '#shared/plan/blocks/columns.ts'
 import { isCompactAnnex } from '#shared/reading/render/annex.ts'
 import type { Table } from '#shared/reading/render/tree.ts'
 import { textOf } from '#shared/reading/render/walk.ts'

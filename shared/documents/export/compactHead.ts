@@ -1,5 +1,5 @@
-import { sum, TABLE_EMS } from '#shared/plan/columns.ts'
-import { printedSize } from '#shared/plan/image.ts'
+import { sum, TABLE_EMS } from '#shared/plan/blocks/columns.ts'
+import { printedSize } from '#shared/plan/blocks/image.ts'
 import type { LaidOut } from '#shared/reading/render/layout.ts'
 import type { RenderedBlock, TableCell } from '#shared/reading/render/tree.ts'
 import { blockText } from '#shared/reading/render/walk.ts'

@@ -1,5 +1,5 @@
 import type * as Y from 'yjs'
-import { formatDate } from '#shared/plan/formatDate.ts'
+import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { monthName } from '#shared/reading/reader/values.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'

@@ -1,7 +1,7 @@
 /** How a plan's Word file, printout and web page show whether it has been adopted. */
 import type * as Y from 'yjs'
-import { DRAFT_MARKS } from '#shared/plan/draftMark.ts'
-import { formatDate } from '#shared/plan/formatDate.ts'
+import { DRAFT_MARKS } from '#shared/plan/files/draftMark.ts'
+import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { paragraph } from '#shared/reading/render/build.ts'
 import type { RenderedBlock, RenderedDocument, TextBlock } from '#shared/reading/render/tree.ts'

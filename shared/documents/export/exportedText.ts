@@ -1,6 +1,6 @@
 /** A file is handed on, so it keeps no words that the text has lost (RULES W20). */
 import type * as Y from 'yjs'
-import type { Front } from '#shared/plan/block.ts'
+import type { Front } from '#shared/plan/blocks/block.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
 import { validateNodes } from '#shared/text/validateNodes.ts'

@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { FIELD_PLACEMENTS } from '#shared/plan/block.ts'
-import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
-import { tokenEdges } from '#shared/plan/splitTokens.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { FIELD_PLACEMENTS } from '#shared/plan/blocks/block.ts'
+import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/blocks/masthead.ts'
+import { tokenEdges } from '#shared/plan/compare/splitTokens.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import type { Grouping } from '#shared/reading/table/groups.ts'
 
 /** Each format is named by its file extension. */

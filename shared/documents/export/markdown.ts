@@ -1,6 +1,6 @@
 import { dataUrl } from '#shared/plan/files/dataUrl.ts'
 import type { FileContents, FileHash } from '#shared/plan/files/file.ts'
-import { mastheadOf } from '#shared/plan/masthead.ts'
+import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { paragraph } from '#shared/reading/render/build.ts'
 import type {
   ImageBlock,

@@ -1,7 +1,7 @@
 /** Divides a document at its page breaks, and decides what Word and HTML must lay out alike. */
-import { contentShares, sum, TABLE_EMS } from '#shared/plan/columns.ts'
-import { printedSize } from '#shared/plan/image.ts'
-import type { Orientation } from '#shared/plan/layout.ts'
+import { contentShares, sum, TABLE_EMS } from '#shared/plan/blocks/columns.ts'
+import { printedSize } from '#shared/plan/blocks/image.ts'
+import type { Orientation } from '#shared/plan/blocks/layout.ts'
 import { isAnnexTable } from '#shared/reading/render/annex.ts'
 import { type LaidOut, laidOut } from '#shared/reading/render/layout.ts'
 import { partsOf } from '#shared/reading/render/parts.ts'

@@ -1,6 +1,6 @@
 /** Finds the ranges of comments on a paper, which may leave out some of the typed text. */
 import type { BlockId } from '#shared/plan/ids.ts'
-import { tokenDifference } from '#shared/plan/wordDifference.ts'
+import { tokenDifference } from '#shared/plan/compare/wordDifference.ts'
 import type { PrintedText } from '#shared/reading/render/annex.ts'
 import type { RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
 import { runsText } from '#shared/reading/render/walk.ts'

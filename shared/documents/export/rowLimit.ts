@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import { MAX_EXPORT_ROWS } from '#shared/plan/limits.ts'
+import { MAX_EXPORT_ROWS } from '#shared/plan/validation/limits.ts'
 import { BODY, NODES } from '#shared/text/schema.ts'
 
 const ROW_NODES: ReadonlySet<string> = new Set([NODES.tableRow, NODES.goal, NODES.monthlyItem])

@@ -1,4 +1,4 @@
-import { withoutLabelled } from '#shared/plan/fields.ts'
+import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { ceilingOf, type Goal, type MonthlyItem, type Plan, type Sum } from '#shared/plan/plan.ts'
 import { budgetWords, type Costs, type Entry } from '#shared/reading/budget/total.ts'
 import { correctionNote } from '#shared/reading/budget/words.ts'

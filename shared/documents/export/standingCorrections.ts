@@ -1,7 +1,7 @@
 /** A correction keeps the words that it is about, also once they are deleted. Only writers get those (RULES W20). */
 import type * as Y from 'yjs'
-import { type Said, standingFix } from '#shared/plan/fix.ts'
-import { fixIn, reducedAttributes } from '#shared/plan/fixAttributes.ts'
+import { type Said, standingFix } from '#shared/plan/decisions/fix.ts'
+import { fixIn, reducedAttributes } from '#shared/plan/decisions/fixAttributes.ts'
 import { readBlock, readEntries } from '#shared/reading/reader/entries.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'

@@ -1,6 +1,6 @@
 /** Words a suggestion by its entry and fields, as a paper should: 春游, 建议经费由800元改为700元. */
 import type * as Y from 'yjs'
-import { fieldsIn, isBlank, withoutLabelled } from '#shared/plan/fields.ts'
+import { fieldsIn, isBlank, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { Entry } from '#shared/reading/budget/total.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'

@@ -1,6 +1,6 @@
 /** The content of the 任务分解表, which Excel and Word share. */
 import { ceilingOf, type Plan } from '#shared/plan/plan.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { sumsOf } from '#shared/reading/reader/sums.ts'
 import { budgetLines, keptLines } from '#shared/reading/budget/words.ts'

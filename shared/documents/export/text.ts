@@ -1,4 +1,4 @@
-import { imageLabel } from '#shared/plan/image.ts'
+import { imageLabel } from '#shared/plan/blocks/image.ts'
 import type { ImageBlock, RenderedBlock, TableCell, TextBlock } from '#shared/reading/render/tree.ts'
 import { blockText } from '#shared/reading/render/walk.ts'
 import { printable } from './characters.ts'

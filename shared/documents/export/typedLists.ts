@@ -2,8 +2,8 @@
  * A paragraph's number or dash is printed as text, so that a review or an import finds the paragraph unchanged. The goals
  * and items of its list are then printed in the same way, so that all of its lines look alike.
  */
-import { typedNumber } from '#shared/plan/numbering.ts'
-import { listKey, listMarker } from '#shared/plan/paragraphNumbers.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { listKey, listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
 import { runsText } from '#shared/reading/render/walk.ts'
 import { markerWidth } from './characters.ts'

@@ -6,7 +6,7 @@ import writeExcelFile, {
   type Sheet,
 } from 'write-excel-file/universal'
 import type { Plan } from '#shared/plan/plan.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { type Entry, totalBudget, uncountedSums } from '#shared/reading/budget/total.ts'
 import { budgetLines, keptLines, PRINTED_SUMS } from '#shared/reading/budget/words.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'

@@ -1,9 +1,9 @@
 /** What a change does to the typed plan, for suggestions, conflicts and comparisons: "Summer fair, month: June → May". */
-import type { Block } from '#shared/plan/block.ts'
-import type { Change } from '#shared/plan/difference.ts'
-import { withoutLabelled } from '#shared/plan/fields.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import type { Change } from '#shared/plan/compare/difference.ts'
+import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { startOfText } from '#shared/plan/splitTokens.ts'
+import { startOfText } from '#shared/plan/compare/splitTokens.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
 import { matchRows } from '#shared/reading/reader/matchRows.ts'

@@ -1,7 +1,7 @@
 /** Reads today's plan with a few blocks in another version, so that their month, row and currency still count. */
 import type * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
-import type { Change } from '#shared/plan/difference.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import type { Change } from '#shared/plan/compare/difference.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'

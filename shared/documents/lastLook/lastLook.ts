@@ -1,8 +1,8 @@
 /** The last look before locking (定稿前检查): what should not pass into the adopted text unseen. */
 import type * as Y from 'yjs'
-import { check, type Finding, type FindingKind } from '#shared/plan/check.ts'
-import { maskedYearIn } from '#shared/plan/maskedYear.ts'
-import { blockLabels } from '#shared/plan/numbering.ts'
+import { check, type Finding, type FindingKind } from '#shared/plan/check/check.ts'
+import { maskedYearIn } from '#shared/plan/check/maskedYear.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import {
   listPlaces,
   type Overspending,

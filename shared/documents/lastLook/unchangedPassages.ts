@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
-import { digestOf } from '#shared/plan/hash.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { digestOf } from '#shared/plan/lib/hash.ts'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import type { Answer } from '#shared/record/consultation.ts'
 import type { Thread } from '#shared/record/threads.ts'

@@ -1,8 +1,8 @@
 /** 修订对照表: an amendment against the plan that it replaces. */
-import type { Block } from '#shared/plan/block.ts'
-import type { Change } from '#shared/plan/difference.ts'
-import { imageLabel } from '#shared/plan/image.ts'
-import type { Piece } from '#shared/plan/wordDifference.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import type { Change } from '#shared/plan/compare/difference.ts'
+import { imageLabel } from '#shared/plan/blocks/image.ts'
+import type { Piece } from '#shared/plan/compare/wordDifference.ts'
 import { asTyped } from '#shared/reading/render/annex.ts'
 import { heading, paragraph } from '#shared/reading/render/build.ts'
 import type { Run, TextBlock } from '#shared/reading/render/tree.ts'

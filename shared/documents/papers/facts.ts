@@ -1,6 +1,6 @@
 import { weekdayOf } from '#shared/plan/calendar/days.ts'
 import { parseDate } from '#shared/plan/calendar/spans.ts'
-import { formatDate } from '#shared/plan/formatDate.ts'
+import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { employerOf, meetingName, signatoryOf } from '#shared/record/adoption/bodies.ts'
 import { codeOf } from '#shared/record/adoption/code.ts'

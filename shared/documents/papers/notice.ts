@@ -1,5 +1,5 @@
 /** 会议通知, with the agenda. */
-import { formatDate } from '#shared/plan/formatDate.ts'
+import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import { paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
 import { theMeeting } from '#shared/record/adoption/bodies.ts'

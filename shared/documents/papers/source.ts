@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
 import type { EventId } from '#shared/plan/ids.ts'
-import { paperLang } from '#shared/plan/lang.ts'
+import { paperLang } from '#shared/plan/blocks/lang.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { type Candidate, rollOf } from '#shared/record/adoption/bodies.ts'
 import { type FormerName, nameDuring } from '#shared/record/adoption/formerNames.ts'

@@ -1,7 +1,7 @@
 /** Writes a plan's files, in the browser or on the server. */
 import { zipSync } from 'fflate'
 import { encodeUtf8 } from 'lib0/string'
-import { paperLang } from '#shared/plan/lang.ts'
+import { paperLang } from '#shared/plan/blocks/lang.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { Version } from '#shared/record/adoption/redline.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'

@@ -1,6 +1,6 @@
 /** A polished text may come from the paper, which has an annex in place of its fields. It then changes neither. */
 import type * as Y from 'yjs'
-import { fieldsIn } from '#shared/plan/fields.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import { paragraphEdits } from '#shared/reading/paper/printedNodes.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { entriesByBlock } from '#shared/reading/render/printedFields.ts'

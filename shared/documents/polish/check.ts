@@ -1,6 +1,6 @@
 /** Compares the facts of two whole texts, so that it does not matter where a sentence is. */
 import type * as Y from 'yjs'
-import { similarity } from '#shared/plan/similarity.ts'
+import { similarity } from '#shared/plan/compare/similarity.ts'
 import { type Fact, type FactWarning, readWarnings, warningId } from '#shared/text/factWarnings.ts'
 import { type Node, textOf } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'

@@ -1,6 +1,6 @@
 /** Finds the figures, dates, names and honours in a text, under keys that survive rewording. */
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
-import { narrow, valueOf } from '#shared/plan/numerals.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
+import { narrow, valueOf } from '#shared/plan/numbering/numerals.ts'
 import { toSimplified } from '#shared/reading/reader/text.ts'
 import type { Fact } from '#shared/text/factWarnings.ts'
 import { splitNumber } from '../review/newBlocks.ts'

@@ -1,5 +1,5 @@
 /** Removes what an assistant or a colleague wrote around the revised text. */
-import { similarity } from '#shared/plan/similarity.ts'
+import { similarity } from '#shared/plan/compare/similarity.ts'
 import { toSimplified } from '#shared/reading/reader/text.ts'
 import type { Printed } from '../review/base.ts'
 import { lineKey, unitKey, unitsOf } from '../review/lineUnits.ts'

@@ -1,5 +1,5 @@
 /** Finds the part of a plan that pasted text revises. */
-import { similarity } from '#shared/plan/similarity.ts'
+import { similarity } from '#shared/plan/compare/similarity.ts'
 import { at } from '#shared/text/merge/node.ts'
 import type { Printed } from '../review/base.ts'
 import { lineKey, pairUnits, unitKey, unitsOf } from '../review/lineUnits.ts'

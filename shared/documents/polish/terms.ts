@@ -1,5 +1,5 @@
 /** Compares wordings by their terms, which needs no dictionary of Chinese words. */
-import { memoize } from '#shared/plan/memoize.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import { toSimplified } from '#shared/reading/reader/text.ts'
 
 const NUMERAL = '[\\d一二两三四五六七八九十]+'

@@ -1,5 +1,5 @@
 import { diffArrays } from 'diff'
-import { dice, gramsOf } from '#shared/plan/similarity.ts'
+import { dice, gramsOf } from '#shared/plan/compare/similarity.ts'
 import { at } from '#shared/text/merge/node.ts'
 
 const MIN_SIMILARITY = 0.35

@@ -1,7 +1,7 @@
 /** The exported version: the plan's blocks, and how the Word file printed them. */
 import type * as Y from 'yjs'
 import { z } from 'zod'
-import type { FieldPlacement } from '#shared/plan/block.ts'
+import type { FieldPlacement } from '#shared/plan/blocks/block.ts'
 import { EventId } from '#shared/plan/ids.ts'
 import { PlanFile } from '#shared/reading/inputs/planJson.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'

@@ -1,6 +1,6 @@
 /** Finds a reviewer's edits by comparing the file with the exported version, so tracking is optional. */
-import { DRAFT_MARK, ENDS_IN_DRAFT_MARK } from '#shared/plan/draftMark.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { DRAFT_MARK, ENDS_IN_DRAFT_MARK } from '#shared/plan/files/draftMark.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { at, type Node, ownText } from '#shared/text/merge/node.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'
 import { NODES } from '#shared/text/schema.ts'

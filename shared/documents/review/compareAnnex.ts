@@ -1,5 +1,5 @@
 /** Finds a reviewer's edits of the annex. A row is known by its words, so it may have been moved or renumbered. */
-import { similarity } from '#shared/plan/similarity.ts'
+import { similarity } from '#shared/plan/compare/similarity.ts'
 import type { AnnexColumn } from '#shared/reading/render/annex.ts'
 import { matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRows.ts'
 import { type RowCells, unitIn } from '#shared/reading/table/rowWords.ts'

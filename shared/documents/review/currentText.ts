@@ -1,5 +1,5 @@
 import type * as Y from 'yjs'
-import { similarity } from '#shared/plan/similarity.ts'
+import { similarity } from '#shared/plan/compare/similarity.ts'
 import { anchorOn, resolveAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { type SearchText, searchTextOf } from '#shared/text/findQuote.ts'

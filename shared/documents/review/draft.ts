@@ -1,7 +1,7 @@
 /** Turns a private copy of a plan (建议模式) into suggestions on the plan as it is now. */
 import type * as Y from 'yjs'
 import { EventId } from '#shared/plan/ids.ts'
-import { MAX_SUGGESTED_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_SUGGESTED_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { BodyOf } from '#shared/record/subject.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { listThreads } from '#shared/record/threads.ts'

@@ -1,6 +1,6 @@
 /** Compares revised lines with a plan's, whatever their numbers, spacing and month spelling. */
-import { typedNumber } from '#shared/plan/numbering.ts'
-import { similarity } from '#shared/plan/similarity.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { similarity } from '#shared/plan/compare/similarity.ts'
 import { at } from '#shared/text/merge/node.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { alignTexts, gapsOf, type Pair } from './align.ts'

@@ -1,6 +1,6 @@
 /** Builds the nodes for what a reviewer typed. */
-import { CELL_ROWS, type HeadingLevel } from '#shared/plan/block.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { CELL_ROWS, type HeadingLevel } from '#shared/plan/blocks/block.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { monthHeadingOf } from '#shared/reading/reader/values.ts'
 import { type Attrs, createNode, type Node } from '#shared/text/merge/node.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'

@@ -3,8 +3,8 @@
  * compared with the printed words, and the stored ones are then put back into what the reviewer wrote.
  */
 import type * as Y from 'yjs'
-import type { FieldPlacement } from '#shared/plan/block.ts'
-import { applyEdit, fieldsIn, isOwnField } from '#shared/plan/fields.ts'
+import type { FieldPlacement } from '#shared/plan/blocks/block.ts'
+import { applyEdit, fieldsIn, isOwnField } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { Entry } from '#shared/reading/budget/total.ts'
 import { paragraphEdits } from '#shared/reading/paper/printedNodes.ts'

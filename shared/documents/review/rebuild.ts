@@ -1,5 +1,5 @@
 /** Builds the body that a pasted text describes. Blocks that came back keep their ids and formatting. */
-import { HEADING_LEVELS } from '#shared/plan/block.ts'
+import { HEADING_LEVELS } from '#shared/plan/blocks/block.ts'
 import { at, createNode, isImage, type Node, ownText } from '#shared/text/merge/node.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'
 import { NODES } from '#shared/text/schema.ts'

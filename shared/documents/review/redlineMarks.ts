@@ -1,5 +1,5 @@
 /** Where an edited text differs from its original, for drawing in the edited one. */
-import { redlineOf } from '#shared/plan/wordDifference.ts'
+import { redlineOf } from '#shared/plan/compare/wordDifference.ts'
 import { alignTexts, changedRanges, gapsOf } from './align.ts'
 
 /** A place in the edited lines. `removedLines` stood above `line`. */

@@ -1,6 +1,6 @@
 /** Finds the place of the words that a paper left out, in the text that a reviewer made of it. */
-import { endOfWords } from '#shared/plan/fields.ts'
-import { similarity } from '#shared/plan/similarity.ts'
+import { endOfWords } from '#shared/plan/fields/fields.ts'
+import { similarity } from '#shared/plan/compare/similarity.ts'
 import { type Node, ownText } from '#shared/text/merge/node.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { type Edit, editsBetween } from '#shared/text/suggestion.ts'

@@ -1,7 +1,7 @@
 /** Turns a reviewed Word file or a pasted part into events. Ids are derived from content, so a second import adds nothing. */
 import type * as Y from 'yjs'
 import { EventId } from '#shared/plan/ids.ts'
-import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { BodyOf } from '#shared/record/subject.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { findThread, listThreads, type WordSource } from '#shared/record/threads.ts'

@@ -1,7 +1,7 @@
 /** The one builder of suggestions. A source says which text it started from, and which it wants. */
 import { strToU8 } from 'fflate'
-import { MAX_COMMENT_LENGTH, MAX_JSON_BYTES } from '#shared/plan/limits.ts'
-import type { Verdicts } from '#shared/plan/verdicts.ts'
+import { MAX_COMMENT_LENGTH, MAX_JSON_BYTES } from '#shared/plan/validation/limits.ts'
+import type { Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { suggestedText, type Thread } from '#shared/record/threads.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'

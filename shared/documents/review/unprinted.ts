@@ -1,4 +1,4 @@
-import { similarity } from '#shared/plan/similarity.ts'
+import { similarity } from '#shared/plan/compare/similarity.ts'
 import { at, type Node, ownText } from '#shared/text/merge/node.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { isCaption, type PlanLines } from './planLines.ts'

@@ -2,7 +2,7 @@
  * The text that a Word file's edits want, and which of them make up a change. Those edits give the suggestion its authors
  * and its event id, so a second import adds nothing.
  */
-import { similarity } from '#shared/plan/similarity.ts'
+import { similarity } from '#shared/plan/compare/similarity.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { type Node, ownText } from '#shared/text/merge/node.ts'
 import { trimCommon } from '#shared/text/merge/applying/patchText.ts'

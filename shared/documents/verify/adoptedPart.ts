@@ -1,7 +1,7 @@
 /** The custom XML part in which an adopted Word file carries its frozen plan (docs/develop/formats.md). */
 import { z } from 'zod'
-import { failFast } from '#shared/plan/failFast.ts'
-import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
+import { failFast } from '#shared/plan/validation/failFast.ts'
+import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/blocks/masthead.ts'
 import type { OfficePackage } from '#shared/reading/inputs/docx/parts.ts'
 import { readValues } from '#shared/reading/inputs/docx/stamp.ts'
 import { escapeJsonForXml } from '#shared/reading/inputs/docx/structure.ts'

@@ -1,5 +1,5 @@
 /** The days that a monthly, quarterly or half-yearly item names: 每月5日、20日, 每季度最后一个工作日. */
-import { narrow, valueOf } from '../numerals.ts'
+import { narrow, valueOf } from '../numbering/numerals.ts'
 import type { Every, MonthlyItem } from '../plan.ts'
 import { daysInMonth, type MonthIndex, weekdayOf } from './days.ts'
 import { NUMERAL, PART_DAYS } from './spans.ts'

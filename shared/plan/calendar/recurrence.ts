@@ -1,4 +1,4 @@
-import { valueOf } from '../numerals.ts'
+import { valueOf } from '../numbering/numerals.ts'
 import type { MonthlyItem } from '../plan.ts'
 import {
   type Day,

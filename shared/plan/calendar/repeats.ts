@@ -1,5 +1,5 @@
 /** Every time an item is due. The calendar export, progress and `expected` all count these. */
-import { expectedCount } from '../occurrences.ts'
+import { expectedCount } from './occurrences.ts'
 import type { MonthlyItem } from '../plan.ts'
 import { type Day, dayNumber, type DaySpan, findDay, monthOf, nextDay } from './days.ts'
 import { MONTH_INTERVALS } from './namedDays.ts'

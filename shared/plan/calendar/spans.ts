@@ -1,8 +1,8 @@
 /** Places the typed plan's months, which have no year, on calendar days. */
-import { ENGLISH_MONTHS } from '../lang.ts'
-import { narrow, valueOf } from '../numerals.ts'
+import { ENGLISH_MONTHS } from '../blocks/lang.ts'
+import { narrow, valueOf } from '../numbering/numerals.ts'
 import type { Goal, Month, MonthlyItem, Part, Plan } from '../plan.ts'
-import { firstMonth, yearShifts } from '../term.ts'
+import { firstMonth, yearShifts } from './term.ts'
 import {
   type Day,
   dayNumber,

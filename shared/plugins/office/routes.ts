@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
+import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/validation/limits.ts'
 import { Me } from '#shared/wire/api.ts'
 import { TokenBody } from '#shared/wire/fields.ts'
 import { HttpsOffer } from '#shared/wire/https.ts'

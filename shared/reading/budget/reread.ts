@@ -1,5 +1,5 @@
 /** Releases up to 0.5 froze the first number of a budget: 100 for 100元×40人. The adopted words are what counts. */
-import { fieldsIn, isFieldLine } from '#shared/plan/fields.ts'
+import { fieldsIn, isFieldLine } from '#shared/plan/fields/fields.ts'
 import { type Amount, ceilingOf, type MonthlyItem, type Plan } from '#shared/plan/plan.ts'
 import { columnOf, moneyIn, parseMoney, sumsIn } from '../reader/values.ts'
 import type { RenderedDocument } from '../render/tree.ts'

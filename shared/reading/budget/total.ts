@@ -1,6 +1,6 @@
 /** The one place that decides what a plan's budgets come to (RULES R14). */
-import { withoutLabelled } from '#shared/plan/fields.ts'
-import { memoize } from '#shared/plan/memoize.ts'
+import { withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import type { Amount, Goal, MonthlyItem, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
 import { add, budgetedEntries, combinationOf, costOf, sumsOf } from '../reader/sums.ts'
 import { currencyKey, moneyIn } from '../reader/values.ts'

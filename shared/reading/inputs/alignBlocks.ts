@@ -1,6 +1,6 @@
-import type { Block, Front } from '#shared/plan/block.ts'
-import { type Layout, layoutFields, pageField } from '#shared/plan/layout.ts'
-import { partsOf } from '#shared/plan/sourceOf.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
+import { type Layout, layoutFields, pageField } from '#shared/plan/blocks/layout.ts'
+import { partsOf } from '#shared/plan/blocks/sourceOf.ts'
 import { signatureIndexes } from '../reader/frontMatter.ts'
 import { withSigners } from '../render/signatures.ts'
 

@@ -1,6 +1,6 @@
 /** Finds the lines of a copied web page that are not the plan's: menus, bylines, notices and related links. */
-import type { Block } from '#shared/plan/block.ts'
-import { type BlockLabel, typedNumber } from '#shared/plan/numbering.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { type BlockLabel, typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { isTitle, signingMonthLine } from '../reader/lines.ts'
 import { TABLE, toSimplified } from '../reader/text.ts'
 import { monthHeadingOf } from '../reader/values.ts'

@@ -2,7 +2,7 @@
  * What the lines that a web page puts around a plan look like, in Simplified characters. Import removes them, so a
  * line that a plan could have too (时间：…, 来源：工会经费, 制作二维码) counts only in the right place.
  */
-import { memoize } from '#shared/plan/memoize.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import { pattern, withFlags, words } from '../reader/text.ts'
 
 const COLON = String.raw`\s?[:：]\s?`

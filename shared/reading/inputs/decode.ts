@@ -1,4 +1,4 @@
-import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
+import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 
 /**
  * Bytes of a file → text, or why not. A text that its byte order mark or UTF-8 explains whole is taken to the letter.

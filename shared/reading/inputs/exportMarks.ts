@@ -1,5 +1,5 @@
 /** Removes what an export added to a plan's text: an imported copy is a new draft, which nobody has adopted. */
-import { ENDS_IN_DRAFT_MARK } from '#shared/plan/draftMark.ts'
+import { ENDS_IN_DRAFT_MARK } from '#shared/plan/files/draftMark.ts'
 import { withoutEnd, withoutLines } from './collection.ts'
 import type { DocumentText } from './docx/document.ts'
 

@@ -1,4 +1,4 @@
-import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
+import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 
 export const MAX_BYTES_WITH_IMAGES = 100 * 1024 * 1024
 /** Ten times the longest plan that the editor is measured with. */

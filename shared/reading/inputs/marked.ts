@@ -1,7 +1,13 @@
-import type { Block, Front } from '#shared/plan/block.ts'
-import { type MarkType, markTypesPerUnit, type Mark, marksOf, withoutWholeBold } from '#shared/plan/marks.ts'
-import { blockLabels } from '#shared/plan/numbering.ts'
-import { headOf, partsOf } from '#shared/plan/sourceOf.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
+import {
+  type MarkType,
+  markTypesPerUnit,
+  type Mark,
+  marksOf,
+  withoutWholeBold,
+} from '#shared/plan/blocks/marks.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
+import { headOf, partsOf } from '#shared/plan/blocks/sourceOf.ts'
 
 /** The looks of a document's words, by line. */
 export type LineMarks = ReadonlyMap<number, readonly Mark[]>

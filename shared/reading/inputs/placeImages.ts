@@ -1,7 +1,7 @@
-import type { Block, Front, PlacedImage } from '#shared/plan/block.ts'
+import type { Block, Front, PlacedImage } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { ImageAttrs } from '#shared/plan/image.ts'
-import { partsOf } from '#shared/plan/sourceOf.ts'
+import type { ImageAttrs } from '#shared/plan/blocks/image.ts'
+import { partsOf } from '#shared/plan/blocks/sourceOf.ts'
 
 /** The images that follow each source line, by line number from 0. */
 export type LineImages = ReadonlyMap<number, readonly ImageAttrs[]>

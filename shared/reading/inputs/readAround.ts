@@ -1,8 +1,8 @@
-import type { Block, Front } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { keepNumbers, type Wanted } from '#shared/plan/keepNumbers.ts'
-import { type BlockLabel, blockLabels } from '#shared/plan/numbering.ts'
-import { headOf, partsOf, sourceOf } from '#shared/plan/sourceOf.ts'
+import { keepNumbers, type Wanted } from '#shared/plan/numbering/keepNumbers.ts'
+import { type BlockLabel, blockLabels } from '#shared/plan/numbering/numbering.ts'
+import { headOf, partsOf, sourceOf } from '#shared/plan/blocks/sourceOf.ts'
 import type { MarkedHeadings } from '../reader/text.ts'
 import { readSource } from '../reader/lines.ts'
 

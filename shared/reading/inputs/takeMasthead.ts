@@ -1,7 +1,7 @@
 /** Moves an imported red head and 文号 from the first lines of the text to the plan's front matter. */
-import type { Block, Front } from '#shared/plan/block.ts'
-import { pageField } from '#shared/plan/layout.ts'
-import { mastheadOf, MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
+import { pageField } from '#shared/plan/blocks/layout.ts'
+import { mastheadOf, MAX_LETTERHEAD_LENGTH } from '#shared/plan/blocks/masthead.ts'
 
 /** 校工〔2026〕1号, perhaps followed by who signed it. */
 const NUMBER =

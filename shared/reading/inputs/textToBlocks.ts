@@ -1,7 +1,7 @@
 /** Turns text into blocks. Pasting needs only this, without the file readers of readFile.ts. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { layoutFields } from '#shared/plan/layout.ts'
+import { layoutFields } from '#shared/plan/blocks/layout.ts'
 import { placeCells } from '#shared/text/placeCells.ts'
 import { type MarkedHeadings, splitLines, TABLE } from '../reader/text.ts'
 import { joinTitleLines } from '../reader/lines.ts'

@@ -1,4 +1,4 @@
-import type { Front } from '#shared/plan/block.ts'
+import type { Front } from '#shared/plan/blocks/block.ts'
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import { uncountedSums } from '../budget/total.ts'
 import { showSums } from '../budget/words.ts'

@@ -1,5 +1,5 @@
 /** Attaches the annex to a plan's text. A Chinese plan names and numbers it as in GB/T 9704, §7.3.4 and §7.3.7. */
-import { valueOf } from '#shared/plan/numerals.ts'
+import { valueOf } from '#shared/plan/numbering/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { NoticePart } from '../reader/frontMatter.ts'
 import { ANNEX_COLUMNS, ANNEX_IDS } from '../render/annex.ts'

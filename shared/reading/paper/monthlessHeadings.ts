@@ -1,5 +1,5 @@
-import type { Block, Front } from '#shared/plan/block.ts'
-import { sameRun } from '#shared/plan/numbering.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
+import { sameRun } from '#shared/plan/numbering/numbering.ts'
 import type { MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { isAllYear } from '../reader/values.ts'
 

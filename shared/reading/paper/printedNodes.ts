@@ -1,5 +1,5 @@
 /** Applies the edits of `printedFields.ts` to a plan's nodes, which have the formats that its blocks lack. */
-import type { Block, FieldPlacement } from '#shared/plan/block.ts'
+import type { Block, FieldPlacement } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'

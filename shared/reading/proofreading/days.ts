@@ -1,9 +1,9 @@
 /** Days that do not exist, and weekdays that do not fit their date. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { daysInMonth, monthIndex, weekdayOf } from '#shared/plan/calendar/days.ts'
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { printChinese, valueOf } from '#shared/plan/numerals.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { printChinese, valueOf } from '#shared/plan/numbering/numerals.ts'
 import type { Period } from '#shared/plan/plan.ts'
 import { pattern, withFlags } from '../reader/text.ts'
 import { type Hit, plainText, rangeOf, type Rule } from './rule.ts'

@@ -1,7 +1,7 @@
 /** The figures that totals are made of. */
-import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { times, valueOf } from '#shared/plan/numerals.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { times, valueOf } from '#shared/plan/numbering/numerals.ts'
 import { type Hit, plainText, rangeOf } from './rule.ts'
 
 /** `start` and `end` cover the digits. `value` includes `scale`, which is 10,000 for 万. `unit` is '' if there is none. */

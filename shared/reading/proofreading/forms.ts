@@ -1,5 +1,5 @@
 /** The forms of GB/T 15834 (punctuation) and GB/T 15835 (numerals). Each is one finding for the whole plan. */
-import { standardNumber, typedNumber } from '#shared/plan/numbering.ts'
+import { standardNumber, typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { fullWidthEdits } from '#shared/text/punctuation.ts'
 import type { ProofKind } from './finding.ts'
 import { blockRule, type Hit, rangeOf, type Rule } from './rule.ts'

@@ -1,7 +1,7 @@
 /** Past congresses and five-year plans, and repealed or misnamed laws. These findings ask, and never rewrite. */
-import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { valueOf } from '#shared/plan/numerals.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { valueOf } from '#shared/plan/numbering/numerals.ts'
 import { pattern, withFlags } from '../reader/text.ts'
 import {
   CHECKED,

@@ -1,6 +1,6 @@
 /** Quotation marks and brackets without their other half. */
-import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { type Hit, plainText, type Rule } from './rule.ts'
 
 const OPENERS = '“‘「『（(《〈【〔['

@@ -1,4 +1,4 @@
-import { maskedYearIn } from '#shared/plan/maskedYear.ts'
+import { maskedYearIn } from '#shared/plan/check/maskedYear.ts'
 import { withFlags } from '../reader/text.ts'
 import { blockRule, rangeOf } from './rule.ts'
 

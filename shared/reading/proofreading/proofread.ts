@@ -1,5 +1,5 @@
 /** Proofreading (校对) by rule. A false alarm costs more than a miss, so each rule reports only what it is sure of. */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { days } from './days.ts'
 import type { ProofFinding } from './finding.ts'
 import { forms } from './forms.ts'

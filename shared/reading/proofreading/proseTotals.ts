@@ -1,5 +1,5 @@
 /** Totals in running text: after their parts (…，合计5万元) or before them (共5万元，其中…), also over several lines. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { addsUp, type Figure, figuresIn, isMoney, sumOf, wrongTotal } from './figures.ts'
 import { type Hit, plainText, type Rule } from './rule.ts'
 

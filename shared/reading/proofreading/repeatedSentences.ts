@@ -1,5 +1,5 @@
-import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { type Hit, plainText, rangeOf, type Rule } from './rule.ts'
 
 /** A sentence, without the number before it. */

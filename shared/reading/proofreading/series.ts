@@ -1,10 +1,10 @@
 /**
  * Gaps and repeats in numbers that are part of the text: 一是…二是…, (1)…(2)… within a paragraph, 第一条 and a table's
- * 序号. The numbers before headings, paragraphs and items are checked in shared/plan/check.ts.
+ * 序号. The numbers before headings, paragraphs and items are checked in shared/plan/check/check.ts.
  */
-import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { printChinese, valueOf } from '#shared/plan/numerals.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { printChinese, valueOf } from '#shared/plan/numbering/numerals.ts'
 import { type Hit, plainText, rangeOf, type Rule } from './rule.ts'
 import { tablesOf } from './tables.ts'
 

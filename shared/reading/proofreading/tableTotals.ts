@@ -1,5 +1,5 @@
 /** Totals in tables: a 合计 row against its column, and a 合计 column against its row. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { addsUp, type Figure, figuresIn, wrongTotal } from './figures.ts'
 import { type Hit, plainText, type Rule } from './rule.ts'
 import { type Table, tablesOf } from './tables.ts'

@@ -1,5 +1,5 @@
 /** What a proofreading finding says, on screen and on the command line. */
-import { standardNumber } from '#shared/plan/numbering.ts'
+import { standardNumber } from '#shared/plan/numbering/numbering.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { Family, ProofFinding, ProofKind } from './finding.ts'
 

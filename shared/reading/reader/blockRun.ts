@@ -1,9 +1,9 @@
 /** Reads a run of consecutive blocks: tracks the reader's state and gives each block its context. */
-import type { Block } from '#shared/plan/block.ts'
-import { tailsIn, withoutScoped } from '#shared/plan/fields.ts'
-import { memoize } from '#shared/plan/memoize.ts'
-import { type BlockLabel, typedNumber } from '#shared/plan/numbering.ts'
-import type { OwnerAnswers } from '#shared/plan/ownerAnswers.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { tailsIn, withoutScoped } from '#shared/plan/fields/fields.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
+import { type BlockLabel, typedNumber } from '#shared/plan/numbering/numbering.ts'
+import type { OwnerAnswers } from '#shared/plan/decisions/ownerAnswers.ts'
 import type { Deadline, Goal, MonthlyItem, Part, Section, SectionKind } from '#shared/plan/plan.ts'
 import { fieldLinesBelow } from './fields/readFields.ts'
 import {

@@ -1,5 +1,10 @@
-import { FIGURE_FIELDS, type FigureFields, type FigureFix, placesOf } from '#shared/plan/figureFix.ts'
-import { corrected, type Fix, GOAL_FIELDS, ITEM_FIELDS, stillApplies } from '#shared/plan/fix.ts'
+import {
+  FIGURE_FIELDS,
+  type FigureFields,
+  type FigureFix,
+  placesOf,
+} from '#shared/plan/decisions/figureFix.ts'
+import { corrected, type Fix, GOAL_FIELDS, ITEM_FIELDS, stillApplies } from '#shared/plan/decisions/fix.ts'
 import type { Amount, Goal, MonthlyItem } from '#shared/plan/plan.ts'
 
 /** Applies members' corrections to a block's readings (RULES R4), while the corrected text is still there (RULES R9). */

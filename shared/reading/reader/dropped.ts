@@ -1,7 +1,12 @@
 /** The words that members took out of the task table. A frozen plan has no verdicts, so the typed plan lists them. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { Dropped } from '#shared/plan/plan.ts'
-import { droppedSentenceKey, SENTENCE, type Verdicts, withoutRejected } from '#shared/plan/verdicts.ts'
+import {
+  droppedSentenceKey,
+  SENTENCE,
+  type Verdicts,
+  withoutRejected,
+} from '#shared/plan/decisions/verdicts.ts'
 import type { Reading } from './fields/spans.ts'
 import { markerLength } from './items/proseTask.ts'
 import { sentencesIn, type Span } from './text/clauses.ts'

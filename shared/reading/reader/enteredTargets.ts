@@ -1,7 +1,7 @@
 /** A target has a usual form in the task table, unless a member entered it in other words: 至少20人 for 不少于20人. */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Goal } from '#shared/plan/plan.ts'
-import { enteredKey, judgedBlocks, type Verdicts } from '#shared/plan/verdicts.ts'
+import { enteredKey, judgedBlocks, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { parseQuantity } from './values/quantity.ts'
 
 /** An unchanged goal stays the same object. The 3场 of 至少举办3场 would misstate its target, and so keeps the usual form. */

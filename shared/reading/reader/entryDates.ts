@@ -1,5 +1,5 @@
 /** Gives goals and items their `from` and `to`: in the year that the text states, or else in the plan's period. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { type DaySpan, isoDate, monthOf, yearOf } from '#shared/plan/calendar/days.ts'
 import { recurrenceOf } from '#shared/plan/calendar/recurrence.ts'
 import { activeSpans, repeatsOf } from '#shared/plan/calendar/repeats.ts'
@@ -11,9 +11,9 @@ import {
   type MonthRange,
   planRange,
 } from '#shared/plan/calendar/spans.ts'
-import { fieldsIn } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import type { BlockLabel } from '#shared/plan/numbering.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import type { BlockLabel } from '#shared/plan/numbering/numbering.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import type { PlanText } from './blockRun.ts'
 import { eventTime } from './items/eventTime.ts'

@@ -1,5 +1,5 @@
 /** A verdict is stored under its entry's words, and releases have divided cells and seasonal work (秋季开展一次登山) differently. */
-import { type Judged, verdictKey, type Verdicts } from '#shared/plan/verdicts.ts'
+import { type Judged, verdictKey, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { kindOf, overlap, quoteSpan, type Reading, sentenceAround } from './fields/spans.ts'
 import { markerLength } from './items/proseTask.ts'
 import { COUNTED_SEASON, startsWithSeason } from './items/seasonalItems.ts'

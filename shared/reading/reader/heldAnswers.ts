@@ -1,8 +1,8 @@
 /**
- * Anna counts 保险费：210元, and Ben changes it to 235元. Her answer is stored under the line (shared/plan/answers.ts), and
+ * Anna counts 保险费：210元, and Ben changes it to 235元. Her answer is stored under the line (shared/plan/decisions/answers.ts), and
  * this turns it into the verdicts that she would have given to the present words. The rest of the reader knows only those.
  */
-import { answersByBlock, hasAnswer, isResolvedKey, type PartAnswer } from '#shared/plan/answers.ts'
+import { answersByBlock, hasAnswer, isResolvedKey, type PartAnswer } from '#shared/plan/decisions/answers.ts'
 import {
   askedKey,
   decidedRole,
@@ -13,7 +13,7 @@ import {
   sumVerdicts,
   verdictKey,
   type Verdicts,
-} from '#shared/plan/verdicts.ts'
+} from '#shared/plan/decisions/verdicts.ts'
 import type { Reading } from './fields/spans.ts'
 import {
   follow,

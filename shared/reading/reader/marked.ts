@@ -1,7 +1,7 @@
 /** Reads the words that a member set as a goal or an item. They always give one, whatever the rules find. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
-import { MARKED, type ReadAs } from '#shared/plan/readAs.ts'
+import { MARKED, type ReadAs } from '#shared/plan/blocks/readAs.ts'
 import { type GoalReading, goalsIn } from './goals/goals.ts'
 import { metricOf } from './goals/metric.ts'
 import { type ItemReading, withDay } from './items/items.ts'

@@ -2,8 +2,8 @@
  * Recognises rows in another version of them: a later reading, one side of a merge, a spreadsheet or a returned annex.
  * An entry has no id in the text, so this is the one place that decides which row is which.
  */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { bareWords, dice, gramsOf } from '#shared/plan/similarity.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { bareWords, dice, gramsOf } from '#shared/plan/compare/similarity.ts'
 import { at } from '#shared/text/merge/node.ts'
 import { quoteSpan, type Reading } from './fields/spans.ts'
 import type { Span } from './text/clauses.ts'

@@ -2,10 +2,16 @@
  * Leaves out the entries whose words read as work or as a target, but which their place or their sum shows to be none.
  * Earlier releases listed them, so one stays if a member confirmed it or gave it a value.
  */
-import type { Block } from '#shared/plan/block.ts'
-import { FIELD_NAMES } from '#shared/plan/fields.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { FIELD_NAMES } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { asReadKey, enteredKey, isRejectable, verdictKey, type Verdicts } from '#shared/plan/verdicts.ts'
+import {
+  asReadKey,
+  enteredKey,
+  isRejectable,
+  verdictKey,
+  type Verdicts,
+} from '#shared/plan/decisions/verdicts.ts'
 import type { Reading } from './fields/spans.ts'
 import { drawnUpAt } from './items/drawnUp.ts'
 import { isPriceOfEach } from './goals/money.ts'

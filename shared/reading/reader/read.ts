@@ -3,12 +3,12 @@
  * and its context (readBlock.ts), and a run's only on its blocks and the state before it (blockRun.ts), so
  * `makeReader` caches both (RULES R2).
  */
-import { type Block, type Front, isSetSignature } from '#shared/plan/block.ts'
+import { type Block, type Front, isSetSignature } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { langOfBlocks } from '#shared/plan/lang.ts'
-import { mastheadOf } from '#shared/plan/masthead.ts'
-import { type BlockLabel, blockLabels, memoizedBlockLabels } from '#shared/plan/numbering.ts'
-import { ownerAnswersOf } from '#shared/plan/ownerAnswers.ts'
+import { langOfBlocks } from '#shared/plan/blocks/lang.ts'
+import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
+import { type BlockLabel, blockLabels, memoizedBlockLabels } from '#shared/plan/numbering/numbering.ts'
+import { ownerAnswersOf } from '#shared/plan/decisions/ownerAnswers.ts'
 import type { MonthlyItem, Period, Plan, Section } from '#shared/plan/plan.ts'
 import {
   askedKey,
@@ -19,7 +19,7 @@ import {
   verdictKey,
   type Verdicts,
   withoutRejected,
-} from '#shared/plan/verdicts.ts'
+} from '#shared/plan/decisions/verdicts.ts'
 import { type BlockRun, type PlanText, readRun, type SectionCounts } from './blockRun.ts'
 import { droppedIn } from './dropped.ts'
 import { withEnteredTargets } from './enteredTargets.ts'

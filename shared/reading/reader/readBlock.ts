@@ -1,8 +1,8 @@
 /** Reads the goals and monthly items of one block. */
-import type { Block, ColumnRole } from '#shared/plan/block.ts'
-import { parseFix } from '#shared/plan/fix.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import type { OwnerAnswer } from '#shared/plan/ownerAnswers.ts'
+import type { Block, ColumnRole } from '#shared/plan/blocks/block.ts'
+import { parseFix } from '#shared/plan/decisions/fix.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import type { OwnerAnswer } from '#shared/plan/decisions/ownerAnswers.ts'
 import type { Deadline, Goal, MonthlyItem, Part, SectionKind } from '#shared/plan/plan.ts'
 import { correctGoals, correctItem } from './corrections.ts'
 import { eventEntries } from './fields/eventEntries.ts'

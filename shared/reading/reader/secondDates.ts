@@ -1,5 +1,5 @@
 /** 5月举办运动会，时间定在10月: a date that no reading of its block accounts for is a doubt. */
-import { fieldsIn } from '#shared/plan/fields.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { maskAsides } from './items/bracketTimes.ts'
 import { MAX_TIMES } from './items/datedItems.ts'

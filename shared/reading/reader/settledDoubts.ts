@@ -1,8 +1,8 @@
 /** An entered value draws no question, so a field in brackets settles the doubt about it. So does a verdict. */
-import type { Front } from '#shared/plan/block.ts'
-import type { FieldName } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { asReadKey } from '#shared/plan/verdicts.ts'
+import type { Front } from '#shared/plan/blocks/block.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { asReadKey } from '#shared/plan/decisions/verdicts.ts'
 import { hasOwnField, type Reading } from './fields/spans.ts'
 import { DOUBTED } from './fields/doubts.ts'
 

@@ -2,11 +2,11 @@
  * Source text → blocks; sourceOf.ts is the inverse. For every string, sourceOf(readSource(s)) === s (RULES T1).
  * Text that is not understood stays a paragraph.
  */
-import { type Block, DEFAULT_NUMBERING, ENGLISH_NUMBERING, type Front } from '#shared/plan/block.ts'
+import { type Block, DEFAULT_NUMBERING, ENGLISH_NUMBERING, type Front } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { langOfBlocks } from '#shared/plan/lang.ts'
-import { type BlockLabel, blockLabels } from '#shared/plan/numbering.ts'
-import { sourceOf } from '#shared/plan/sourceOf.ts'
+import { langOfBlocks } from '#shared/plan/blocks/lang.ts'
+import { type BlockLabel, blockLabels } from '#shared/plan/numbering/numbering.ts'
+import { sourceOf } from '#shared/plan/blocks/sourceOf.ts'
 import { type Line, type MarkedHeadings, splitLines } from './text/lines.ts'
 import { LineReader } from './lines/lineReader.ts'
 import { REPAIRS } from './repairs/repairs.ts'

@@ -1,7 +1,7 @@
-import type { Block, Front } from '#shared/plan/block.ts'
-import { blockLabels } from '#shared/plan/numbering.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { headOf } from '#shared/plan/sourceOf.ts'
+import { headOf } from '#shared/plan/blocks/sourceOf.ts'
 
 /** Where each block's words and number start in the whole source text (`sourceOf`), in UTF-16 units. */
 export function textOffsets(

@@ -1,4 +1,4 @@
-import type { Block, Front } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { questionsOf } from './questions.ts'
 

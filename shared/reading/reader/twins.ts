@@ -2,9 +2,9 @@
  * A twin is a goal that only counts the object of a task: the 一间 of 年底前建好一间休息室. It gives no row. Earlier
  * releases listed it beside its item, so it stays where a member dropped that item or gave the goal a value.
  */
-import { tailsIn } from '#shared/plan/fields.ts'
+import { tailsIn } from '#shared/plan/fields/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { decidedRole, isRejectable, verdictKey, type Verdicts } from '#shared/plan/verdicts.ts'
+import { decidedRole, isRejectable, verdictKey, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { overlap, quoteSpan } from './fields/spans.ts'
 import { startsWithSeason } from './items/seasonalItems.ts'
 

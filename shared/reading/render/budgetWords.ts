@@ -1,5 +1,5 @@
 /** How a typed budget is printed: `=400*20` is the sum 8000元, with the working 400元×20. */
-import { isBlank } from '#shared/plan/fields.ts'
+import { isBlank } from '#shared/plan/fields/fields.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
 import {
   HAS_CURRENCY,

@@ -1,4 +1,4 @@
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { type NoticeLine, noticeParts, signatureIndexes } from '../reader/frontMatter.ts'
 import { withSigners } from './signatures.ts'
 

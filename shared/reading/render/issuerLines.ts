@@ -1,4 +1,4 @@
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { signatureIndexes } from '../reader/frontMatter.ts'
 
 /** Enough for joint issuers, their date and a few empty lines. */

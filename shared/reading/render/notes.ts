@@ -1,5 +1,5 @@
-import type { Block } from '#shared/plan/block.ts'
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import type { Amount, Deadline, Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { itemOf } from '../reader/entries.ts'
 import { parseTime } from '../reader/values.ts'

@@ -1,5 +1,5 @@
 /** How labelled fields are printed in their block, in a plan that has the setting `fields`. */
-import type { Block, FieldPlacement } from '#shared/plan/block.ts'
+import type { Block, FieldPlacement } from '#shared/plan/blocks/block.ts'
 import {
   type FieldName,
   fieldDeletions,
@@ -7,7 +7,7 @@ import {
   isBlank,
   type LabelledField,
   tailsIn,
-} from '#shared/plan/fields.ts'
+} from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { type LiveBlock, withoutStruck } from '../reader/text.ts'

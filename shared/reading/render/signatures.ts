@@ -1,5 +1,5 @@
 /** A signature with the people who sign it. Their names need the reader, which issuerLines.ts does without. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { isIssuer, MAX_LINE, signedOnIn } from '../reader/frontMatter.ts'
 import { MAX_SIGNATURE_LINES, mayBeSigner } from '../reader/lines.ts'
 import { toSimplified } from '../reader/text.ts'

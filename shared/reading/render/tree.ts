@@ -1,11 +1,11 @@
 import { z } from 'zod'
-import { ALIGNMENTS } from '#shared/plan/align.ts'
-import { CELL_COLUMNS, CELL_ROWS, HEADING_LEVELS } from '#shared/plan/block.ts'
+import { ALIGNMENTS } from '#shared/plan/blocks/align.ts'
+import { CELL_COLUMNS, CELL_ROWS, HEADING_LEVELS } from '#shared/plan/blocks/block.ts'
 import { FileHash, Pixels } from '#shared/plan/files/file.ts'
 import { BlockId } from '#shared/plan/ids.ts'
-import { ImageSize } from '#shared/plan/image.ts'
-import { MAX_INDENT, type Orientation, ORIENTATIONS } from '#shared/plan/layout.ts'
-import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
+import { ImageSize } from '#shared/plan/blocks/image.ts'
+import { MAX_INDENT, type Orientation, ORIENTATIONS } from '#shared/plan/blocks/layout.ts'
+import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/blocks/masthead.ts'
 import { Month, Plan } from '#shared/plan/plan.ts'
 import { mayLink } from '#shared/text/mayLink.ts'
 
@@ -35,7 +35,7 @@ export type Run = z.infer<typeof Run>
 /** Null where the document stores none, as for an imported paragraph inside a cell. */
 const Id = BlockId.nullable()
 
-/** On a top-level block that starts a new page (shared/plan/layout.ts). */
+/** On a top-level block that starts a new page (shared/plan/blocks/layout.ts). */
 const Page = z.enum(ORIENTATIONS).exactOptional()
 
 const textFields = {
@@ -73,7 +73,7 @@ const MonthHeading = z.strictObject({
 })
 export type MonthHeading = z.infer<typeof MonthHeading>
 
-/** `file` is the content's hash, so a fingerprint covers the image itself. See shared/plan/image.ts. */
+/** `file` is the content's hash, so a fingerprint covers the image itself. See shared/plan/blocks/image.ts. */
 const ImageBlock = z.strictObject({
   type: z.literal('image'),
   id: Id,

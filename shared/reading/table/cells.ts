@@ -1,10 +1,10 @@
 /** An entry's cells in the task table. Each has the author's words, unless a heading or a correction gives the value. */
-import { isBlank, withoutLabelled } from '#shared/plan/fields.ts'
+import { isBlank, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { budgetWords, type Entry } from '../budget/total.ts'
 import type { Cells } from '../reader/matchRows.ts'
 import { trimTrailing } from '../reader/text.ts'
-import { isMarked } from '#shared/plan/readAs.ts'
+import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { numericDates, parseQuantity, parseTime } from '../reader/values.ts'
 import { formatMonths, showAmount } from '../render/notes.ts'
 

@@ -1,5 +1,5 @@
 /** A plan's costs as rows of the task table. A cost has only a title and a budget. */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { moneyIn } from '../reader/values.ts'
 import { showAmount } from '../render/notes.ts'

@@ -1,6 +1,6 @@
 /** The task table's rows by month, owner or section. A row may be in several groups, but counts in only one. */
 import type { Amount, Section } from '#shared/plan/plan.ts'
-import type { TermMonth } from '#shared/plan/term.ts'
+import type { TermMonth } from '#shared/plan/calendar/term.ts'
 import { sumsOf } from '../reader/sums.ts'
 import { fullerNames } from './shortNames.ts'
 import type { TaskRow, TaskTable } from './table.ts'

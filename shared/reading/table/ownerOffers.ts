@@ -1,8 +1,8 @@
 /** The people whom the sentence of a row without an owner names (RULES R17). They are offered, and never read. */
-import { isGiven, ownerAnswersOf } from '#shared/plan/ownerAnswers.ts'
+import { isGiven, ownerAnswersOf } from '#shared/plan/decisions/ownerAnswers.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { givenName } from '#shared/plan/nameKeys.ts'
-import type { Verdicts } from '#shared/plan/verdicts.ts'
+import { givenName } from '#shared/plan/decisions/nameKeys.ts'
+import type { Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { nameFinder, subjectsOfWill } from '../reader/values.ts'
 import { maskFields, overlap, quoteSpan, rowOfAnswer, sentenceAround } from '../reader/entries.ts'
 import type { TableBlock, TaskRow } from './table.ts'

@@ -1,5 +1,5 @@
 /** The task table's rows as they are printed, in a plan's annex and in the separate 任务分解表. */
-import { isBlank } from '#shared/plan/fields.ts'
+import { isBlank } from '#shared/plan/fields/fields.ts'
 import { type Amount, ceilingOf, type Plan, type Sum } from '#shared/plan/plan.ts'
 import { budgetWords, type Entry } from '../budget/total.ts'
 import { type PrintedBudget, printedBudget } from '../render/budgetWords.ts'

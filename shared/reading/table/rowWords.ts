@@ -1,5 +1,5 @@
 /** Reads a printed row back into the words of its entry's fields: the inverse of `printedRows`. */
-import { FIELD_NAMES, type FieldName, isBlank } from '#shared/plan/fields.ts'
+import { FIELD_NAMES, type FieldName, isBlank } from '#shared/plan/fields/fields.ts'
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import { isPending } from '../reader/entries.ts'
 import { costsNothing, parseFrequency, parseMoney } from '../reader/values.ts'

@@ -1,5 +1,5 @@
 /** Which owners' names may be short for others. */
-import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import { toSimplified } from '../reader/text.ts'
 
 /** What colleagues put around a surname or a given name. */

@@ -1,7 +1,7 @@
 /** A row's title without the words that its other columns repeat. */
-import type { Front } from '#shared/plan/block.ts'
+import type { Front } from '#shared/plan/blocks/block.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { givenName } from '#shared/plan/nameKeys.ts'
+import { givenName } from '#shared/plan/decisions/nameKeys.ts'
 import { EVENT_VERBS, PHRASES } from '../reader/entries.ts'
 import { BUDGET_WORD, NAMES_BUDGET, ROLES, TOTAL } from '../reader/values.ts'
 import { pattern, toSimplified, withFlags } from '../reader/text.ts'

@@ -1,9 +1,9 @@
 /** The task table (任务表): a plan's goals and items as rows. The screen and the paper both show this. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { type Amount, ceilingOf, type Plan, type Section, type Sum } from '#shared/plan/plan.ts'
-import { sum } from '#shared/plan/sum.ts'
-import { type TermMonth, termOf } from '#shared/plan/term.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
+import { type TermMonth, termOf } from '#shared/plan/calendar/term.ts'
 import type { CostedPlan } from '../budget/kept.ts'
 import { type BudgetLine, statedTotal } from '../reader/sums.ts'
 import type { Combination } from '../budget/schema.ts'

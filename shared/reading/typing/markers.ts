@@ -1,7 +1,7 @@
 /** Decides which lines keep the number or dash that Enter supplied. */
-import { isFieldLine } from '#shared/plan/fields.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
-import { listKey, listMarker, nextMarker, paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import { isFieldLine } from '#shared/plan/fields/fields.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { listKey, listMarker, nextMarker, paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { NewBlock } from '../reader/entries.ts'
 import { endsSchedule } from '../reader/lines.ts'
 import { isDetailLine, moneyIn, monthHeadingOf } from '../reader/values.ts'

@@ -1,8 +1,8 @@
 /** Decides from the text alone whether a line opens a month or a section. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { type BlockLabel, sameRun, typedNumber } from '#shared/plan/numbering.ts'
-import { listMarker } from '#shared/plan/paragraphNumbers.ts'
+import { type BlockLabel, sameRun, typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { monthHeadingOf } from '../reader/values.ts'
 import { hasMonthLabel, readWithMarkers } from './markers.ts'
 import { isEntry, type NewLine, partsOf } from './parts.ts'

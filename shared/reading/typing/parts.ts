@@ -1,7 +1,7 @@
 /** Turns blocks back into lines of text, and asks the importer's line reader what those lines are. */
-import type { Block, HeadingLevel } from '#shared/plan/block.ts'
+import type { Block, HeadingLevel } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { BlockLabel } from '#shared/plan/numbering.ts'
+import type { BlockLabel } from '#shared/plan/numbering/numbering.ts'
 import { joinRecords, type NewBlock } from '../reader/entries.ts'
 import { LineReader } from '../reader/lines.ts'
 import { joinTimeLines } from '../reader/values.ts'

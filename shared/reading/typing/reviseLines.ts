@@ -1,9 +1,9 @@
 /** Makes newly typed lines the blocks that an import would make of them (RULES T11). */
-import type { Block, Front } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { keepNumbers } from '#shared/plan/keepNumbers.ts'
-import { type BlockLabel, printNumber, sameRun, typedNumber } from '#shared/plan/numbering.ts'
-import { listMarker } from '#shared/plan/paragraphNumbers.ts'
+import { keepNumbers } from '#shared/plan/numbering/keepNumbers.ts'
+import { type BlockLabel, printNumber, sameRun, typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { UNFINISHED } from '../reader/text.ts'
 import { endsList, readWithMarkers } from './markers.ts'
 import { monthsAlone } from './opening.ts'

@@ -1,5 +1,5 @@
 import type { UserId } from '#shared/plan/ids.ts'
-import type { RefusalCode, Rejection } from '#shared/plan/refusals.ts'
+import type { RefusalCode, Rejection } from '#shared/plan/validation/refusals.ts'
 import type { Role } from '../roles.ts'
 import { changedFields } from './corrections.ts'
 import {

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
-import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import { MAX_VOTERS, Outcome, Rule } from './rule.ts'
 
 const MAX_TELLERS = 20

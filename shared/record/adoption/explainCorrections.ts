@@ -1,5 +1,5 @@
 /** Corrections in words, for screens, files and the public page. */
-import { formatDate } from '#shared/plan/formatDate.ts'
+import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { changedFields, type Correction, type MeetingRecord, type Reopening } from './corrections.ts'
 

@@ -1,8 +1,8 @@
 import { z } from 'zod'
 import { Attachment } from '#shared/plan/files/file.ts'
 import { BlockId, EventId } from '#shared/plan/ids.ts'
-import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
-import type { Fault } from '#shared/plan/refusals.ts'
+import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
+import type { Fault } from '#shared/plan/validation/refusals.ts'
 
 export const MAX_ATTACHMENTS = 9
 export const MAX_TITLE_LENGTH = 200

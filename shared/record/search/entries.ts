@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
-import { blockLabels } from '#shared/plan/numbering.ts'
-import { planName } from '#shared/plan/planName.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
+import { planName } from '#shared/plan/blocks/planName.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { listThreads, type Threads } from '../threads.ts'
 import { normalize, type SearchEntry } from './match.ts'

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { hashOf } from '#shared/plan/hash.ts'
-import { imageLabel } from '#shared/plan/image.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
+import { imageLabel } from '#shared/plan/blocks/image.ts'
 import { NODES } from '../schema.ts'
 
 export type Attrs = Readonly<Record<string, unknown>>

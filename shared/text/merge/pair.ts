@@ -1,5 +1,5 @@
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { type Keys, pairBy } from '#shared/plan/pairBy.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { type Keys, pairBy } from '#shared/plan/compare/pairBy.ts'
 import { idsOf, type Node, textOf } from './node.ts'
 
 /** Element and id together: the binding reuses elements for other blocks, and an id can occur twice. */

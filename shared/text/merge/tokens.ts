@@ -1,5 +1,5 @@
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { NUMERALS, splitTokens } from '#shared/plan/splitTokens.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { NUMERALS, splitTokens } from '#shared/plan/compare/splitTokens.ts'
 import { pushAll } from './arrays.ts'
 import { type Node, ownText, type Run } from './node.ts'
 

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { InviteId, PlanId, UserId } from '#shared/plan/ids.ts'
-import { MAX_INVITE_USES } from '#shared/plan/limits.ts'
+import { MAX_INVITE_USES } from '#shared/plan/validation/limits.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { Role } from '#shared/record/roles.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'

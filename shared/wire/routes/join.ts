@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { UserId } from '#shared/plan/ids.ts'
-import { MAX_ANONYMOUS_BODY_BYTES, MAX_INVITE_USES } from '#shared/plan/limits.ts'
+import { MAX_ANONYMOUS_BODY_BYTES, MAX_INVITE_USES } from '#shared/plan/validation/limits.ts'
 import { mayChangeRole } from '#shared/record/permissions.ts'
 import { InvitePeek, Me } from '../api.ts'
 import { Empty, LinkToken, Name, TokenBody } from '../fields.ts'

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { PlanId } from '#shared/plan/ids.ts'
-import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
+import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/validation/limits.ts'
 import { Role } from '#shared/record/roles.ts'
 import { Me } from '../api.ts'
 import { Empty, LinkToken, Name, TokenBody } from '../fields.ts'

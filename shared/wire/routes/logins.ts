@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
+import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/validation/limits.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { LoginMade, LoginPeek, Me } from '../api.ts'
 import { TokenBody, UserParams } from '../fields.ts'

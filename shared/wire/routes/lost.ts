@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { FileHash } from '#shared/plan/files/file.ts'
 import { EventId, PlanId } from '#shared/plan/ids.ts'
-import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { LostEvent } from '#shared/record/lost.ts'
 import { ErasureBody, LostFacts } from '#shared/record/lostSummary.ts'
 import { mayInvite } from '#shared/record/permissions.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { MAX_ROSTER_NAMES } from '#shared/plan/limits.ts'
+import { MAX_ROSTER_NAMES } from '#shared/plan/validation/limits.ts'
 import { mayChangeRole, mayInvite } from '#shared/record/permissions.ts'
 import { Circle, Role } from '#shared/record/roles.ts'
 import { KnownMember, MemberRow } from '../api.ts'

@@ -1,11 +1,11 @@
 /** The routes by which programs change a plan and follow it. The client imports none of this. */
 import { z } from 'zod'
 import { BlockId, EventId } from '#shared/plan/ids.ts'
-import { Refusal } from '#shared/plan/refusals.ts'
+import { Refusal } from '#shared/plan/validation/refusals.ts'
 import { mayComment } from '#shared/record/permissions.ts'
 import { CommentFields, CommentText } from '#shared/record/threads.ts'
 import { Anchor } from '#shared/text/anchorSchema.ts'
-import { MAX_OPERATIONS, OperationRequest } from '#shared/writing/operationSchema.ts'
+import { MAX_OPERATIONS, OperationRequest } from '#shared/writing/requests/operationSchema.ts'
 import { PlanParams } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 

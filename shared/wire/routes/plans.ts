@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { PlanId } from '#shared/plan/ids.ts'
-import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { mayCreatePlan } from '#shared/record/permissions.ts'
 import { Standing } from '#shared/record/standing.ts'
 import { PlanCreated, PlanRow } from '../api.ts'

@@ -1,4 +1,4 @@
-import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
+import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/validation/limits.ts'
 import { TokenBody } from '../fields.ts'
 import {
   BackupCheck,

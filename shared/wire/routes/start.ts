@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
+import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/validation/limits.ts'
 import { Me } from '../api.ts'
 import { LinkToken, Name, TokenBody } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'

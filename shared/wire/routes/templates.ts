@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { mayCreatePlan, mayInvite } from '#shared/record/permissions.ts'
 import { Empty, Name } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'

@@ -6,17 +6,17 @@ import {
   lineKey,
   type PartAnswer,
   partKey,
-} from '#shared/plan/answers.ts'
-import type { Block, Front } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { ownerAnswersOf, ownerKey } from '#shared/plan/ownerAnswers.ts'
+} from '#shared/plan/decisions/answers.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { ownerAnswersOf, ownerKey } from '#shared/plan/decisions/ownerAnswers.ts'
 import {
   decidedRole,
   droppedKey,
   sumVerdicts,
   type Verdicts,
   withoutRejected,
-} from '#shared/plan/verdicts.ts'
+} from '#shared/plan/decisions/verdicts.ts'
 import { markerLength } from '#shared/reading/reader/entries.ts'
 import {
   answersOf,
@@ -27,9 +27,9 @@ import {
   sumParts,
 } from '#shared/reading/reader/answers.ts'
 import { linesWithSums } from '#shared/reading/reader/sums.ts'
-import { applyStep, type Change, type Step } from '../change.ts'
+import { applyStep, type Change, type Step } from '../change/change.ts'
 import { entryMark, lineMark } from '../fields/blockText.ts'
-import type { ReadText } from '../workingCopy.ts'
+import type { ReadText } from '../change/workingCopy.ts'
 import { holdAnswers, wordVerdicts } from './hold.ts'
 
 /** A line with answers, as it was before an edit changed it. */

@@ -7,9 +7,9 @@ import {
   lineKey,
   type PartAnswer,
   partKey,
-} from '#shared/plan/answers.ts'
-import type { Block } from '#shared/plan/block.ts'
-import { isMarked } from '#shared/plan/readAs.ts'
+} from '#shared/plan/decisions/answers.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import {
   askedKey,
   asReadKey,
@@ -18,7 +18,7 @@ import {
   sumVerdicts,
   type Verdicts,
   withoutRejected,
-} from '#shared/plan/verdicts.ts'
+} from '#shared/plan/decisions/verdicts.ts'
 import {
   basisOf,
   entryMarksOf,

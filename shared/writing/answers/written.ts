@@ -1,12 +1,12 @@
 /** Which lines a list of operations answers. */
-import { answersByBlock, lineKey } from '#shared/plan/answers.ts'
-import { blockOfKey, isRejection, isSumKey, type Verdicts } from '#shared/plan/verdicts.ts'
+import { answersByBlock, lineKey } from '#shared/plan/decisions/answers.ts'
+import { blockOfKey, isRejection, isSumKey, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { entryMarksOf, isWholeLine, type Part } from '#shared/reading/reader/answers.ts'
 import { budgetsIn, sumsAt, sumsOfPlan } from '../costs/sums.ts'
-import { fillsBlock } from '../deleteEntry.ts'
+import { fillsBlock } from '../entries/deleteEntry.ts'
 import { entryIn } from '../fields/entry.ts'
 import type { Operation } from '../operations.ts'
-import type { WorkingCopy } from '../workingCopy.ts'
+import type { WorkingCopy } from '../change/workingCopy.ts'
 import { holdAnswers } from './hold.ts'
 
 /** The block that an operation makes plain text as a whole. */

@@ -1,5 +1,5 @@
 /** Writes the balance lines of a budget section (reading/reader/sums/balance.ts), and makes those that were right follow a change. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Amount, Plan, Sum } from '#shared/plan/plan.ts'
 import {
@@ -12,9 +12,9 @@ import {
   signedValue,
 } from '#shared/reading/reader/sums.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
-import type { Step } from '../change.ts'
-import { deleteBlock } from '../deleteEntry.ts'
-import { type ReadText, WorkingCopy } from '../workingCopy.ts'
+import type { Step } from '../change/change.ts'
+import { deleteBlock } from '../entries/deleteEntry.ts'
+import { type ReadText, WorkingCopy } from '../change/workingCopy.ts'
 import { budgetRange, endOfBudget, removeEmptySection } from './budgetSection.ts'
 import { colonFor, fillsLine, replacing, titleOf } from './costWords.ts'
 import { isTotalOfLines, type PlacedSum, sumsOfPlan, sumsOfBlock } from './sums.ts'

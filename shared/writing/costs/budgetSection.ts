@@ -1,16 +1,16 @@
 /** Writes a line into the plan's budget section, and makes that section if there is none. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { balanceLines, shapeOf, sumsOf } from '#shared/reading/reader/sums.ts'
 import { endsSchedule, sectionKind } from '#shared/reading/reader/lines.ts'
 import { isTotalRow, parseMoney } from '#shared/reading/reader/values.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
-import { endOf, endOfBody, sectionAround } from '../addEntry.ts'
-import { rewriteCell } from '../editEntry.ts'
-import { serialColumn } from '../serials.ts'
-import { cellsOf, insertRow } from '../tableRows.ts'
-import type { WorkingCopy } from '../workingCopy.ts'
+import { endOf, endOfBody, sectionAround } from '../entries/addEntry.ts'
+import { rewriteCell } from '../entries/editEntry.ts'
+import { serialColumn } from '../schedule/serials.ts'
+import { cellsOf, insertRow } from '../schedule/tableRows.ts'
+import type { WorkingCopy } from '../change/workingCopy.ts'
 import { isTotalOfLines, sumsOfPlan } from './sums.ts'
 
 const HEADINGS: Record<Plan['lang'], string> = { 'zh-Hans': '经费预算', 'zh-Hant': '經費預算', en: 'Budget' }

@@ -1,7 +1,7 @@
 /** Where a cost has its title and its other words, and how an amount is written in the style of another. */
-import type { Block } from '#shared/plan/block.ts'
-import { endOfWords } from '#shared/plan/fields.ts'
-import { times } from '#shared/plan/numerals.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { endOfWords } from '#shared/plan/fields/fields.ts'
+import { times } from '#shared/plan/numbering/numerals.ts'
 import type { Amount, Sum } from '#shared/plan/plan.ts'
 import { markerLength, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
 import { currencyKey, parseMoney, withoutPadding } from '#shared/reading/reader/values.ts'
@@ -9,9 +9,9 @@ import { cellsOf } from '#shared/reading/reader/sums.ts'
 import { clausesOf, sentencesIn } from '#shared/reading/reader/text.ts'
 import { printedBudget } from '#shared/reading/render/budgetWords.ts'
 import { PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
-import { writtenSpan } from '../editEntry.ts'
+import { writtenSpan } from '../entries/editEntry.ts'
 import type { Passage } from '../operations.ts'
-import type { ReadText } from '../workingCopy.ts'
+import type { ReadText } from '../change/workingCopy.ts'
 import { type PlacedSum, sumsOfBlock } from './sums.ts'
 
 const FIGURE = /\d[\d,]*(?:\.\d+)?/u

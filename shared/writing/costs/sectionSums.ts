@@ -1,11 +1,11 @@
 /** One answer for all the sums of a section, such as one that is called Money. */
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { decidedRole } from '#shared/plan/verdicts.ts'
+import { decidedRole } from '#shared/plan/decisions/verdicts.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import { isNameAndPrice } from '#shared/reading/reader/sums.ts'
 import type { DecideSection, Refusal } from '../operations.ts'
-import type { WorkingCopy } from '../workingCopy.ts'
+import type { WorkingCopy } from '../change/workingCopy.ts'
 import { type PlacedSum, sumsOfPlan } from './sums.ts'
 
 export type SectionSums = { heading: BlockId; sums: { sum: Sum; isTicked: boolean }[] }

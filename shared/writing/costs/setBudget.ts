@@ -2,7 +2,7 @@
 import type { Plan } from '#shared/plan/plan.ts'
 import { sentencesIn } from '#shared/reading/reader/text.ts'
 import type { Refusal } from '../operations.ts'
-import type { WorkingCopy } from '../workingCopy.ts'
+import type { WorkingCopy } from '../change/workingCopy.ts'
 import { addToBudgetSection, removeEmptySection } from './budgetSection.ts'
 import { amountWords, replacing, wordsOfCost } from './costWords.ts'
 import { deleteSum } from './editCost.ts'

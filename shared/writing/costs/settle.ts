@@ -1,6 +1,6 @@
 /** Reads the sums back after the last step, and stores a verdict wherever the rules alone would not give what was meant. */
-import { fieldsIn } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import {
   decidedRole,
@@ -10,11 +10,11 @@ import {
   type SumRole,
   sumVerdicts,
   type Verdicts,
-} from '#shared/plan/verdicts.ts'
+} from '#shared/plan/decisions/verdicts.ts'
 import { overlap, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import type { Passage, Refusal } from '../operations.ts'
-import type { ExpectedSum, WorkingCopy } from '../workingCopy.ts'
+import type { ExpectedSum, WorkingCopy } from '../change/workingCopy.ts'
 import { type PlacedSum, sumsAt, sumsOfPlan } from './sums.ts'
 
 const VERDICT_ROLES = {

@@ -1,6 +1,6 @@
 /** A text's sums of money as the writer needs them: where each stands, and what the plan makes of it. */
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import type { Reading } from '#shared/reading/reader/entries.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'

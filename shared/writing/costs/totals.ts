@@ -1,10 +1,10 @@
 /** Makes each 小计 and 合计 of the text follow its parts, if it was right before the change. */
 import { ceilingOf } from '#shared/plan/plan.ts'
-import { sum as add } from '#shared/plan/sum.ts'
+import { sum as add } from '#shared/plan/lib/sum.ts'
 import { currencyKey } from '#shared/reading/reader/values.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
-import type { Step } from '../change.ts'
-import type { ReadText, WorkingCopy } from '../workingCopy.ts'
+import type { Step } from '../change/change.ts'
+import type { ReadText, WorkingCopy } from '../change/workingCopy.ts'
 import { replacing, withValue } from './costWords.ts'
 import { isTotalOfLines, type PlacedSum, sumsAt, sumsOfPlan } from './sums.ts'
 

@@ -1,12 +1,12 @@
 /** Counts a rate, a bare figure or a sum that was only partly read, as the author says. Her words stay. */
-import { fieldsIn } from '#shared/plan/fields.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import type { Plan, Sum } from '#shared/plan/plan.ts'
 import { cellsOf, mayBeForeign, REST_OF_VALUE } from '#shared/reading/reader/sums.ts'
 import { sumsIn, withTotal } from '#shared/reading/reader/values.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
-import { writtenSpan } from '../editEntry.ts'
+import { writtenSpan } from '../entries/editEntry.ts'
 import type { DecideFigure, Passage, Refusal } from '../operations.ts'
-import type { WorkingCopy } from '../workingCopy.ts'
+import type { WorkingCopy } from '../change/workingCopy.ts'
 import { amountWords, replacing } from './costWords.ts'
 import { type PlacedSum, sumsOfBlock } from './sums.ts'
 

@@ -1,6 +1,6 @@
 /** Edits a block's words by offsets in `Block.text`. A cell or a list item has them in several paragraphs. */
 import type { BlockId } from '#shared/plan/ids.ts'
-import { READ_AS, type ReadAs } from '#shared/plan/readAs.ts'
+import { READ_AS, type ReadAs } from '#shared/plan/blocks/readAs.ts'
 import { sharedEnd, sharedStart } from '#shared/text/sharedEnds.ts'
 import { decodeMarks, encodeMarks } from '#shared/text/merge/marks.ts'
 import { at, HARD_BREAK } from '#shared/text/merge/node.ts'

@@ -1,8 +1,8 @@
 /** What an edit or a mark makes of a block's words. */
-import type { Block } from '#shared/plan/block.ts'
-import { hashOf } from '#shared/plan/hash.ts'
-import { type Mark, type MarkedText, markTypesPerUnit, marksOf } from '#shared/plan/marks.ts'
-import { READ_AS, type ReadAs } from '#shared/plan/readAs.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
+import { type Mark, type MarkedText, markTypesPerUnit, marksOf } from '#shared/plan/blocks/marks.ts'
+import { READ_AS, type ReadAs } from '#shared/plan/blocks/readAs.ts'
 import type { EntryKind } from '#shared/reading/reader/entries.ts'
 import type { Span } from '#shared/reading/reader/text.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'

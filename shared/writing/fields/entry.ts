@@ -1,9 +1,9 @@
 /** A goal or an item as words, with all that is needed to read them again after an edit. */
-import type { Block, Front } from '#shared/plan/block.ts'
-import { applyEdit, endOfWords, type FieldName, tailsIn } from '#shared/plan/fields.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
+import { applyEdit, endOfWords, type FieldName, tailsIn } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { type Verdicts, withoutRejected } from '#shared/plan/verdicts.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { type Verdicts, withoutRejected } from '#shared/plan/decisions/verdicts.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import {
   type BlockContext,

@@ -1,5 +1,5 @@
 /** The item of a scheme for one event has its name in the title, and may have its owner on another line. */
-import { applyEdit, BLANK, type FieldName } from '#shared/plan/fields.ts'
+import { applyEdit, BLANK, type FieldName } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { isEventLine, type WordsOf, wordsOf } from '#shared/reading/reader/entries.ts'
 import { type Entry, sentenceOf, wordsOfField } from './entry.ts'

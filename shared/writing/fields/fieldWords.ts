@@ -1,8 +1,8 @@
 /** Values as the words that give them. */
-import type { FieldName } from '#shared/plan/fields.ts'
-import { FIGURE_FIELDS } from '#shared/plan/figureFix.ts'
-import type { FixField } from '#shared/plan/fix.ts'
-import { langOf } from '#shared/plan/lang.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
+import { FIGURE_FIELDS } from '#shared/plan/decisions/figureFix.ts'
+import type { FixField } from '#shared/plan/decisions/fix.ts'
+import { langOf } from '#shared/plan/blocks/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import {
   FIELDS_OF,

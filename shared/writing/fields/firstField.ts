@@ -1,7 +1,7 @@
 /** Prose that is no entry becomes an item by its first field, and prose again without it. */
-import { FIELD_LABELS, type LabelKey, scopedLabel } from '#shared/plan/fieldLabels.ts'
-import { fieldInsertion } from '#shared/plan/fieldEdits.ts'
-import { applyEdit, deletion, endOfWords, isOwnField, tailsIn } from '#shared/plan/fields.ts'
+import { FIELD_LABELS, type LabelKey, scopedLabel } from '#shared/plan/fields/fieldLabels.ts'
+import { fieldInsertion } from '#shared/plan/fields/fieldEdits.ts'
+import { applyEdit, deletion, endOfWords, isOwnField, tailsIn } from '#shared/plan/fields/fields.ts'
 import { kindOf, overlap, type Placed } from '#shared/reading/reader/entries.ts'
 import { clausesOf, sentencesIn } from '#shared/reading/reader/text.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'

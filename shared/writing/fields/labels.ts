@@ -1,6 +1,6 @@
 /** The edits that give an entry a labelled field, or change the one that it has. */
-import { FIELD_LABELS, type LabelKey, scopedLabel } from '#shared/plan/fieldLabels.ts'
-import { fieldInsertion } from '#shared/plan/fieldEdits.ts'
+import { FIELD_LABELS, type LabelKey, scopedLabel } from '#shared/plan/fields/fieldLabels.ts'
+import { fieldInsertion } from '#shared/plan/fields/fieldEdits.ts'
 import {
   endOfWords,
   fieldDeletions,
@@ -8,7 +8,7 @@ import {
   type LabelledField,
   tailsIn,
   withoutBracketedFields,
-} from '#shared/plan/fields.ts'
+} from '#shared/plan/fields/fields.ts'
 import {
   COMMITMENT,
   isClock,

@@ -1,5 +1,5 @@
 /** The values to write after a new sentence, so that no cell but the title changes. */
-import type { FieldName } from '#shared/plan/fields.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import {
   emptyField,

@@ -1,5 +1,5 @@
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
-import { printChinese } from '#shared/plan/numerals.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
+import { printChinese } from '#shared/plan/numbering/numerals.ts'
 
 /** A month's number or name, with its punctuation and with words that would suit any month. */
 const ONE_MONTH =

@@ -1,7 +1,7 @@
 /** The edits that replace a value's own words where they stand. */
 import { type DaySpan, includesDays } from '#shared/plan/calendar/days.ts'
-import { deletion, type FieldName, withoutBracketedFields } from '#shared/plan/fields.ts'
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import { deletion, type FieldName, withoutBracketedFields } from '#shared/plan/fields/fields.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { maskQuoted, pattern, type Span, withFlags } from '#shared/reading/reader/text.ts'
 import {

@@ -1,5 +1,5 @@
 /** Reads an edit back: it must give the new value, and leave the rest alone. */
-import { type FieldName, isBlank } from '#shared/plan/fields.ts'
+import { type FieldName, isBlank } from '#shared/plan/fields/fields.ts'
 import { isSameBudget } from '#shared/reading/reader/sums.ts'
 import {
   doubtedField,

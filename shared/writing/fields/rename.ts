@@ -3,7 +3,7 @@
  * of each entry that would not stay as it is are marked.
  * A suggestion carries no marks, so there the renamed entry itself may go with the old words.
  */
-import { endOfWords, fieldDeletions, fieldsIn } from '#shared/plan/fields.ts'
+import { endOfWords, fieldDeletions, fieldsIn } from '#shared/plan/fields/fields.ts'
 import {
   type EntryKind,
   type FieldValues,

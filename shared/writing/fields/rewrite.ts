@@ -1,5 +1,5 @@
 /** Gives an entry another sentence and new fields. No other entry changes, unless it has the same words or budget. */
-import { type FieldName, isBlank } from '#shared/plan/fields.ts'
+import { type FieldName, isBlank } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { FIELDS_OF, kindOf, type Reading, valuesIn } from '#shared/reading/reader/entries.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'

@@ -1,8 +1,8 @@
 /** The time, owner and budget that an entry in a table takes from other cells of its row. */
-import type { Block } from '#shared/plan/block.ts'
-import type { FieldName } from '#shared/plan/fields.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { langOf } from '#shared/plan/lang.ts'
+import { langOf } from '#shared/plan/blocks/lang.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import {
   type CellContext,

@@ -2,7 +2,7 @@
  * Sets a field by writing words: where its value stands in the sentence or the row, or else in a labelled field. Each
  * edit is read back, and the first that gives the value and leaves every other entry alone is taken.
  */
-import { applyEdit, BLANK, type FieldName, isBlank, withoutLabelled } from '#shared/plan/fields.ts'
+import { applyEdit, BLANK, type FieldName, isBlank, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { isSameBudget } from '#shared/reading/reader/sums.ts'
 import { FIELDS_OF, parseField, type Placed } from '#shared/reading/reader/entries.ts'

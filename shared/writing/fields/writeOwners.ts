@@ -1,8 +1,8 @@
 /** Sets an entry's owners. If its sentence names them, an answer is stored in place of a label (RULES R17). */
-import { isGiven, lastTurns, type OwnerAnswer, subjectOf } from '#shared/plan/ownerAnswers.ts'
+import { isGiven, lastTurns, type OwnerAnswer, subjectOf } from '#shared/plan/decisions/ownerAnswers.ts'
 import { answerFor, rowOfAnswer } from '#shared/reading/reader/entries.ts'
 import { namesIn } from '#shared/reading/reader/values.ts'
-import { givenName } from '#shared/plan/nameKeys.ts'
+import { givenName } from '#shared/plan/decisions/nameKeys.ts'
 import { entriesOf, type Entry, placedOf, readingOf, withEdits } from './entry.ts'
 import { editsOfRepeat, type Wanted } from './ownWords.ts'
 import { changedOthers } from './readBack.ts'

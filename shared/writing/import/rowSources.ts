@@ -1,6 +1,6 @@
 /** Finds the entry, or else the words, that each row of an imported annex was made from. */
-import type { Block } from '#shared/plan/block.ts'
-import { bareWords } from '#shared/plan/similarity.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { bareWords } from '#shared/plan/compare/similarity.ts'
 import { overlap, quoteSpan } from '#shared/reading/reader/entries.ts'
 import { clausesOf, sentencesIn, withoutStruck } from '#shared/reading/reader/text.ts'
 import { uncapitalised } from '#shared/reading/render/annex.ts'
@@ -10,7 +10,7 @@ import { releasedTitle } from '#shared/reading/table/releasedTitle.ts'
 import { shortTitle } from '#shared/reading/table/shortTitle.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import type { Passage } from '../operations.ts'
-import type { ReadText } from '../workingCopy.ts'
+import type { ReadText } from '../change/workingCopy.ts'
 
 export type RowSource = {
   cells: RowCells

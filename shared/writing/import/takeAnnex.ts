@@ -2,9 +2,9 @@
  * Takes the annex that an export attached out of an imported document. It is known by its words alone, because Markdown
  * and pasted text carry no mark of their origin.
  */
-import { cut } from '#shared/plan/marks.ts'
+import { cut } from '#shared/plan/blocks/marks.ts'
 import { Plan } from '#shared/plan/plan.ts'
-import { bareWords } from '#shared/plan/similarity.ts'
+import { bareWords } from '#shared/plan/compare/similarity.ts'
 import { withoutLines } from '#shared/reading/inputs/collection.ts'
 import type { Cell } from '#shared/reading/inputs/docx/cell.ts'
 import type { DocumentText } from '#shared/reading/inputs/docx/document.ts'

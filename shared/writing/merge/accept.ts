@@ -1,6 +1,6 @@
 /** Accepts a suggestion: turns what it stores into a change, and applies that or says what is in the way. */
 import type * as Y from 'yjs'
-import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import { type Edit, editsBetween } from '#shared/text/suggestion.ts'

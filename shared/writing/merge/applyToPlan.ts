@@ -1,6 +1,6 @@
 /** Applies earlier changes to today's plan: a suggestion, a restored passage, a set-aside edit or a conflict's choice. */
-import { isRenamedKey } from '#shared/plan/renames.ts'
-import { isRejection, type Verdicts } from '#shared/plan/verdicts.ts'
+import { isRenamedKey } from '#shared/plan/decisions/renames.ts'
+import { isRejection, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { findBlocks } from '#shared/text/merge/applying/findBlocks.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'

@@ -1,8 +1,8 @@
 /** Makes the conflicts of rows. Each stores the change that gives our version, which is written and checked here. */
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { renamedKey } from '#shared/plan/renames.ts'
-import { decidedRole, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
+import { renamedKey } from '#shared/plan/decisions/renames.ts'
+import { decidedRole, sumVerdicts, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { quoteSpan, sentenceAround } from '#shared/reading/reader/entries.ts'
 import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'

@@ -2,7 +2,7 @@
  * A verdict is stored under the words that it is about. If Anna drops 踏青 and Ben renames it 春游, her verdict would no
  * longer find its row, so the merge stores each verdict again under the merged words.
  */
-import { startsFrom } from '#shared/plan/renames.ts'
+import { startsFrom } from '#shared/plan/decisions/renames.ts'
 import {
   decidedRole,
   droppedKey,
@@ -11,14 +11,14 @@ import {
   type Verdict,
   verdictKey,
   type Verdicts,
-} from '#shared/plan/verdicts.ts'
+} from '#shared/plan/decisions/verdicts.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'
 import { mapVersions, SIDES } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
 import { type PlacedSum, sumsOfBlock } from '../costs/sums.ts'
-import { ENTRY_KEYS } from '../verdicts.ts'
+import { ENTRY_KEYS } from '../answers/verdicts.ts'
 import { isUncounted } from './deviations.ts'
 import { notedTitle } from './follow.ts'
 import { locate } from './locate.ts'

@@ -1,8 +1,8 @@
 /** Compares a merged text with the rows that it is to have. */
-import { withoutLabelled } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { bareWords, similarity } from '#shared/plan/similarity.ts'
-import { decidedRole } from '#shared/plan/verdicts.ts'
+import { withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { bareWords, similarity } from '#shared/plan/compare/similarity.ts'
+import { decidedRole } from '#shared/plan/decisions/verdicts.ts'
 import { doubtedField } from '#shared/reading/reader/entries.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'

@@ -1,6 +1,6 @@
 /** Divides a draft into suggestions, so that accepting only some of them cannot lose, double or mix up a row. */
-import { fieldsIn } from '#shared/plan/fields.ts'
-import type { Verdicts } from '#shared/plan/verdicts.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
+import type { Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'

@@ -2,15 +2,15 @@
  * Follows the rows of a merge's base into one side. Renaming 踏青 to 春游 in a shared cell gives the same text as deleting
  * one task and adding another, so what is certain is kept apart from what is only possible.
  */
-import { withoutLabelled } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { bareWords } from '#shared/plan/similarity.ts'
-import { endsAt, isRenamedKey, leadsTo, startsFrom } from '#shared/plan/renames.ts'
+import { withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { bareWords } from '#shared/plan/compare/similarity.ts'
+import { endsAt, isRenamedKey, leadsTo, startsFrom } from '#shared/plan/decisions/renames.ts'
 import { quoteSpan } from '#shared/reading/reader/entries.ts'
 import { type Evidence, matchRowsWithEvidence } from '#shared/reading/reader/matchRows.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
-import { monthCellsOf } from '../monthRows.ts'
-import { WorkingCopy } from '../workingCopy.ts'
+import { monthCellsOf } from '../schedule/monthRows.ts'
+import { WorkingCopy } from '../change/workingCopy.ts'
 import { type PlanRow, rowsIn, rowsOfBlock, sentenceIn } from './rows.ts'
 import type { Version } from './version.ts'
 

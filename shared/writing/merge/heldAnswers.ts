@@ -2,18 +2,18 @@
  * The merge follows verdicts and marks from row to row by their words. So the lines' answers become those before it, and
  * are tied to the merged lines after it.
  */
-import { answersByBlock, hasAnswer, isHeldKey, lineKey } from '#shared/plan/answers.ts'
+import { answersByBlock, hasAnswer, isHeldKey, lineKey } from '#shared/plan/decisions/answers.ts'
 import { BlockId } from '#shared/plan/ids.ts'
-import { blockOfKey, isAskedKey, type Verdicts } from '#shared/plan/verdicts.ts'
+import { blockOfKey, isAskedKey, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { entryMarksOf } from '#shared/reading/reader/answers.ts'
 import { sentencesIn } from '#shared/reading/reader/text.ts'
 import { idsOf, mapVersions, opposite, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { isVerdictKey, verdictsIn, withVerdicts } from '#shared/text/verdicts.ts'
 import { holdAnswers, pickVerdicts, wordVerdicts } from '../answers/hold.ts'
-import type { Step } from '../change.ts'
+import type { Step } from '../change/change.ts'
 import { lineMark } from '../fields/blockText.ts'
-import type { ReadText } from '../workingCopy.ts'
+import type { ReadText } from '../change/workingCopy.ts'
 import { locate } from './locate.ts'
 import { idsOfLine } from './rows.ts'
 import type { Versioner } from './version.ts'

@@ -1,5 +1,5 @@
 /** Rebuilds the text that a change was made for. A suggestion stores only its own blocks, so the others are taken from today. */
-import { READ_AS } from '#shared/plan/readAs.ts'
+import { READ_AS } from '#shared/plan/blocks/readAs.ts'
 import { plainNodes } from '#shared/text/merge/applying/plainPatch.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'

@@ -1,5 +1,5 @@
 /** Lines up the rows of a merge's three versions. */
-import { bareWords } from '#shared/plan/similarity.ts'
+import { bareWords } from '#shared/plan/compare/similarity.ts'
 import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
 import { guess, trailOf } from './follow.ts'

@@ -1,5 +1,5 @@
 /** Finds the wanted rows in a merged text. */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
 import { matchRowsWithEvidence } from '#shared/reading/reader/matchRows.ts'
 import { type PlanRow, rowsIn, sentenceIn, wordsIn } from './rows.ts'

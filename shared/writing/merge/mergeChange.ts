@@ -3,7 +3,7 @@ import type * as Y from 'yjs'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
-import type { Change } from '../change.ts'
+import type { Change } from '../change/change.ts'
 import { applyToDoc } from '../doc/applyToDoc.ts'
 import { mergePlans } from './mergePlans.ts'
 

@@ -1,9 +1,9 @@
 /** The merge of a plan, for every caller: first its words, and then its rows. See docs/develop/merging.md. */
-import { hashOf } from '#shared/plan/hash.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { changedKeys, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
-import type { ReadText } from '../workingCopy.ts'
+import type { ReadText } from '../change/workingCopy.ts'
 import { openAnswers } from './heldAnswers.ts'
 import { readVersions } from './replacements.ts'
 import { type Merged, mergeRows } from './rowMerge.ts'

@@ -1,6 +1,6 @@
 /** Merges the order of rows. If Anna moves 慰问 above 踏青, it stays above, whatever Ben does to either. */
-import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { longestIncreasingSubsequence } from '#shared/plan/compare/longestIncreasingSubsequence.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { type Side, SIDES } from '#shared/text/merge/node.ts'
 import type { Reorder } from '../operations.ts'
 import { type PlanRow, rowsIn } from './rows.ts'

@@ -2,7 +2,7 @@
  * A budget in a label or a cell overrules the sums in its sentence: 每人150元（经费：853元）. A merge may bring back the words under which
  * such a sum once counted, or make its task a cost. The row must then not count twice.
  */
-import { judgedBlocks, sumVerdicts, type Verdicts, withoutRejected } from '#shared/plan/verdicts.ts'
+import { judgedBlocks, sumVerdicts, type Verdicts, withoutRejected } from '#shared/plan/decisions/verdicts.ts'
 import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/entries.ts'
 import { budgetsIn, type PlacedSum, sumsOfBlock } from '../costs/sums.ts'
 import { locate } from './locate.ts'

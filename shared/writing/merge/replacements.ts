@@ -1,5 +1,5 @@
 /** If Anna replaces 职工 by 教职工 throughout, she has renamed no row. So the rows are read with that replacement in all versions. */
-import { bareWords } from '#shared/plan/similarity.ts'
+import { bareWords } from '#shared/plan/compare/similarity.ts'
 import { mapVersions, sameList, textOf, type Versions } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'

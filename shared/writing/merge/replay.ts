@@ -1,6 +1,6 @@
 /** Writes wanted rows with the table's own operations, such as "set this task's budget to 900元". */
 import type { BlockId } from '#shared/plan/ids.ts'
-import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { Changes } from '../fields/rewrite.ts'
 import type { Operation, RowRef } from '../operations.ts'
 import { write } from '../write.ts'

@@ -2,9 +2,9 @@
  * The checks before and after a replay. A replay knows only rows, so these compare the words too: it must not lose a
  * remark that somebody typed beside a task.
  */
-import { withoutLabelled } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { READ_AS } from '#shared/plan/readAs.ts'
+import { withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { READ_AS } from '#shared/plan/blocks/readAs.ts'
 import { decodeMarks, encodeMarks } from '#shared/text/merge/marks.ts'
 import {
   HARD_BREAK,

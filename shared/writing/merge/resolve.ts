@@ -1,5 +1,5 @@
 import type * as Y from 'yjs'
-import { sumVerdicts } from '#shared/plan/verdicts.ts'
+import { sumVerdicts } from '#shared/plan/decisions/verdicts.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import { type Conflict, describeValue } from '#shared/text/merge/merging/conflict.ts'
 import type { Side } from '#shared/text/merge/node.ts'

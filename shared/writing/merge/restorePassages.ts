@@ -1,8 +1,8 @@
 /** Puts deleted passages back into today's text. It always finds them a place, and never takes a word out (RULES W15). */
 import type * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
-import { tokenDifference } from '#shared/plan/wordDifference.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { tokenDifference } from '#shared/plan/compare/wordDifference.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { isNamed } from '#shared/text/fromDoc.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'

@@ -1,5 +1,5 @@
 /** Takes edits back: `revert` gives some blocks or table rows of a text the words and places that they have in another version. */
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { keepMonthHeadings } from '#shared/text/merge/applying/months.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import { mergeNumbered } from '#shared/text/merge/merging/listNumbers.ts'

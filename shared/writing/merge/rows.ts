@@ -1,11 +1,11 @@
 /** The rows that a merge follows: the goals and items (entries), and every sum that is no entry's budget, even 合计 or 上年结余. */
-import type { Block } from '#shared/plan/block.ts'
-import { FIELD_NAMES, type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { FIELD_NAMES, type FieldName, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { bareWords } from '#shared/plan/similarity.ts'
+import { bareWords } from '#shared/plan/compare/similarity.ts'
 import { balanceKindOf } from '#shared/reading/reader/sums.ts'
 import {
   fieldLinesBelow,
@@ -26,7 +26,7 @@ import { entryIn, placedOf } from '../fields/entry.ts'
 import { titleWordsOf } from '../fields/event.ts'
 import { UNDECIDED } from '../fields/fieldWords.ts'
 import type { RowRef } from '../operations.ts'
-import { serialColumn } from '../serials.ts'
+import { serialColumn } from '../schedule/serials.ts'
 import type { Version } from './version.ts'
 
 /** A row of one version. A sum has the kind `cost`, and the `index` -1 unless it counts, since no operation can name it then. */

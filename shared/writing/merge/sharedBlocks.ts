@@ -1,5 +1,5 @@
 /** Turns a merge's trees into the reader's blocks. Equal blocks become one object, because the reader caches by identity. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { isSameValue } from '#shared/reading/reader/entries.ts'
 import { blocksOfNodes, isNamed, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'

@@ -1,6 +1,6 @@
 /** The conflict when Anna counts a sum and Ben dismisses it. It is stored as a conflict about the verdict that gives Ben's role. */
 import type { Sum } from '#shared/plan/plan.ts'
-import { decidedRole, SUM_ROLES, type SumRole, sumVerdicts } from '#shared/plan/verdicts.ts'
+import { decidedRole, SUM_ROLES, type SumRole, sumVerdicts } from '#shared/plan/decisions/verdicts.ts'
 import { cellsOfSum } from '#shared/reading/table/costRows.ts'
 import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'

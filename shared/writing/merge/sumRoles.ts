@@ -1,5 +1,11 @@
 /** Merges the members' decisions about sums. If Anna dismisses 结余300元 and Ben retypes its line, it stays dismissed. */
-import { decidedRole, isSumKey, type SumRole, sumVerdicts, type Verdicts } from '#shared/plan/verdicts.ts'
+import {
+  decidedRole,
+  isSumKey,
+  type SumRole,
+  sumVerdicts,
+  type Verdicts,
+} from '#shared/plan/decisions/verdicts.ts'
 import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/entries.ts'
 import { matchRowsWithEvidence } from '#shared/reading/reader/matchRows.ts'
 import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'

@@ -2,9 +2,9 @@
  * Finds clashes over a task's time between edits of different table cells. For example, a suggestion changes a time cell
  * from May to June, while a colleague writes "(Due: July)" in the task's own cell.
  */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Change, TaskTime } from '#shared/text/merge/storedChange.ts'
-import { ENTRY_KEYS } from '../verdicts.ts'
+import { ENTRY_KEYS } from '../answers/verdicts.ts'
 import { follow } from './follow.ts'
 import { type PlanRow, rowsIn } from './rows.ts'
 import { blockIn, type Version } from './version.ts'

@@ -2,13 +2,13 @@
  * Lets a stored change follow a task into another table cell. For example, a budget is suggested for the picnic in
  * May's cell, and a colleague moves the picnic to June's cell before the suggestion is accepted.
  */
-import { isRenamedKey, leadsTo, renamedKey } from '#shared/plan/renames.ts'
-import type { Verdicts } from '#shared/plan/verdicts.ts'
+import { isRenamedKey, leadsTo, renamedKey } from '#shared/plan/decisions/renames.ts'
+import type { Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { matchRows, matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRows.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
-import { monthCellsOf } from '../monthRows.ts'
+import { monthCellsOf } from '../schedule/monthRows.ts'
 import type { Operation } from '../operations.ts'
-import { WorkingCopy } from '../workingCopy.ts'
+import { WorkingCopy } from '../change/workingCopy.ts'
 import { write } from '../write.ts'
 import { isDeleted, isRenamedTo, notedTitle } from './follow.ts'
 import { blockIdsOf, isTable } from './revert.ts'

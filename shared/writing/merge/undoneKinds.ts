@@ -1,5 +1,5 @@
 /** A suggestion stores no marks. So one that rewords or moves 踏青 can make it a task again, after a member made it a goal. */
-import { isMarked } from '#shared/plan/readAs.ts'
+import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { overlap, quoteSpan } from '#shared/reading/reader/entries.ts'
 import { follow } from './follow.ts'
 import { type PlanRow, rowsIn, rowsOfBlock } from './rows.ts'

@@ -1,9 +1,15 @@
 /** One version of a plan in a merge: its tree, and what the reader makes of it. */
 import * as Y from 'yjs'
-import type { Block, Front } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { blockOfKey, isRejection, isSumKey, judgedBlocks, type Verdicts } from '#shared/plan/verdicts.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import {
+  blockOfKey,
+  isRejection,
+  isSumKey,
+  judgedBlocks,
+  type Verdicts,
+} from '#shared/plan/decisions/verdicts.ts'
 import { isSameValue } from '#shared/reading/reader/entries.ts'
 import { makeReader, type PlanReading } from '#shared/reading/reader/read.ts'
 import { frontOfValues } from '#shared/text/fromDoc.ts'
@@ -12,10 +18,10 @@ import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { withVerdicts } from '#shared/text/verdicts.ts'
-import type { Change } from '../change.ts'
+import type { Change } from '../change/change.ts'
 import { type PlacedSum, sumsAt } from '../costs/sums.ts'
 import { applyToDoc } from '../doc/applyToDoc.ts'
-import type { ReadText } from '../workingCopy.ts'
+import type { ReadText } from '../change/workingCopy.ts'
 import { SharedBlocks } from './sharedBlocks.ts'
 
 export type Version = {

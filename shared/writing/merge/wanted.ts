@@ -1,6 +1,6 @@
 /** The three-way merge of rows: which rows the merged text is to have, and whose value each field takes. */
-import type { FieldName } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Side, Versions } from '#shared/text/merge/node.ts'
 import { isDerived } from './derived.ts'
 import { type Lineage, lineagesOf } from './lineages.ts'

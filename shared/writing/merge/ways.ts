@@ -1,6 +1,6 @@
 /** Chooses how a dispute is settled. The first of `RULES` that applies decides, and if none does, the merge asks. */
-import type { Block } from '#shared/plan/block.ts'
-import { fieldsIn } from '#shared/plan/fields.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
 import { SIDES } from '#shared/text/merge/node.ts'

@@ -1,6 +1,6 @@
 /** The plans that `npm run bench -- table` opens. One row in ten is a goal, and the others are items or costs. */
 import { z } from 'zod'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { tableOf } from '../../harness/operations.ts'
 
 /** Where the text has the rows: items under month headings or in a table, or costs as lines or in a table. */

@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { DEFAULT_NUMBERING } from '#shared/plan/block.ts'
+import { DEFAULT_NUMBERING } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { blocksOfEditor } from '../../../client/editor/readings/blocks.ts'

@@ -1,7 +1,7 @@
 /** Generated plans in which every word and figure is unique, so that an oracle can follow it without a diff. */
 import * as prng from 'lib0/prng'
 import type * as Y from 'yjs'
-import { type Block, DEFAULT_NUMBERING } from '#shared/plan/block.ts'
+import { type Block, DEFAULT_NUMBERING } from '#shared/plan/blocks/block.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { testId } from '../ids.ts'
 import { fork } from './replicas.ts'

@@ -1,6 +1,6 @@
 /** Checks a text's 小计, 合计 and row numbers from its words alone, without the reader or the writer. */
-import type { Block } from '#shared/plan/block.ts'
-import { sum } from '#shared/plan/sum.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import type { View } from './view.ts'
 
 type Line = { block: string | undefined; words: string; value: number }

@@ -1,10 +1,10 @@
 /** One member's edits of the table, on her own document. */
 import type * as Y from 'yjs'
 import { BlockId } from '#shared/plan/ids.ts'
-import type { Change } from '#shared/writing/change.ts'
+import type { Change } from '#shared/writing/change/change.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import type { Operation, RowRef } from '#shared/writing/operations.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { write } from '#shared/writing/write.ts'
 import { fork } from '../merge/replicas.ts'
 import { staleTotals, wrongNumbers } from './arithmetic.ts'

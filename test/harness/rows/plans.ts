@@ -1,5 +1,5 @@
 /** Generated plans in each layout that holds rows, in the notation of `planOf`. */
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import type { Writer as Random } from '../merge/words.ts'
 import { tableOf } from '../operations.ts'
 import { EN, type Words, ZH } from './words.ts'

@@ -5,7 +5,7 @@ import { costRows } from '#shared/reading/table/costRows.ts'
 import { taskTableOf } from '#shared/reading/table/table.ts'
 import { isTotalOfLines, sumsOfPlan } from '#shared/writing/costs/sums.ts'
 import type { RowRef, SumRef } from '#shared/writing/operations.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { KNOWN_NAMES } from './plans.ts'
 
 /** `open` is a sum that is left out until somebody decides, and `total` the total budget. */

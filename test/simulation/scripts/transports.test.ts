@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { MAX_UPDATE_BYTES } from '#shared/plan/limits.ts'
+import { MAX_UPDATE_BYTES } from '#shared/plan/validation/limits.ts'
 import { docOf, LINE, lineIn, play, setAsideIn, sessionOf, TRANSPORTS, type } from './stage.ts'
 
 test.each([

@@ -1,6 +1,6 @@
 /** What a member would see in a document: its prose, and its task table. */
 import type * as Y from 'yjs'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { costRows } from '#shared/reading/table/costRows.ts'
 import { taskTableOf } from '#shared/reading/table/table.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { readRecordState } from '../../../server/store/record/recordState.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { PlanRow } from '#shared/wire/api.ts'
 import { TestApp } from '../../harness/testApp.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { redline } from '#shared/record/adoption/redline.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'

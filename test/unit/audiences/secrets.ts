@@ -1,6 +1,6 @@
 /** What the test plants, by the row of the guide's privacy table that says who sees it. */
 import { prepareFile } from '#shared/plan/files/prepareFile.ts'
-import { encodeName } from '#shared/plan/nameKeys.ts'
+import { encodeName } from '#shared/plan/decisions/nameKeys.ts'
 import { imageFile } from '../../harness/images.ts'
 
 /** Begins every planted word, so that one search finds them all. */

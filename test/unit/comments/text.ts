@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import * as Y from 'yjs'
-import { type Block, DEFAULT_NUMBERING, type Front } from '#shared/plan/block.ts'
+import { type Block, DEFAULT_NUMBERING, type Front } from '#shared/plan/blocks/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { anchorResolver } from '#shared/text/anchorResolver.ts'
 import { anchorOn, type ResolvedAnchor } from '#shared/text/anchors.ts'

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { sectionSums } from '#shared/writing/costs/sectionSums.ts'
-import { difference } from '#shared/plan/difference.ts'
+import { difference } from '#shared/plan/compare/difference.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { restoringChanges } from '#shared/text/merge/applying/restore.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { applyToPlan } from '#shared/writing/merge/applyToPlan.ts'
 import { applyChoice } from '#shared/writing/merge/resolve.ts'
-import { writeRequests } from '#shared/writing/request.ts'
+import { writeRequests } from '#shared/writing/requests/request.ts'
 import { textOffsets } from '#shared/reading/reader/sourceOffsets.ts'
 import {
   answerLine,

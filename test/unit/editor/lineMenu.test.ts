@@ -1,7 +1,7 @@
 /** Which words an answer of the line menu reaches, and the rows that they give afterwards. */
 import { expect, test } from 'vitest'
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { lineMenu } from '../../harness/merge/clientModules.ts'
 import { linesIn, planOf, tableOf, written } from '../../harness/operations.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { marksAndChips } from '../../../client/editor/readings/readingMarks.ts'
-import { DEFAULT_NUMBERING } from '#shared/plan/block.ts'
+import { DEFAULT_NUMBERING } from '#shared/plan/blocks/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 

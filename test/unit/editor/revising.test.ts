@@ -1,6 +1,6 @@
 /** Revising a plan's lists. revisionScripts.test.ts has random scripts against a model of the outline. */
 import { describe, expect, test } from 'vitest'
-import { blockLabels } from '#shared/plan/numbering.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { TYPED_PLANS } from '../../fixtures/typedPlans.ts'

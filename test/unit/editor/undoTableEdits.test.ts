@@ -1,10 +1,10 @@
 /** Undo and redo of a table edit after a colleague's edit, or a merge's repair, has rewritten its words. */
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { droppedKey } from '#shared/plan/verdicts.ts'
+import { droppedKey } from '#shared/plan/decisions/verdicts.ts'
 import type { Operation, SetFields } from '#shared/writing/operations.ts'
-import { rowsOf } from '#shared/writing/rowValues.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import { rowsOf } from '#shared/writing/change/rowValues.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { mergeBacklog } from '../../../client/sync/merge/backlog.ts'
 import { testId } from '../../harness/ids.ts'
 import { applyToEditor, runOperations } from '../../harness/merge/clientModules.ts'

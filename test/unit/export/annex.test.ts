@@ -9,7 +9,7 @@ import { columnShares, sectionsOf as pagesOf } from '#shared/documents/export/pa
 import { withPrintedRanges } from '#shared/documents/export/printedRanges.ts'
 import { blocksToText } from '#shared/documents/export/text.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
-import type { FieldPlacement } from '#shared/plan/block.ts'
+import type { FieldPlacement } from '#shared/plan/blocks/block.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import { redline } from '#shared/record/adoption/redline.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { writeJson } from '#shared/documents/export/json.ts'
-import { DEFAULT_NUMBERING, FIELD_PLACEMENTS, type Front } from '#shared/plan/block.ts'
+import { DEFAULT_NUMBERING, FIELD_PLACEMENTS, type Front } from '#shared/plan/blocks/block.ts'
 import { readPlanJson } from '#shared/reading/inputs/planJson.ts'
 import { copyContent } from '#shared/text/copyContent.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'

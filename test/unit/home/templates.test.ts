@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
-import { check } from '#shared/plan/check.ts'
+import { check } from '#shared/plan/check/check.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { LANGUAGES } from '../../../client/i18n/language.ts'

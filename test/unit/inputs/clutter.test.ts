@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sourceOf } from '#shared/plan/sourceOf.ts'
+import { sourceOf } from '#shared/plan/blocks/sourceOf.ts'
 import { clutterIn, countedTitle } from '#shared/reading/inputs/clutter.ts'
 import { readParts } from '#shared/writing/import/readParts.ts'
 import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'

@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer'
 import { describe, expect, it } from 'vitest'
-import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
+import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 import { decodeText } from '#shared/reading/inputs/decode.ts'
 
 const PLAN = '一、目标\r\n1、全年新建小组6个。\n'

@@ -1,7 +1,7 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import writeExcelFile from 'write-excel-file/universal'
-import { verdictKey, type Verdicts } from '#shared/plan/verdicts.ts'
+import { verdictKey, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { importOf } from '../../harness/importing.ts'
 import { entryWith, planOf, rowsIn, tableOf, written } from '../../harness/operations.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { blockLabels } from '#shared/plan/numbering.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { withTabTables } from '#shared/reading/inputs/formats/tabTables.ts'
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
 import { TABLE } from '#shared/reading/reader/text/lines.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { reviewText } from '#shared/documents/lastLook/lastLook.ts'
-import { correct, type FixFields, printFix } from '#shared/plan/fix.ts'
+import { correct, type FixFields, printFix } from '#shared/plan/decisions/fix.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { testId } from '../../harness/ids.ts'

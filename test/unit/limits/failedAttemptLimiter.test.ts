@@ -6,7 +6,7 @@ import {
   addressKey,
   FailedAttemptLimiter,
 } from '../../../server/ops/limits/failedAttemptLimiter.ts'
-import { MAX_FAILED_ATTEMPTS_PER_MINUTE } from '#shared/plan/limits.ts'
+import { MAX_FAILED_ATTEMPTS_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 
 /** An app that rejects every guess, and a function that guesses from an address. */
 function open() {

@@ -1,11 +1,11 @@
 /** Two members' edits of one plan, made with the table's operations or typed, and merged in both orders. */
 import type * as Y from 'yjs'
-import type { Change } from '#shared/writing/change.ts'
+import type { Change } from '#shared/writing/change/change.ts'
 import { sumsOfPlan } from '#shared/writing/costs/sums.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
 import type { Operation, RowRef } from '#shared/writing/operations.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { write } from '#shared/writing/write.ts'
 import { testId } from '../../harness/ids.ts'
 import { fork } from '../../harness/merge/replicas.ts'

@@ -1,8 +1,8 @@
 /** Lists in merges, suggestions and restores. Each side is numbered as a plain outline says, which is what the editor does. */
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { difference } from '#shared/plan/difference.ts'
-import { blockLabels } from '#shared/plan/numbering.ts'
+import { difference } from '#shared/plan/compare/difference.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { restoringChanges } from '#shared/text/merge/applying/restore.ts'
 import { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'

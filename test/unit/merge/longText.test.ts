@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { isOversized, type SuggestingDraft } from '#shared/documents/review/draft.ts'
-import { MAX_SUGGESTED_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_SUGGESTED_LENGTH } from '#shared/plan/validation/limits.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { createNode, textOf } from '#shared/text/merge/node.ts'
 import { spliceText } from '#shared/text/merge/splice.ts'

@@ -1,7 +1,7 @@
 /** Conflicts whose passage was edited after the merge. */
 import { describe, expect, test } from 'vitest'
-import { difference } from '#shared/plan/difference.ts'
-import { blockLabels } from '#shared/plan/numbering.ts'
+import { difference } from '#shared/plan/compare/difference.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { restoringChanges } from '#shared/text/merge/applying/restore.ts'
 import { at } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'

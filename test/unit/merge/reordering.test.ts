@@ -1,6 +1,6 @@
 /** Two members each move one of four rows, in every possible way. */
 import { expect, test } from 'vitest'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { entryWith, tableOf } from '../../harness/operations.ts'
 import { merged, operation, shared, tableOfText } from './apart.ts'
 

@@ -1,6 +1,6 @@
 /** The reader counts some of these lines only while the total agrees, so a merge must not add them up under a stale one. */
 import { expect, test } from 'vitest'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { costsIn, linesIn } from '../../harness/operations.ts'
 import { accepted, dismiss, inBothOrders, make, merged, remove, retype, set, shared } from './apart.ts'
 

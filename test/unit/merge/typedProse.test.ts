@@ -4,8 +4,8 @@
  */
 import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
-import { fieldsIn } from '#shared/plan/fields.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { applyChoice } from '#shared/writing/merge/resolve.ts'

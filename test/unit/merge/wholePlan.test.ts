@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { forEachTextBlock, inlineText, replaceText } from '../../../client/editor/commands/replaceText.ts'
-import { DEFAULT_NUMBERING } from '#shared/plan/block.ts'
+import { DEFAULT_NUMBERING } from '#shared/plan/blocks/block.ts'
 import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import { fullWidthEdits, type TextEdit } from '#shared/text/punctuation.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'

@@ -1,7 +1,7 @@
 /** Edits that the words alone would lose or put on another row. Each pair reaches the server in both orders. */
 import { describe, expect, test } from 'vitest'
 import { taskTableOf } from '#shared/reading/table/table.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { costWith, entryWith, linesIn, tableOf } from '../../harness/operations.ts'
 import {
   accepted,

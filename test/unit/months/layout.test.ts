@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { BlockId } from '#shared/plan/ids.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { festivalDays } from '../../../client/features/months/festivalDays.ts'
-import { lunarDates } from '#shared/plan/lunar.ts'
-import { termOf } from '#shared/plan/term.ts'
+import { lunarDates } from '#shared/plan/calendar/lunar.ts'
+import { termOf } from '#shared/plan/calendar/term.ts'
 
 const item = (task: string, months: number[], overrides: Partial<MonthlyItem> = {}): MonthlyItem => ({
   block: BlockId.parse(`b-${months.join('-')}`),

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
 import { createCommittee } from '../../../server/features/people/founding.ts'
-import { JOIN_REQUEST_MS, MAX_JOIN_REQUESTS_PER_MINUTE, MAX_WAITING_REQUESTS } from '#shared/plan/limits.ts'
+import {
+  JOIN_REQUEST_MS,
+  MAX_JOIN_REQUESTS_PER_MINUTE,
+  MAX_WAITING_REQUESTS,
+} from '#shared/plan/validation/limits.ts'
 import { identify, openBallot } from '../../harness/adoption.ts'
 import { newId, Visitor } from '../../harness/testApp.ts'
 import { committee } from '../adoption/committee.ts'

@@ -5,7 +5,7 @@ import {
   MAX_EXCHANGES_PER_MINUTE,
   MAX_LOGINS_PER_MINUTE,
   MAX_VERSIONS_PER_MINUTE,
-} from '#shared/plan/limits.ts'
+} from '#shared/plan/validation/limits.ts'
 import { LoginMade, LoginPeek, Me } from '#shared/wire/api.ts'
 import { TestApp, newId, Visitor } from '../../harness/testApp.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import * as Y from 'yjs'
-import { MAX_NAME_LENGTH, MAX_VERSIONS_PER_MINUTE } from '#shared/plan/limits.ts'
+import { MAX_NAME_LENGTH, MAX_VERSIONS_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { Version, VersionRow } from '#shared/wire/history.ts'
 import { TestApp, newId } from '../../harness/testApp.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Block } from '#shared/plan/block.ts'
-import { check, type FindingKind } from '#shared/plan/check.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { check, type FindingKind } from '#shared/plan/check/check.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'

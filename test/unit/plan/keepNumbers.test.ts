@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { Block } from '#shared/plan/block.ts'
-import { keepNumbers } from '#shared/plan/keepNumbers.ts'
-import { blockLabels } from '#shared/plan/numbering.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { keepNumbers } from '#shared/plan/numbering/keepNumbers.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'
 

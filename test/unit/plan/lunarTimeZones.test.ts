@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import type { LunarDate } from '#shared/plan/lunar.ts'
+import type { LunarDate } from '#shared/plan/calendar/lunar.ts'
 
 const SCRIPT = `
-  const { lunarDates } = await import(${JSON.stringify(new URL('../../../shared/plan/lunar.ts', import.meta.url))})
+  const { lunarDates } = await import(${JSON.stringify(new URL('../../../shared/plan/calendar/lunar.ts', import.meta.url))})
   console.log(JSON.stringify(Array.from({ length: 100 }, (_, index) => lunarDates(2000 + index)).flat()))`
 
 const datesIn = (TZ: string): LunarDate[] =>

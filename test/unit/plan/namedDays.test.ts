@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { check } from '#shared/plan/check.ts'
+import { check } from '#shared/plan/check/check.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'

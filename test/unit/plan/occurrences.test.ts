@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { expectedCount, monthsOfPeriod } from '#shared/plan/occurrences.ts'
+import { expectedCount, monthsOfPeriod } from '#shared/plan/calendar/occurrences.ts'
 import type { Every, Period } from '#shared/plan/plan.ts'
 
 const YEAR: Period = { from: '2026-01', to: '2026-12', text: '2026年' }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { planName } from '#shared/plan/planName.ts'
+import { planName } from '#shared/plan/blocks/planName.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { listMarker, paragraphNumber, renumbered } from '#shared/plan/paragraphNumbers.ts'
-import { renumber } from '#shared/plan/renumber.ts'
+import { listMarker, paragraphNumber, renumbered } from '#shared/plan/numbering/paragraphNumbers.ts'
+import { renumber } from '#shared/plan/numbering/renumber.ts'
 
 /** A line's letter is its id, and a capital is a heading. */
 const linesOf = (text: string) =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { check } from '#shared/plan/check.ts'
+import { check } from '#shared/plan/check/check.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { importDoc } from '../../harness/exporting.ts'

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { answersTo, openQuestions } from '#shared/questions/questions.ts'
 import { withoutRepeats } from '#shared/questions/combination.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
-import { applyToText } from '#shared/writing/change.ts'
+import { applyToText } from '#shared/writing/change/change.ts'
 import { readText } from '#shared/writing/write.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { parseMoney } from '#shared/reading/reader/values/money.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { costsIn, linesIn, planOf, rowsIn, written } from '../../harness/operations.ts'
 
 const isChinese = (text: string): boolean => /\p{Script=Han}/u.test(text)

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { REMARK_SIGNS, remarkSign } from '#shared/reading/reader/items/remarks.ts'
 import { answersTo, openQuestions } from '#shared/questions/questions.ts'
-import { applyToText } from '#shared/writing/change.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import { applyToText } from '#shared/writing/change/change.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText } from '#shared/writing/write.ts'
 import { linesIn, rowsIn, textOf, written } from '../../harness/operations.ts'
 

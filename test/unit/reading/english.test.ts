@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { blockLabels } from '#shared/plan/numbering.ts'
+import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'
 import { headingsOf, itemsOf, planOf } from '../../harness/reading.ts'

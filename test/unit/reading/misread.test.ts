@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { enteredKey, verdictKey, type Verdicts } from '#shared/plan/verdicts.ts'
+import { enteredKey, verdictKey, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { namesIn } from '#shared/reading/reader/values/people.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
-import type { Block } from '#shared/plan/block.ts'
-import { correct, printFix } from '#shared/plan/fix.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { correct, printFix } from '#shared/plan/decisions/fix.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { fieldsOf, questionsOf } from '#shared/reading/reader/questions.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { LONG_PLANS } from '../../fixtures/longPlans.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { applyEdit } from '#shared/plan/fields.ts'
-import { langOf } from '#shared/plan/lang.ts'
+import { applyEdit } from '#shared/plan/fields/fields.ts'
+import { langOf } from '#shared/plan/blocks/lang.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'

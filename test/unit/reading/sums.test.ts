@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { Plan } from '#shared/plan/plan.ts'
-import { sourceOf } from '#shared/plan/sourceOf.ts'
+import { sourceOf } from '#shared/plan/blocks/sourceOf.ts'
 import {
   COSTS_INCLUDE_ENTRIES,
   type SumRole,
   sumVerdicts,
   type Verdict,
   type Verdicts,
-} from '#shared/plan/verdicts.ts'
+} from '#shared/plan/decisions/verdicts.ts'
 import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
 import { excessOf, taskTableOf } from '#shared/reading/table/table.ts'
 import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
 import { canonical } from '#shared/record/journal.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText } from '#shared/writing/write.ts'
 import { planOf, tableOf, textOf } from '../../harness/operations.ts'
 

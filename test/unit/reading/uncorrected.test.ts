@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { printFix } from '#shared/plan/fix.ts'
+import { printFix } from '#shared/plan/decisions/fix.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { readUncorrected } from '../../../client/features/fieldEditor/automatic.ts'

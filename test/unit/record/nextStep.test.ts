@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { statusLine, stepLabel } from '../../../client/features/stage/describe.ts'
 import { EventId, UserId } from '#shared/plan/ids.ts'
-import { yearsBehind } from '#shared/plan/outdated.ts'
+import { yearsBehind } from '#shared/plan/calendar/outdated.ts'
 import { PRESETS } from '#shared/record/adoption/presets.ts'
 import { nextStep, type PlanFacts } from '#shared/record/nextStep.ts'
 import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'

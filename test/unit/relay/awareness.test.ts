@@ -9,7 +9,11 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { Awareness, type OwnerLookup } from '../../../server/relay/awareness/awareness.ts'
 import { UserId } from '#shared/plan/ids.ts'
-import { MAX_AWARENESS_BYTES, MAX_AWARENESS_ENTRIES, MAX_AWARENESS_PER_SECOND } from '#shared/plan/limits.ts'
+import {
+  MAX_AWARENESS_BYTES,
+  MAX_AWARENESS_ENTRIES,
+  MAX_AWARENESS_PER_SECOND,
+} from '#shared/plan/validation/limits.ts'
 import { BODY, FRONT } from '#shared/text/schema.ts'
 
 const user = (letter: string, name: string) => ({ id: UserId.parse(letter.repeat(22)), name })

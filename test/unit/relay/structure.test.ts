@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { validateAndApply } from '../../../server/relay/validate/validateUpdate.ts'
-import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { BODY, FRONT, NODE_DEPTH } from '#shared/text/schema.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'

@@ -8,7 +8,7 @@ import { MAX_PENDING_FRAMES, Backpressure } from '../../../server/ops/limits/bac
 import type { Connection } from '../../../server/relay/connection/connection.ts'
 import { Room } from '../../../server/relay/room.ts'
 import { PlanId, UserId } from '#shared/plan/ids.ts'
-import { MIN_BYTES_PER_SECOND } from '#shared/plan/limits.ts'
+import { MIN_BYTES_PER_SECOND } from '#shared/plan/validation/limits.ts'
 import { socketPair } from './socketPair.ts'
 import { textOver } from '../../harness/validation.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { blocksToText } from '#shared/documents/export/text.ts'
-import type { FieldPlacement } from '#shared/plan/block.ts'
+import type { FieldPlacement } from '#shared/plan/blocks/block.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { asTyped, isAnnexBlock } from '#shared/reading/render/annex.ts'

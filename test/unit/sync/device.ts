@@ -1,7 +1,7 @@
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
 import { vi } from 'vitest'
 import * as Y from 'yjs'
-import type { Block, Front } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { BlockId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import type { OpenedPlan, Owner, PlanSession } from '../../../client/sync/planSession.ts'

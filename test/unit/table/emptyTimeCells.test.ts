@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { openQuestions } from '#shared/questions/questions.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { planOf, tableOf } from '../../harness/operations.ts'
 
 const items = ({ plan }: ReadText): string[] =>

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { describeLimit, limitWords } from '../../../client/i18n/limits.ts'
-import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
-import { Refusal } from '#shared/plan/refusals.ts'
+import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
+import { Refusal } from '#shared/plan/validation/refusals.ts'
 import { ANCHOR, newId, TestApp } from '../../harness/testApp.ts'
 
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import { z } from 'zod'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { Refusal } from '#shared/plan/refusals.ts'
+import { Refusal } from '#shared/plan/validation/refusals.ts'
 import { firstFault } from '#shared/wire/firstFault.ts'
 import { ROUTE_TABLE } from '#shared/wire/routeTable.ts'
 import { ANCHOR, type Answer, newId, TestApp, type Visitor } from '../../harness/testApp.ts'

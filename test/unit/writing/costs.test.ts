@@ -1,11 +1,11 @@
 /** The writer's operations on costs, sums and the total budget. */
 import { describe, expect, test } from 'vitest'
-import { renamedKey } from '#shared/plan/renames.ts'
+import { renamedKey } from '#shared/plan/decisions/renames.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { undecidedSums } from '#shared/reading/table/table.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
 import type { Operation } from '#shared/writing/operations.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { isInRunningText, previewEdits, write } from '#shared/writing/write.ts'
 import { testId } from '../../harness/ids.ts'
 import { costWith, entryWith, linesIn, planOf, rowsIn, tableOf, written } from '../../harness/operations.ts'

@@ -1,7 +1,7 @@
 /** Deleting or renaming one row of a sentence or a cell leaves its neighbours' words and sums. */
 import { expect, test } from 'vitest'
-import { applyToText } from '#shared/writing/change.ts'
-import { writeRequests } from '#shared/writing/request.ts'
+import { applyToText } from '#shared/writing/change/change.ts'
+import { writeRequests } from '#shared/writing/requests/request.ts'
 import { testId } from '../../harness/ids.ts'
 import { costsIn, costWith, entryWith, linesIn, planOf, tableOf, written } from '../../harness/operations.ts'
 

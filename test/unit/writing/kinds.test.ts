@@ -1,7 +1,7 @@
 /** A row's sum counts once whatever its kind becomes, and a decision about one sum leaves the others alone. */
 import { describe, expect, test } from 'vitest'
 import { totalBudget } from '#shared/reading/budget/total.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { costsIn, costWith, entryWith, linesIn, planOf, tableOf, written } from '../../harness/operations.ts'
 
 const costsOf = (text: ReadText): string[] =>

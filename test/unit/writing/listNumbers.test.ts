@@ -1,9 +1,9 @@
 /** Operations keep a list consecutive, wherever its numbers are stored. */
 import { describe, expect, test } from 'vitest'
-import { type Block, DEFAULT_NUMBERING } from '#shared/plan/block.ts'
-import { listMarker } from '#shared/plan/paragraphNumbers.ts'
+import { type Block, DEFAULT_NUMBERING } from '#shared/plan/blocks/block.ts'
+import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { Operation } from '#shared/writing/operations.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText } from '#shared/writing/write.ts'
 import { testId } from '../../harness/ids.ts'
 import { entryWith, linesIn, planOf, written } from '../../harness/operations.ts'

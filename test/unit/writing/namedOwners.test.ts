@@ -1,10 +1,10 @@
 /** An owner whom the row's sentence names is stored as an answer, and adds no label. */
 import { describe, expect, test } from 'vitest'
-import { rejectedBlocks } from '#shared/plan/verdicts.ts'
+import { rejectedBlocks } from '#shared/plan/decisions/verdicts.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { ownerOffers } from '#shared/reading/table/ownerOffers.ts'
-import { applyToText } from '#shared/writing/change.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import { applyToText } from '#shared/writing/change/change.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText } from '#shared/writing/write.ts'
 import { linesIn, planOf, rowsIn, tableOf, textOf } from '../../harness/operations.ts'
 import { accepted, type Edit, inBothOrders, make, remove, retype, set, shared } from '../merge/apart.ts'

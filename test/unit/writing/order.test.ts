@@ -1,9 +1,9 @@
 /** Reordering, deleting and dropping rows, and the places and numbers of a table's rows. */
 import { describe, expect, test } from 'vitest'
-import { verdictKey } from '#shared/plan/verdicts.ts'
+import { verdictKey } from '#shared/plan/decisions/verdicts.ts'
 import { questionsOf } from '#shared/reading/reader/questions.ts'
 import type { Operation } from '#shared/writing/operations.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { isInRunningText, readText, write } from '#shared/writing/write.ts'
 import { testId } from '../../harness/ids.ts'
 import { costWith, entryWith, linesIn, planOf, rowsIn, tableOf, written } from '../../harness/operations.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { previewRowMove, readText } from '#shared/writing/write.ts'
 import { testId } from '../../harness/ids.ts'
 import { entryWith, linesIn, rowsIn, textOf, written } from '../../harness/operations.ts'

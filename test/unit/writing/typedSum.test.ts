@@ -1,10 +1,10 @@
 /** A sum that was only partly read is not counted until the author types what it comes to. */
 import { expect, test } from 'vitest'
-import { isSumKey } from '#shared/plan/verdicts.ts'
+import { isSumKey } from '#shared/plan/decisions/verdicts.ts'
 import { totalBudget, uncountedSums } from '#shared/reading/budget/total.ts'
 import { openQuestions } from '#shared/questions/questions.ts'
 import type { DecideSum } from '#shared/writing/operations.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { costWith, entryWith, linesIn, planOf, tableOf, written } from '../../harness/operations.ts'
 
 const inBudget = (body: string): ReadText =>

@@ -1,6 +1,6 @@
 /** The dialogs that can end a round. */
 import { useState } from 'react'
-import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import { canClose } from '#shared/record/adoption/decide.ts'
 import type { MeetingDetails, Tally } from '#shared/record/adoption/events.ts'
 import { resultOf, type Round } from '#shared/record/adoption/rounds.ts'

@@ -1,5 +1,5 @@
 import type { Plan } from '#shared/plan/plan.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { bodyInName, isAssociation, ruleFor, usualBody } from '#shared/record/adoption/bodies.ts'
 import { type MeetingBody, MeetingDetails } from '#shared/record/adoption/events.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'

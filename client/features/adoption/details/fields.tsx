@@ -1,6 +1,6 @@
 /** The fields of a meeting's details, for every form that asks for some. */
 import { type ComponentProps, useRef, useState } from 'react'
-import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import {
   BODY_NAMES,
   isAssociation,

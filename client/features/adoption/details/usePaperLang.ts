@@ -1,4 +1,4 @@
-import { paperLang } from '#shared/plan/lang.ts'
+import { paperLang } from '#shared/plan/blocks/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { useLanguage } from '../../../i18n/language.ts'
 import { usePlanLang } from '../../../ui/planLang.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 import type { FileHash } from '#shared/plan/files/file.ts'
-import type { Masthead } from '#shared/plan/masthead.ts'
+import type { Masthead } from '#shared/plan/blocks/masthead.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
 import type { PlanSession } from '../../../sync/planSession.ts'

@@ -1,4 +1,4 @@
-import type { Block, Front } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { readSource } from '#shared/reading/reader/lines.ts'
 import { newBlockId } from '../../../editor/schema/ids.ts'
 import { currentLanguage, type Language } from '../../../i18n/language.ts'

@@ -1,6 +1,6 @@
 /** What a cell gives to a copy, and how a pasted value compares with it. */
-import { isBlank } from '#shared/plan/fields.ts'
-import { narrow } from '#shared/plan/numerals.ts'
+import { isBlank } from '#shared/plan/fields/fields.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import { currencyKey, isOpenAnswer, parseMoney, parseTime, spellTime } from '#shared/reading/reader/values.ts'
 import { onOneLine } from '#shared/reading/table/cells.ts'
 import { capitalised, compactTitle } from '#shared/reading/table/shortTitle.ts'

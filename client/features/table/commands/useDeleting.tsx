@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { applyToText } from '#shared/writing/change.ts'
+import { applyToText } from '#shared/writing/change/change.ts'
 import { isInRunningText, readText, write } from '#shared/writing/write.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { newBlockId } from '../../../editor/schema/ids.ts'

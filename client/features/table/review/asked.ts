@@ -1,5 +1,5 @@
 /** The open questions as the table shows them: each in the row that has its words, or in the list of sums. */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Answer, Question } from '#shared/questions/question.ts'
 import { answersTo, openQuestions } from '#shared/questions/questions.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'

@@ -1,6 +1,6 @@
 /** The questions about sums that no row shows, by their line of the text. */
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Section } from '#shared/plan/plan.ts'
 import type { SumPlace } from '#shared/questions/question.ts'
 import { sectionSums } from '#shared/writing/costs/sectionSums.ts'

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
-import { correct, type FixFields, sumFix } from '#shared/plan/fix.ts'
-import { asReadKey, lostDashKey } from '#shared/plan/verdicts.ts'
+import { correct, type FixFields, sumFix } from '#shared/plan/decisions/fix.ts'
+import { asReadKey, lostDashKey } from '#shared/plan/decisions/verdicts.ts'
 import { hasValues, type Reading } from '#shared/reading/reader/entries.ts'
 import { type EntryQuestion, fieldsOf } from '#shared/reading/reader/gaps.ts'
 import { writeVerdicts } from '#shared/text/verdicts.ts'

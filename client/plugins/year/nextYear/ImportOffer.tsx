@@ -1,5 +1,5 @@
 import { type ReactNode, useImperativeHandle, useMemo, useState } from 'react'
-import { yearsBehind } from '#shared/plan/outdated.ts'
+import { yearsBehind } from '#shared/plan/calendar/outdated.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { nodesOfBlocks } from '#shared/text/toDoc.ts'
 import { useLanguage } from '../../../i18n/language.ts'

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { firstPlacement } from '#shared/plan/fieldPlacement.ts'
+import { firstPlacement } from '#shared/plan/fields/fieldPlacement.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import { copyContent } from '#shared/text/copyContent.ts'
 import type { Me } from '#shared/wire/api.ts'

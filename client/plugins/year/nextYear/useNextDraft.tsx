@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react'
-import { langOfBlocks } from '#shared/plan/lang.ts'
-import { planName } from '#shared/plan/planName.ts'
+import { langOfBlocks } from '#shared/plan/blocks/lang.ts'
+import { planName } from '#shared/plan/blocks/planName.ts'
 import { contentOfNodes } from '#shared/reading/inputs/planJson.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { type Choice, choicesFor } from '#shared/plugins/year/nextYear/choices.ts'

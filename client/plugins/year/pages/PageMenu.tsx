@@ -1,6 +1,6 @@
 import { Ellipsis } from 'lucide-react'
 import { useState } from 'react'
-import { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { mayReport } from '#shared/record/progress.ts'
 import { listWords } from '../progress/list/messages.ts'
 import { DigestDialog } from '../progress/page/DigestDialog.tsx'

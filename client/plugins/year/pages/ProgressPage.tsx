@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { awaitsReport } from '#shared/plugins/year/progress/rows.ts'
 import { mayReport } from '#shared/record/progress.ts'
 import { ApiError } from '../../../api/errors.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
-import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { mayReport } from '#shared/record/progress.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import { planApi } from '#shared/wire/routes/plans.ts'

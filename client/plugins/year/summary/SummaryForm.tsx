@@ -1,6 +1,6 @@
 import { equalityDeep } from 'lib0/function'
 import { useEffectEvent, useLayoutEffect, useState } from 'react'
-import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { MAX_ANSWER_LENGTH, type SummaryAnswers } from '#shared/record/summaryAnswers.ts'
 import type { DraftOptions } from '#shared/plugins/year/summary/draft.ts'
 import { enteredFor, toldRows } from '#shared/plugins/year/summary/factSheet.ts'

@@ -1,6 +1,6 @@
 import type { Sources } from '#shared/documents/polish/sources.ts'
 import type { UserId } from '#shared/plan/ids.ts'
-import type { SummaryRef } from '#shared/plan/summaryRef.ts'
+import type { SummaryRef } from '#shared/plan/blocks/summaryRef.ts'
 import { enteredFor } from '#shared/plugins/year/summary/factSheet.ts'
 import { sourcesOf } from '#shared/plugins/year/summary/sources.ts'
 import { watchProgress } from '../progress/watchProgress.ts'

@@ -8,7 +8,7 @@ import { MAX_FIGURE, type ReportContent } from '#shared/record/progress/events.t
 import { INVENTED_NOTE } from '#shared/plugins/year/progress/invented.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import type { GoalProgress, Row } from '#shared/plugins/year/progress/rows.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { cleanName } from '../../../features/people/names.ts'
 import { GUESTS, type SampleReport, type Script } from './script.ts'
 

@@ -1,6 +1,6 @@
 import type { Hono } from 'hono'
 import type { CommitteeId } from '#shared/plan/ids.ts'
-import { MAX_LOGINS_PER_MINUTE } from '#shared/plan/limits.ts'
+import { MAX_LOGINS_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import { CERTIFICATE_TYPE, httpsApi } from '#shared/plugins/office/routes.ts'
 import type { Deps } from '../../../features/deps.ts'
 import { requireLink } from '../../../features/people/authorize.ts'

@@ -12,7 +12,7 @@ import { type Bytes, type FileContent, type FileHash, isImageType } from '#share
 import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
 import { type ParsedImage, parseImage } from '#shared/plan/files/imageFormats.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import type { Viewer } from '../../../features/export/viewer.ts'
 import { ApiError } from '../../../lib/apiError.ts'

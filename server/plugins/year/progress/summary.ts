@@ -1,6 +1,6 @@
 import * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
-import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import type { SummaryAnswers } from '#shared/record/summaryAnswers.ts'
 import { markDraftedFrom } from '#shared/text/draftedFrom.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'

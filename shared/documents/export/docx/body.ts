@@ -1,5 +1,5 @@
 import { type IParagraphOptions, Paragraph, type Table } from 'docx'
-import { INDENT_EM } from '#shared/plan/layout.ts'
+import { INDENT_EM } from '#shared/plan/blocks/layout.ts'
 import { ANNEX_IDS, isAnnexTable } from '#shared/reading/render/annex.ts'
 import type { LaidOut } from '#shared/reading/render/layout.ts'
 import type { List, RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'

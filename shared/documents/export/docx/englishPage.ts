@@ -1,6 +1,6 @@
 /** Page setup, page numbers and letterhead of an English document. */
 import { Footer, type ISectionOptions, PageNumber, Paragraph, TextRun } from 'docx'
-import type { Masthead } from '#shared/plan/masthead.ts'
+import type { Masthead } from '#shared/plan/blocks/masthead.ts'
 import { LETTERHEAD_RED } from './englishStyles.ts'
 import { A4 } from './officialStyles.ts'
 import { textRuns } from './runs.ts'

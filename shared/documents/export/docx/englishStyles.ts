@@ -1,6 +1,6 @@
 /** The styles of an ordinary English document, under the same names as the official ones. */
 import type { IStylesOptions } from 'docx'
-import { DEFAULT_LOCALE } from '#shared/plan/locale.ts'
+import { DEFAULT_LOCALE } from '#shared/plan/calendar/locale.ts'
 import { OUTLINE_LIST, style } from './officialStyles.ts'
 
 /** In half-points. */

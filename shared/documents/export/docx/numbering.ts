@@ -1,5 +1,5 @@
 import type { ILevelsOptions, INumberingOptions } from 'docx'
-import { printChinese, valueOf } from '#shared/plan/numerals.ts'
+import { printChinese, valueOf } from '#shared/plan/numbering/numerals.ts'
 import { BODY_INDENT, HEADING_STYLES, OUTLINE_LIST } from './officialStyles.ts'
 import type { Typography } from './typography.ts'
 

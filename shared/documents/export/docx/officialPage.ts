@@ -7,7 +7,7 @@ import {
   Paragraph,
   TextRun,
 } from 'docx'
-import type { Masthead } from '#shared/plan/masthead.ts'
+import type { Masthead } from '#shared/plan/blocks/masthead.ts'
 import { textWidth } from '../characters.ts'
 import { A4, LINE, PAGE_NUMBER_INSET, RED, SIZE, TEXT_WIDTH } from './officialStyles.ts'
 import { textRuns } from './runs.ts'

@@ -1,9 +1,9 @@
 /** What a plan's Word file has beyond any other document's. */
 import { type Unzipped, unzipSync, zipSync } from 'fflate'
 import type * as Y from 'yjs'
-import type { Block, FieldPlacement, Front } from '#shared/plan/block.ts'
-import { pageField } from '#shared/plan/layout.ts'
-import { MASTHEAD_FIELDS, mastheadOf } from '#shared/plan/masthead.ts'
+import type { Block, FieldPlacement, Front } from '#shared/plan/blocks/block.ts'
+import { pageField } from '#shared/plan/blocks/layout.ts'
+import { MASTHEAD_FIELDS, mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { sealStructure, STRUCTURE_NAMESPACE, writeStructure } from '#shared/reading/inputs/docx/structure.ts'
 import { JSON_HEADER } from '#shared/reading/inputs/planJson.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'

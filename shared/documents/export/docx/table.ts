@@ -1,5 +1,5 @@
 import { convertMillimetersToTwip as mm, Paragraph, Table, TableCell, TableRow } from 'docx'
-import { sum } from '#shared/plan/columns.ts'
+import { sum } from '#shared/plan/blocks/columns.ts'
 import type { LaidOut } from '#shared/reading/render/layout.ts'
 import type { Table as RenderedTable, TableCell as RenderedCell } from '#shared/reading/render/tree.ts'
 import { columnShares, contentEms } from '../pages.ts'

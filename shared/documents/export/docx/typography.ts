@@ -1,7 +1,7 @@
 /** How a Word file is set in each language. Lengths are in twips, font sizes in half-points. */
 import type { ISectionOptions, ISpacingProperties, IStylesOptions, Paragraph } from 'docx'
-import { DEFAULT_NUMBERING } from '#shared/plan/block.ts'
-import type { Masthead } from '#shared/plan/masthead.ts'
+import { DEFAULT_NUMBERING } from '#shared/plan/blocks/block.ts'
+import type { Masthead } from '#shared/plan/blocks/masthead.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { englishLetterhead, englishPage, englishWidthOf } from './englishPage.ts'
 import { ENGLISH_LINE, ENGLISH_SIZE, englishStyles } from './englishStyles.ts'

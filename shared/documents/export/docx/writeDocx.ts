@@ -1,6 +1,6 @@
 import { Bookmark, Document, type ISectionOptions, Packer } from 'docx'
 import { strToU8, unzipSync, zipSync } from 'fflate'
-import { type Masthead, mastheadOf } from '#shared/plan/masthead.ts'
+import { type Masthead, mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { isAnnexTable } from '#shared/reading/render/annex.ts'
 import type { RenderedBlock, RenderedDocument, TextBlock } from '#shared/reading/render/tree.ts'
 import { walk } from '#shared/reading/render/walk.ts'

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { CommitteeId, InviteId, PlanId } from '#shared/plan/ids.ts'
-import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
+import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/validation/limits.ts'
 import { Key } from '#shared/record/progress/events.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'

@@ -1,5 +1,5 @@
 /** 活动一览表 and 活动记录. */
-import { formatDate } from '#shared/plan/formatDate.ts'
+import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { heading, paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'

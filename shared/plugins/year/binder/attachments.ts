@@ -1,5 +1,5 @@
 import type { Attachment, FileHash } from '#shared/plan/files/file.ts'
-import { PAGE_WIDTH } from '#shared/plan/image.ts'
+import { PAGE_WIDTH } from '#shared/plan/blocks/image.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
 import type { ImageBlock, Table } from '#shared/reading/render/tree.ts'

@@ -1,4 +1,4 @@
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import { inLanguages } from '#shared/documents/papers/words.ts'
 
 export const BINDER_WORDS = inLanguages({

@@ -3,8 +3,8 @@
  * Each paper numbers its own pages (3-1, 3-2), so a signed sheet can replace a printed one.
  */
 import type { FileHash } from '#shared/plan/files/file.ts'
-import { mastheadOf } from '#shared/plan/masthead.ts'
-import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
+import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { RENDER_VERSION } from '#shared/reading/render/tree.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { Progress } from '../progress/rollUp.ts'

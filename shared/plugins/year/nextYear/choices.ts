@@ -1,6 +1,6 @@
 /** The periods that a plan can be drafted for. */
 import { parseMonth } from '#shared/plan/calendar/spans.ts'
-import { yearsBehind } from '#shared/plan/outdated.ts'
+import { yearsBehind } from '#shared/plan/calendar/outdated.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { nextTitle } from './reviewAndPlan.ts'
 import { shiftOf } from './years.ts'

@@ -1,8 +1,8 @@
 /** Work for 春节, 元宵, 端午, 中秋 and 重阳 follows its festival into next year, by the Chinese name only. */
 import { dayNumber, findDay, monthIndex, monthOf } from '#shared/plan/calendar/days.ts'
 import { daySpan } from '#shared/plan/calendar/spans.ts'
-import { type LunarDate, lunarDates, lunarFestivalsIn } from '#shared/plan/lunar.ts'
-import { valueOf } from '#shared/plan/numerals.ts'
+import { type LunarDate, lunarDates, lunarFestivalsIn } from '#shared/plan/calendar/lunar.ts'
+import { valueOf } from '#shared/plan/numbering/numerals.ts'
 import type { Month, Period } from '#shared/plan/plan.ts'
 import type { Edit } from './editNodes.ts'
 import { printLike, SMALL_NUMBER } from './ordinals.ts'

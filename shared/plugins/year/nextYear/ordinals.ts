@@ -1,4 +1,4 @@
-import { printChinese, valueOf } from '#shared/plan/numerals.ts'
+import { printChinese, valueOf } from '#shared/plan/numbering/numerals.ts'
 
 export const SMALL_NUMBER = '(?:(?<!\\d)\\d{1,3}|[一二三四五六七八九十]{1,3})'
 const ORDINAL = new RegExp(

@@ -1,7 +1,7 @@
 /** Moves a plan for a term or half-year to the other half of a year. */
 import { parseMonth } from '#shared/plan/calendar/spans.ts'
-import { TERM } from '#shared/plan/halfYear.ts'
-import { valueOf } from '#shared/plan/numerals.ts'
+import { TERM } from '#shared/plan/calendar/halfYear.ts'
+import { valueOf } from '#shared/plan/numbering/numerals.ts'
 import type { Month, Plan } from '#shared/plan/plan.ts'
 import type { Edit } from './editNodes.ts'
 import { printLike, SMALL_NUMBER } from './ordinals.ts'

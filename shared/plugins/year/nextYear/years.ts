@@ -1,5 +1,5 @@
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
-import { narrow } from '#shared/plan/numerals.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { yearOf } from '#shared/reading/reader/values.ts'
 import { type Edit, editText } from './editNodes.ts'

@@ -1,7 +1,7 @@
 /** A year's budget, and its two readings if one that is kept from 0.5 or earlier reads differently today. */
 import type { PlanId } from '#shared/plan/ids.ts'
 import { ceilingOf } from '#shared/plan/plan.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
 import { countLeftOut } from '#shared/reading/budget/words.ts'
 import { currencyKey } from '#shared/reading/reader/values.ts'

@@ -1,4 +1,4 @@
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import type { Progress } from './rollUp.ts'
 
 export type BudgetLine = { key: string; title: string; budget: number; spent: number }

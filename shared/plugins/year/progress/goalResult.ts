@@ -2,7 +2,7 @@ import type { EventId } from '#shared/plan/ids.ts'
 import type { TrackedGoal } from '#shared/record/progress/baseline.ts'
 import type { Counting, Rating } from '#shared/record/progress/events.ts'
 import type { Report } from '#shared/record/progress/state.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 
 /**
  * `short` is below the target; `above` is beyond a range or an approximate target. `unjudged` is a figure for a goal

@@ -1,5 +1,5 @@
 import { BlockId } from '#shared/plan/ids.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import type { Baseline, TrackedGoal } from '#shared/record/progress/baseline.ts'
 import { formatFigure } from './format.ts'
 import { goalResult, isMet } from './goalResult.ts'

@@ -3,7 +3,7 @@ import type { DateSpan } from '#shared/record/progress/baseline.ts'
 import type { Row, Work } from './rows.ts'
 import type { RowContext, Source } from './sources.ts'
 import type { Report, RowChange } from '#shared/record/progress/state.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 
 export const lastStatus = (reports: readonly Report[]): Report | null =>
   reports.findLast(({ status }) => status !== undefined) ?? null

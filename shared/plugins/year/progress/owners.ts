@@ -1,5 +1,5 @@
 import type { UserId } from '#shared/plan/ids.ts'
-import { memoize } from '#shared/plan/memoize.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import type { Role } from '#shared/record/roles.ts'
 
 export type RosterEntry = {

@@ -9,7 +9,7 @@ import { type GoalProgress, isDisclosed, type Row, type RowStatus, type Work } f
 import { scoreSheet, type ScoreSheet } from './scoreSheet.ts'
 import type { RowContext } from './sources.ts'
 import type { ProgressState, Report } from '#shared/record/progress/state.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { workRows } from './workRows.ts'
 
 export type Budget = {

@@ -4,7 +4,7 @@ import type { Status } from '#shared/record/progress/events.ts'
 import type { CountedGoal, GoalResult } from './goalResult.ts'
 import type { Owner } from './owners.ts'
 import type { Report } from '#shared/record/progress/state.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import type { Theme } from './themes.ts'
 
 /** In the order that lists show them. */

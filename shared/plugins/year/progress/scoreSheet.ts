@@ -5,7 +5,7 @@ import { isCurrent, isFirstReading } from './scores/criteria.ts'
 import { shareOf } from './scores/points.ts'
 import { hasScoreSheet } from './scores/scheme.ts'
 import type { ProgressState, Report } from '#shared/record/progress/state.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 
 type Columns = Record<ScoreColumn, number | null>
 

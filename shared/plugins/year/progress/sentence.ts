@@ -1,5 +1,5 @@
 /** The sentence that a summary prints for a report. It holds only the row's name and what was entered, uncut. */
-import { formatDate } from '#shared/plan/formatDate.ts'
+import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { ReportContent } from '#shared/record/progress/events.ts'
 import { formatDay, formatSpan } from './format.ts'

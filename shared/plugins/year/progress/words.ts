@@ -1,4 +1,4 @@
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 
 const HANS = {

@@ -3,7 +3,7 @@ import { hull, lastStatus, movesOf, occurrencesOf } from './occurrences.ts'
 import { type Row, type RowStatus, totalsOf, type Work } from './rows.ts'
 import { type RowContext, type Source, sourcesOf } from './sources.ts'
 import type { Report } from '#shared/record/progress/state.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { type Theme, themeFinder } from './themes.ts'
 
 const isTold = ({ note, sentence, honour, participants, files, spent }: Report): boolean =>

@@ -1,5 +1,5 @@
 import type { Plan } from '#shared/plan/plan.ts'
-import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import type { Progress } from '../progress/rollUp.ts'
 import type { Row } from '../progress/rows.ts'
 import { cutoffOf, progressThrough } from './period.ts'

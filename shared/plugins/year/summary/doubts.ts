@@ -3,7 +3,7 @@
  * Work is recognised by the words of its name. A ticked measure is shown if its goal was missed; an unreported one is not.
  */
 import type { Doubt } from '#shared/documents/polish/sources.ts'
-import { hashOf } from '#shared/plan/hash.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
 import { isUnreported, type Row } from '../progress/rows.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
 import { caveatsOf, subjectOf } from './caveats.ts'

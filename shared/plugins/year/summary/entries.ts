@@ -1,6 +1,6 @@
 /** What a summary says of one reported row. */
 import { type Attachment, isImageType } from '#shared/plan/files/file.ts'
-import { hashOf } from '#shared/plan/hash.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
 import { isShared } from '#shared/record/audience.ts'
 import type { Row } from '../progress/rows.ts'
 import { printedSentences } from '../progress/sentence.ts'

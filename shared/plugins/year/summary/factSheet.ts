@@ -1,7 +1,7 @@
 /** What was entered for a summary: the facts that an assistant may use, and that the text is checked against. */
-import { formatDate } from '#shared/plan/formatDate.ts'
-import { hashOf } from '#shared/plan/hash.ts'
-import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { formatDate } from '#shared/plan/calendar/formatDate.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
+import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { formatDay, formatFigure, formatSpan, formatWhen } from '../progress/format.ts'
 import { isMet } from '../progress/goalResult.ts'
 import type { Progress } from '../progress/rollUp.ts'

@@ -1,6 +1,6 @@
 import { daysInMonth, isoDate } from '#shared/plan/calendar/days.ts'
 import { parseMonth } from '#shared/plan/calendar/spans.ts'
-import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 import { isOpen } from '../progress/due.ts'
 import { type Progress, rollUp } from '../progress/rollUp.ts'

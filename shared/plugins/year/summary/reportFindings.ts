@@ -1,8 +1,8 @@
 /** Where a summary's text should be read against the plan's reports, however it was written. */
 import type * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
-import type { Finding } from '#shared/plan/check.ts'
-import { memoize } from '#shared/plan/memoize.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import type { Finding } from '#shared/plan/check/check.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import { awaitsReport } from '../progress/rows.ts'
 import { readDraftedFrom } from '#shared/text/draftedFrom.ts'
 import { isIgnored } from '#shared/text/ignoredFindings.ts'

@@ -2,7 +2,7 @@
  * The one reader of WordprocessingML content, for import, Word review and verification: document.xml, headers, footers
  * and notes. It is our own, because mammoth drops the list numbers that give a plan its outline.
  */
-import { CELL_COLUMNS } from '#shared/plan/block.ts'
+import { CELL_COLUMNS } from '#shared/plan/blocks/block.ts'
 import { UnreadableFile } from '../decode.ts'
 import { MAX_PARAGRAPHS } from '../importLimit.ts'
 import {

@@ -1,7 +1,7 @@
 /** The content of a Word part, as `readBody` gives it to the import, the review and verification. */
-import type { Align } from '#shared/plan/align.ts'
-import type { ImageAttrs } from '#shared/plan/image.ts'
-import type { MarkType } from '#shared/plan/marks.ts'
+import type { Align } from '#shared/plan/blocks/align.ts'
+import type { ImageAttrs } from '#shared/plan/blocks/image.ts'
+import type { MarkType } from '#shared/plan/blocks/marks.ts'
 import type { OmissionKind } from '../omissions.ts'
 import type { NumberOf } from './styles.ts'
 

@@ -1,6 +1,6 @@
-import type { ImageAttrs } from '#shared/plan/image.ts'
-import type { Layout } from '#shared/plan/layout.ts'
-import type { Mark } from '#shared/plan/marks.ts'
+import type { ImageAttrs } from '#shared/plan/blocks/image.ts'
+import type { Layout } from '#shared/plan/blocks/layout.ts'
+import type { Mark } from '#shared/plan/blocks/marks.ts'
 
 /** A table's cell; `rows` and `columns` are what a merged one covers, 1 when left out. */
 export type Cell = {

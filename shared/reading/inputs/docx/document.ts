@@ -1,7 +1,7 @@
-import type { HeadingLevel } from '#shared/plan/block.ts'
+import type { HeadingLevel } from '#shared/plan/blocks/block.ts'
 import type { FileContents } from '#shared/plan/files/file.ts'
-import type { ImageAttrs } from '#shared/plan/image.ts'
-import { type Layout, layoutFields, type Orientation } from '#shared/plan/layout.ts'
+import type { ImageAttrs } from '#shared/plan/blocks/image.ts'
+import { type Layout, layoutFields, type Orientation } from '#shared/plan/blocks/layout.ts'
 import {
   joinMarkedText,
   type Mark,
@@ -9,8 +9,8 @@ import {
   shifted,
   splitMarkedLines,
   trimMarkedText,
-} from '#shared/plan/marks.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+} from '#shared/plan/blocks/marks.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { type MarkedHeadings, TABLE } from '../../reader/text.ts'
 import { alignsByLine, type LineAligns } from '../alignBlocks.ts'
 import { type LineMarks, marksByLine } from '../marked.ts'

@@ -1,4 +1,4 @@
-import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
+import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 import { type DecodeAs, startsWith, type Unreadable, refusalOf } from '../decode.ts'
 import { PAGE_NUMBER } from '../exportMarks.ts'
 import { hasTooManyLines } from '../importLimit.ts'

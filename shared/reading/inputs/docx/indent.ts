@@ -1,4 +1,4 @@
-import { INDENT_EM, parseIndent } from '#shared/plan/layout.ts'
+import { INDENT_EM, parseIndent } from '#shared/plan/blocks/layout.ts'
 import type { Element } from './xml.ts'
 
 /** Twips per character of 三号 (16 pt) text. */

@@ -1,4 +1,4 @@
-import type { Align } from '#shared/plan/align.ts'
+import type { Align } from '#shared/plan/blocks/align.ts'
 
 const VALUES = new Map<string | undefined, Align>([
   ['left', 'left'],

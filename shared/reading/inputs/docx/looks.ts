@@ -1,4 +1,4 @@
-import { isRedHex, type MarkType, type Mark } from '#shared/plan/marks.ts'
+import { isRedHex, type MarkType, type Mark } from '#shared/plan/blocks/marks.ts'
 import { mayLink } from '#shared/text/mayLink.ts'
 import type { TextPiece } from './bodyTree.ts'
 import type { Styles } from './styles.ts'

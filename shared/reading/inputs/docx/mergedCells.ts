@@ -1,7 +1,7 @@
-import { CELL_COLUMNS, CELL_ROWS } from '#shared/plan/block.ts'
-import type { ImageAttrs } from '#shared/plan/image.ts'
-import { type Layout, layoutFields } from '#shared/plan/layout.ts'
-import { joinMarkedText, type MarkedText } from '#shared/plan/marks.ts'
+import { CELL_COLUMNS, CELL_ROWS } from '#shared/plan/blocks/block.ts'
+import type { ImageAttrs } from '#shared/plan/blocks/image.ts'
+import { type Layout, layoutFields } from '#shared/plan/blocks/layout.ts'
+import { joinMarkedText, type MarkedText } from '#shared/plan/blocks/marks.ts'
 import type { Cell } from './cell.ts'
 
 /** A cell as a row of the document has it: how many columns it covers, and whether it goes on from the cell above or before it. */

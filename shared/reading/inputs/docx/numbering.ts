@@ -1,4 +1,4 @@
-import { printChinese } from '#shared/plan/numerals.ts'
+import { printChinese } from '#shared/plan/numbering/numerals.ts'
 import type { NumberOf, Styles } from './styles.ts'
 import { visitXml } from './xml.ts'
 

@@ -1,7 +1,7 @@
 /** Sections and column widths of a Word body. */
-import { CELL_COLUMNS } from '#shared/plan/block.ts'
-import { toShares } from '#shared/plan/columns.ts'
-import type { Orientation } from '#shared/plan/layout.ts'
+import { CELL_COLUMNS } from '#shared/plan/blocks/block.ts'
+import { toShares } from '#shared/plan/blocks/columns.ts'
+import type { Orientation } from '#shared/plan/blocks/layout.ts'
 import type { Body, BodyBlock, BodyTable } from './bodyTree.ts'
 import type { Element } from './xml.ts'
 

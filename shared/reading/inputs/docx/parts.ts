@@ -1,6 +1,6 @@
 import { type UnzipFileFilter, unzipSync } from 'fflate'
 import { MAX_FILE_BYTES } from '#shared/plan/files/file.ts'
-import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
+import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 import { type DecodeAs, UnreadableFile } from '../decode.ts'
 import { MAX_BYTES_WITH_IMAGES } from '../importLimit.ts'
 import { BadXml, type Element, visitXml } from './xml.ts'

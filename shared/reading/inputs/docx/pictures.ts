@@ -2,7 +2,7 @@ import { ORIENTATIONS, swapsSides, UPRIGHT } from '#shared/plan/files/exif.ts'
 import { type FileContent, FileError, type FileHash, isImageType } from '#shared/plan/files/file.ts'
 import { parseImage } from '#shared/plan/files/imageFormats.ts'
 import { type PreparedFile, prepareFile } from '#shared/plan/files/prepareFile.ts'
-import { imageAttrs, type ImageAttrs } from '#shared/plan/image.ts'
+import { imageAttrs, type ImageAttrs } from '#shared/plan/blocks/image.ts'
 import type { Omissions } from '../omissions.ts'
 import type { Element } from './xml.ts'
 

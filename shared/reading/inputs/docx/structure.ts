@@ -8,7 +8,7 @@ import { strFromU8, strToU8 } from 'fflate'
 import { fromBase64, toBase64 } from 'lib0/buffer'
 import { digest } from 'lib0/hash/sha256'
 import { z } from 'zod'
-import { hashOf } from '#shared/plan/hash.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
 import { type PlanContent, readPlanJson } from '../planJson.ts'
 import { visitXml } from './xml.ts'
 

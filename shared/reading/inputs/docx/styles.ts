@@ -1,6 +1,6 @@
-import type { Align } from '#shared/plan/align.ts'
-import type { HeadingLevel } from '#shared/plan/block.ts'
-import { isRedHex } from '#shared/plan/marks.ts'
+import type { Align } from '#shared/plan/blocks/align.ts'
+import type { HeadingLevel } from '#shared/plan/blocks/block.ts'
+import { isRedHex } from '#shared/plan/blocks/marks.ts'
 import { parseJustification } from './justification.ts'
 import { visitXml } from './xml.ts'
 

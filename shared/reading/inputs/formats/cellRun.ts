@@ -1,5 +1,5 @@
 /** Finds a table that was copied one cell to a line by its shape, where the reader does not know its column names. */
-import { type MarkedText, trimMarkedText } from '#shared/plan/marks.ts'
+import { type MarkedText, trimMarkedText } from '#shared/plan/blocks/marks.ts'
 import { isTitle, joinCellLines, MAX_TABLE_LINES, sectionKind } from '../../reader/lines.ts'
 import { isDate } from '../../reader/entries.ts'
 import { columnOf, isColumnName } from '../../reader/values.ts'

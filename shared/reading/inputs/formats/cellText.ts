@@ -1,6 +1,6 @@
 /** A cell's value as Excel shows it, where that matters: 95% is stored as 0.95, and 3月8日 with a year. */
 import { dayAt, monthOf, weekdayOf, yearOf } from '#shared/plan/calendar/days.ts'
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 
 /** A date gives its milliseconds since 1970. */
 export type CellValue = string | number | boolean | { getTime: () => number } | null

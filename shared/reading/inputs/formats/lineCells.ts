@@ -1,6 +1,6 @@
 /** Splits a line of text into cells. A spreadsheet quotes a cell that has several lines. */
-import { cut, joinMarkedText, type MarkedText, trimMarkedText } from '#shared/plan/marks.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { cut, joinMarkedText, type MarkedText, trimMarkedText } from '#shared/plan/blocks/marks.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { isDateCell } from '../../reader/entries.ts'
 import { isColumnName } from '../../reader/values.ts'
 

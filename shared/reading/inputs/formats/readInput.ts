@@ -1,6 +1,6 @@
 /** Picks the reader for an import. Kept apart from readFile.ts, so that the editor does not load these libraries. */
 import { hasText } from '#shared/plan/files/bytes.ts'
-import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
+import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 import { type Decoder, decodeText, refusalOf, strictly } from '../decode.ts'
 import type { DocumentText } from '../docx/document.ts'
 import { hasStream, isOffice } from '../docx/docx.ts'

@@ -1,6 +1,6 @@
 /** Tells a list whose items have tabs in their text from the rows of a table. */
-import type { MarkedText } from '#shared/plan/marks.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import type { MarkedText } from '#shared/plan/blocks/marks.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { markerLength } from '../../reader/entries.ts'
 import { filled, isHeader, MAX_CELL_LINES, rowAt, TAB, type TextRow } from './lineCells.ts'
 

@@ -1,6 +1,6 @@
 /** Collects the rows of one run of tab-separated lines. A cell of several lines may be quoted, or not. */
-import { cut, joinMarkedText, type MarkedText, trimMarkedText } from '#shared/plan/marks.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { cut, joinMarkedText, type MarkedText, trimMarkedText } from '#shared/plan/blocks/marks.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { isIssuer } from '../../reader/frontMatter.ts'
 import { isDateCell, isOwner, namesWork } from '../../reader/entries.ts'
 import {

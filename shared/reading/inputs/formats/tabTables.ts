@@ -1,5 +1,5 @@
 /** Turns the runs of tab-separated lines, or of one cell to a line, into tables. */
-import { CELL_COLUMNS } from '#shared/plan/block.ts'
+import { CELL_COLUMNS } from '#shared/plan/blocks/block.ts'
 import { TABLE } from '../../reader/text.ts'
 import { withoutLines } from '../collection.ts'
 import { UnreadableFile } from '../decode.ts'

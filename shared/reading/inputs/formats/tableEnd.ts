@@ -1,5 +1,5 @@
 /** Tells the last rows of a table from the notes and the signature below it. */
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { isIssuer } from '../../reader/frontMatter.ts'
 import { isDateCell, timeOfCell } from '../../reader/entries.ts'
 import { columnOf } from '../../reader/values.ts'

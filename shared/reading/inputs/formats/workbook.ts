@@ -1,5 +1,5 @@
 /** Turns the sheets of an .xlsx or .xls into a document's lines and tables. */
-import { langOf } from '#shared/plan/lang.ts'
+import { langOf } from '#shared/plan/blocks/lang.ts'
 import { BUDGET_NOTE, PAGE_NUMBER } from '../exportMarks.ts'
 import type { Omissions } from '../omissions.ts'
 import { type DocumentBuilder, type Grid, splitTitle } from './builder.ts'

@@ -1,4 +1,4 @@
-import { type MarkType, type Mark, marksOf, NO_MARK_TYPES } from '#shared/plan/marks.ts'
+import { type MarkType, type Mark, marksOf, NO_MARK_TYPES } from '#shared/plan/blocks/marks.ts'
 
 /**
  * The marks of each non-whitespace UTF-16 unit of a line. Whitespace is skipped because pasting normalises it later.

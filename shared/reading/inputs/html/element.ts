@@ -1,4 +1,4 @@
-import { type Align, parseAlign } from '#shared/plan/align.ts'
+import { type Align, parseAlign } from '#shared/plan/blocks/align.ts'
 
 export const TEXT_NODE = 3
 

@@ -1,4 +1,4 @@
-import { type MarkType, NO_MARK_TYPES } from '#shared/plan/marks.ts'
+import { type MarkType, NO_MARK_TYPES } from '#shared/plan/blocks/marks.ts'
 import { mayLink } from '#shared/text/mayLink.ts'
 import { type HtmlElement, styleOf } from './element.ts'
 import { cssColour, isRedColour, scriptOf } from './textStyle.ts'

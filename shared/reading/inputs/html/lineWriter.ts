@@ -1,7 +1,7 @@
-import { type Align, alignField } from '#shared/plan/align.ts'
-import type { Orientation } from '#shared/plan/layout.ts'
-import type { MarkType, MarkedText } from '#shared/plan/marks.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { type Align, alignField } from '#shared/plan/blocks/align.ts'
+import type { Orientation } from '#shared/plan/blocks/layout.ts'
+import type { MarkType, MarkedText } from '#shared/plan/blocks/marks.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { marksFromChars } from './charMarks.ts'
 import { visibleText } from './visible.ts'
 

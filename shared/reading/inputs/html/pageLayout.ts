@@ -1,7 +1,7 @@
 /** Page breaks, landscape pages and column widths in HTML, as Word, WPS and Gongni write them. */
-import { CELL_COLUMNS } from '#shared/plan/block.ts'
-import { toShares } from '#shared/plan/columns.ts'
-import type { Orientation } from '#shared/plan/layout.ts'
+import { CELL_COLUMNS } from '#shared/plan/blocks/block.ts'
+import { toShares } from '#shared/plan/blocks/columns.ts'
+import type { Orientation } from '#shared/plan/blocks/layout.ts'
 import { childElements, hasClass, type HtmlElement, styleOf } from './element.ts'
 
 export const breaksPage = (style: string, side: 'before' | 'after'): boolean =>

@@ -1,4 +1,4 @@
-import { isRed, isRedHex } from '#shared/plan/marks.ts'
+import { isRed, isRedHex } from '#shared/plan/blocks/marks.ts'
 import { type HtmlElement, styleOf } from './element.ts'
 
 /** The text colour that an element sets, if any. */

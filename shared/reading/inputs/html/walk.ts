@@ -1,7 +1,7 @@
 /** Reads HTML as the lines and tables that a browser would show, for paste and for file import. */
-import { alignField } from '#shared/plan/align.ts'
-import { CELL_COLUMNS, CELL_ROWS } from '#shared/plan/block.ts'
-import { joinMarkedText, type MarkType, NO_MARK_TYPES } from '#shared/plan/marks.ts'
+import { alignField } from '#shared/plan/blocks/align.ts'
+import { CELL_COLUMNS, CELL_ROWS } from '#shared/plan/blocks/block.ts'
+import { joinMarkedText, type MarkType, NO_MARK_TYPES } from '#shared/plan/blocks/marks.ts'
 import { TABLE } from '../../reader/text.ts'
 import { type Cell, withShares } from '../docx/cell.ts'
 import {

@@ -1,10 +1,10 @@
 /** Whether what a text states can be true beside an entry's value: the two are equal, or one includes the other. */
 import { type DaySpan, includesDays } from '#shared/plan/calendar/days.ts'
 import type { MonthRange } from '#shared/plan/calendar/spans.ts'
-import type { FieldName } from '#shared/plan/fields.ts'
-import { times } from '#shared/plan/numerals.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
+import { times } from '#shared/plan/numbering/numerals.ts'
 import type { Amount, Goal } from '#shared/plan/plan.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { timesPaid } from '../../reader/sums.ts'
 import type { Reading } from '../../reader/entries.ts'
 import {

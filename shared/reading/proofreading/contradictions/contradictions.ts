@@ -3,13 +3,19 @@
  * annex would print both. A miss costs more than a false alarm here, because the author dismisses one in a step.
  * A range that includes the value agrees with it, as do parts or a rate that come to it, and another entry's words.
  */
-import type { Front } from '#shared/plan/block.ts'
+import type { Front } from '#shared/plan/blocks/block.ts'
 import { planRange } from '#shared/plan/calendar/spans.ts'
-import type { Finding } from '#shared/plan/check.ts'
-import { type FieldName, fieldsIn, isBlank, tailsIn, withoutBracketedFields } from '#shared/plan/fields.ts'
-import { hashOf } from '#shared/plan/hash.ts'
-import { namesOf } from '#shared/plan/nameKeys.ts'
-import { judgedBlocks, verdictKey } from '#shared/plan/verdicts.ts'
+import type { Finding } from '#shared/plan/check/check.ts'
+import {
+  type FieldName,
+  fieldsIn,
+  isBlank,
+  tailsIn,
+  withoutBracketedFields,
+} from '#shared/plan/fields/fields.ts'
+import { hashOf } from '#shared/plan/lib/hash.ts'
+import { namesOf } from '#shared/plan/decisions/nameKeys.ts'
+import { judgedBlocks, verdictKey } from '#shared/plan/decisions/verdicts.ts'
 import {
   doubtedField,
   FIELDS_OF,

@@ -1,7 +1,7 @@
 /** The sentences that give a row of their own for a task which has one: "Jo is in charge of the book sale on 19 May". */
 import { includesDays } from '#shared/plan/calendar/days.ts'
-import { withoutLabelled } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { markerLength } from '../../reader/entries.ts'
 import { datesIn, parseTime, placeDates } from '../../reader/values.ts'

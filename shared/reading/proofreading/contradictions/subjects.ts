@@ -1,9 +1,9 @@
 /** A block's entries, each with the words that are about it. */
-import type { Front } from '#shared/plan/block.ts'
-import type { FieldName } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Front } from '#shared/plan/blocks/block.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { enteredKey } from '#shared/plan/verdicts.ts'
+import { enteredKey } from '#shared/plan/decisions/verdicts.ts'
 import {
   type EntryKind,
   kindOf,

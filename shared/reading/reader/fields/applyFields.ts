@@ -1,6 +1,12 @@
 /** Labelled fields are certain. Each tail belongs to the entry that it follows, and replaces what the rules found. */
-import type { Block } from '#shared/plan/block.ts'
-import { FIELD_NAMES, isOwnField, type LabelledField, type Tail, tailsIn } from '#shared/plan/fields.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import {
+  FIELD_NAMES,
+  isOwnField,
+  type LabelledField,
+  type Tail,
+  tailsIn,
+} from '#shared/plan/fields/fields.ts'
 import type { FieldWords } from '#shared/plan/plan.ts'
 import { trimTask } from '../items/items.ts'
 import { markerLength } from '../items/proseTask.ts'

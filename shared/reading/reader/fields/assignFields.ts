@@ -1,6 +1,6 @@
 /** Decides whose fields a tail gives. */
-import type { Block } from '#shared/plan/block.ts'
-import { isOwnField, type LabelledField, type Tail } from '#shared/plan/fields.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { isOwnField, type LabelledField, type Tail } from '#shared/plan/fields/fields.ts'
 import type { Span } from '../text/clauses.ts'
 import { type Placed, wordsBefore } from './placed.ts'
 import { hasField, kindOf, overlap } from './spans.ts'

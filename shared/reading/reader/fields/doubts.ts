@@ -1,5 +1,5 @@
 /** Finds the field that an entry's doubt is about. */
-import type { FieldName } from '#shared/plan/fields.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
 import { moneyIn } from '../values/proseSums.ts'
 import type { Reading } from './spans.ts'
 

@@ -1,6 +1,6 @@
 /** The one item of a scheme for an event. It is read from the line of its time, which also holds any further fields. */
-import type { Block } from '#shared/plan/block.ts'
-import { fieldsIn, isBlank, type LabelledField, tailsIn } from '#shared/plan/fields.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { fieldsIn, isBlank, type LabelledField, tailsIn } from '#shared/plan/fields/fields.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { isPending, itemOf, NO_CONTEXT } from '../items/items.ts'
 import { type SchemeEvent, timeOfLine, wordsOf } from '../items/scheme.ts'

@@ -1,8 +1,8 @@
 /** Gives a row the owners whom its sentence names, once a member has said that they are (RULES R17). */
-import { fieldsIn } from '#shared/plan/fields.ts'
-import { memoizeRecent } from '#shared/plan/memoize.ts'
-import { isGiven, type OwnerAnswer } from '#shared/plan/ownerAnswers.ts'
-import { givenName } from '#shared/plan/nameKeys.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
+import { memoizeRecent } from '#shared/plan/lib/memoize.ts'
+import { isGiven, type OwnerAnswer } from '#shared/plan/decisions/ownerAnswers.ts'
+import { givenName } from '#shared/plan/decisions/nameKeys.ts'
 import { isInWord } from '../phrases/knownNames.ts'
 import { areGuessedOwners } from './guesses.ts'
 import type { Placed, Readings } from './placed.ts'

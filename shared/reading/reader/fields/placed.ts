@@ -1,6 +1,6 @@
 /** Finds a block's goals and items: by the rules in the text without its fields, and by the fields themselves. */
-import type { Block } from '#shared/plan/block.ts'
-import { FIELD_LABELS } from '#shared/plan/fieldLabels.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { FIELD_LABELS } from '#shared/plan/fields/fieldLabels.ts'
 import {
   endOfWords,
   FIELD_NAMES,
@@ -10,7 +10,7 @@ import {
   isOwnField,
   type Tail,
   withoutLabelled,
-} from '#shared/plan/fields.ts'
+} from '#shared/plan/fields/fields.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { itemOf, NO_CONTEXT } from '../items/items.ts'
 import { markerLength } from '../items/proseTask.ts'

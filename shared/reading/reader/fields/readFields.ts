@@ -1,7 +1,7 @@
 /** What labelled fields say, and which lines give the fields of the line above them. */
-import type { Block } from '#shared/plan/block.ts'
-import { fieldsIn, isFieldLine, isLabelledLine, type LabelledField } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { fieldsIn, isFieldLine, isLabelledLine, type LabelledField } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Goal } from '#shared/plan/plan.ts'
 import { clausesOf } from '../text/clauses.ts'
 import { isAuthorLine } from '../phrases/details.ts'

@@ -2,8 +2,14 @@
  * Scoped fields (本目标经费, This task’s lead) are one entry's alone. The block is read without them, so they can change
  * no other entry, and they are applied last, so they always hold.
  */
-import type { Block } from '#shared/plan/block.ts'
-import { FIELD_NAMES, fieldDeletions, fieldsIn, type LabelledField, tailsIn } from '#shared/plan/fields.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import {
+  FIELD_NAMES,
+  fieldDeletions,
+  fieldsIn,
+  type LabelledField,
+  tailsIn,
+} from '#shared/plan/fields/fields.ts'
 import { sentencesIn, type Span } from '../text/clauses.ts'
 import { described, withFields } from './applyFields.ts'
 import { cutOut, labelledItem, type Placed, type Readings } from './placed.ts'

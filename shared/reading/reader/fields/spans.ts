@@ -1,6 +1,6 @@
 /** Where a sentence states the values of a goal or an item. The reader, the underlines and the writer all use these. */
-import { FIELD_NAMES, type FieldName, fieldsIn, tailsIn } from '#shared/plan/fields.ts'
-import { memoize } from '#shared/plan/memoize.ts'
+import { FIELD_NAMES, type FieldName, fieldsIn, tailsIn } from '#shared/plan/fields/fields.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { PENDING } from '../items/items.ts'
 import { withFlags } from '../text/patterns.ts'

@@ -1,5 +1,5 @@
 /** What the words of a field mean. Each parser takes one value, and gives null if it does not understand it. */
-import type { FieldName } from '#shared/plan/fields.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
 import type { Amount, Deadline, Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { isPending } from '../items/items.ts'
 import { lostDashDoubt } from '../phrases/amounts.ts'

@@ -1,5 +1,5 @@
 /** Gives an entry the values of its labelled fields, in place of what the rules found. */
-import { isBlank, type LabelledField, type Tail } from '#shared/plan/fields.ts'
+import { isBlank, type LabelledField, type Tail } from '#shared/plan/fields/fields.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { isPending } from '../items/items.ts'
 import type { Span } from '../text/clauses.ts'

@@ -1,5 +1,5 @@
-import type { Block } from '#shared/plan/block.ts'
-import { narrow, valueOf } from '#shared/plan/numerals.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { narrow, valueOf } from '#shared/plan/numbering/numerals.ts'
 import { oneOf, pattern, words } from '../text/patterns.ts'
 import { englishDate } from '../phrases/english.ts'
 import { toSimplified } from '../text/toSimplified.ts'

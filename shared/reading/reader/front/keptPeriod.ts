@@ -1,10 +1,10 @@
 /** A stored period holds until the words that gave it change, whatever is typed elsewhere (RULES R20). */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { isoMonth, monthOf } from '#shared/plan/calendar/days.ts'
 import { type MonthRange, parseMonth } from '#shared/plan/calendar/spans.ts'
-import { narrow } from '#shared/plan/numerals.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { Month, Period } from '#shared/plan/plan.ts'
-import type { StoredPeriod } from '#shared/plan/storedPeriod.ts'
+import type { StoredPeriod } from '#shared/plan/blocks/storedPeriod.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { yearsInDigits } from '../values/time/years.ts'
 import { frontMatterLines } from './front.ts'

@@ -1,8 +1,8 @@
 /** Finds the months that a plan covers, from its title or first lines. */
-import type { Block } from '#shared/plan/block.ts'
-import { memoizeRecent, memoizeWeak } from '#shared/plan/memoize.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
-import { narrow } from '#shared/plan/numerals.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { memoizeRecent, memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { Month, MonthlyItem, Period } from '#shared/plan/plan.ts'
 import { pattern, words } from '../text/patterns.ts'
 import { asWritten, toSimplified } from '../text/toSimplified.ts'

@@ -1,7 +1,7 @@
 /** The lines from which an edited text may take a new period. A year in running text gives none (RULES R20). */
-import type { Block } from '#shared/plan/block.ts'
-import { narrow } from '#shared/plan/numerals.ts'
-import type { StoredPeriod } from '#shared/plan/storedPeriod.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
+import type { StoredPeriod } from '#shared/plan/blocks/storedPeriod.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { titleOf } from './front.ts'
 import { isPeriodLine } from './period.ts'

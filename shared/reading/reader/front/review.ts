@@ -1,5 +1,5 @@
 /** Finds the review of past work that opens a document such as 上半年工作总结及下半年工作计划. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { LineRange } from '../text/lines.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { isReportHeading, REPORT_AND_PLAN, sectionKind, startsInPast } from './sections.ts'

@@ -1,4 +1,4 @@
-import { memoize } from '#shared/plan/memoize.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import type { SectionKind } from '#shared/plan/plan.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import { trimTrailing } from '../text/clauses.ts'

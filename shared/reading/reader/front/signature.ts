@@ -1,5 +1,5 @@
-import { type Block, isSetSignature } from '#shared/plan/block.ts'
-import { narrow } from '#shared/plan/numerals.ts'
+import { type Block, isSetSignature } from '#shared/plan/blocks/block.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { announcesTime, signedOnIn } from './front.ts'

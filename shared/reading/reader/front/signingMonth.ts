@@ -1,5 +1,5 @@
 /** Apart from signature.ts, which loads with the editor, because it needs the grammar of time. */
-import { narrow } from '#shared/plan/numerals.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { isIssuer, MAX_LINE } from './signature.ts'

@@ -1,7 +1,7 @@
 /** Looks for budgets that no goal or item took, and that the total therefore lacks. */
-import type { Block } from '#shared/plan/block.ts'
-import { fieldsIn } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { fieldLinesBelow } from '../fields/readFields.ts'
 import type { Span } from '../text/clauses.ts'
 import { isSpent } from '../phrases/spending.ts'

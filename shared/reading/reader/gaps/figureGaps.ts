@@ -1,7 +1,7 @@
 /** Looks for figures that gave no goal: any in a goals section, and sums of money elsewhere. */
-import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { narrow } from '#shared/plan/numerals.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import { understood } from '../fields/readFields.ts'
 import { SPENDING } from '../goals/englishGoals.ts'
 import { isBudget } from '../goals/money.ts'

@@ -1,6 +1,6 @@
-import type { Block, ColumnRole } from '#shared/plan/block.ts'
+import type { Block, ColumnRole } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { splitTasks } from '../items/schedule.ts'
 import { type Span, trimSpan } from '../text/clauses.ts'

@@ -2,9 +2,9 @@
  * A pass after reading, which looks for what should have given data and did not. It shares no state with the reader,
  * and takes linear time (RULES R12).
  */
-import type { Block, Front } from '#shared/plan/block.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import type { Plan, Section } from '#shared/plan/plan.ts'
-import { rejectedBlocks } from '#shared/plan/verdicts.ts'
+import { rejectedBlocks } from '#shared/plan/decisions/verdicts.ts'
 import { isFutureHeading, isPastSection, isReportHeading, startsInPast } from '../front/sections.ts'
 import { signatureIndexes } from '../front/signature.ts'
 import { withoutStruck } from '../text/struck.ts'

@@ -1,7 +1,7 @@
 /** Looks for lines that gave no item although they have a date, are under one, or continue a dated list. */
-import type { Block, ColumnRole } from '#shared/plan/block.ts'
-import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
-import { isMarked } from '#shared/plan/readAs.ts'
+import type { Block, ColumnRole } from '#shared/plan/blocks/block.ts'
+import { typedNumber, type TypedNumber } from '#shared/plan/numbering/numbering.ts'
+import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { isOwner } from '../tables/columnContent.ts'
 import { labelledTime } from '../items/records.ts'
 import { columnOf, isColumnName } from '../phrases/columnNames.ts'

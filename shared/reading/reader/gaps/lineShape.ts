@@ -1,5 +1,5 @@
-import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { isDateCell } from '../tables/columnContent.ts'
 import { markerLength } from '../items/proseTask.ts'
 import { isColumnName, isTotalRow } from '../phrases/columnNames.ts'

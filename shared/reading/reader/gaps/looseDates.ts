@@ -1,5 +1,5 @@
 /** Finds dates more loosely than the reader does, since a date that it missed is what a gap looks like. */
-import { narrow } from '#shared/plan/numerals.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import { namesWork } from '../items/workWords.ts'
 import type { Span } from '../text/clauses.ts'
 import { datesIn, monthPhrases } from '../phrases/dates.ts'

@@ -1,6 +1,6 @@
 /** Looks in a table for a text column, dated rows or amounts that gave nothing. A table has at most one gap. */
-import type { Block, ColumnRole } from '#shared/plan/block.ts'
-import { isMarked } from '#shared/plan/readAs.ts'
+import type { Block, ColumnRole } from '#shared/plan/blocks/block.ts'
+import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { calendarWeeks } from '../tables/calendarGrid.ts'
 import { namesMonths } from '../tables/cells.ts'
 import {

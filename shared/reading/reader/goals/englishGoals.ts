@@ -1,4 +1,4 @@
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { MONEY_GOAL } from '../values/budgetWords.ts'
 import { CURRENCY_AFTER, CURRENCY_BEFORE } from '../values/currencies.ts'

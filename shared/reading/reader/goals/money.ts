@@ -1,4 +1,4 @@
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Goal } from '#shared/plan/plan.ts'
 import { festivalIn } from '../phrases/festivals.ts'
 import { COMES_IN, isQualified } from '../phrases/spending.ts'

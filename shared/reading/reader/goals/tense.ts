@@ -1,5 +1,5 @@
 import type { Goal, Plan } from '#shared/plan/plan.ts'
-import { isMarked } from '#shared/plan/readAs.ts'
+import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { oneOf, pattern, words } from '../text/patterns.ts'
 import type { Span } from '../text/clauses.ts'
 import type { Figure } from '../values/figures.ts'

@@ -1,9 +1,9 @@
 /** The steps of reading items that need the plan's period. Unchanged input gives the same objects. */
 import { timesPerInterval } from '#shared/plan/calendar/namedDays.ts'
-import { lunarMonths } from '#shared/plan/lunar.ts'
-import { expectedCount, monthsOfPeriod } from '#shared/plan/occurrences.ts'
+import { lunarMonths } from '#shared/plan/calendar/lunar.ts'
+import { expectedCount, monthsOfPeriod } from '#shared/plan/calendar/occurrences.ts'
 import type { Month, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { isMarked } from '#shared/plan/readAs.ts'
+import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { parseTime } from '../values/time.ts'
 

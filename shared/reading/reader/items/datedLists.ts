@@ -1,8 +1,8 @@
 /** Lines that give their months to the list below them. */
-import type { Block } from '#shared/plan/block.ts'
-import { isFieldLine, withoutScoped } from '#shared/plan/fields.ts'
-import { memoize } from '#shared/plan/memoize.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { isFieldLine, withoutScoped } from '#shared/plan/fields/fields.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { announcesTime } from '../front/front.ts'
 import { sectionKind } from '../front/sections.ts'
 import { monthPhrases } from '../phrases/dates.ts'

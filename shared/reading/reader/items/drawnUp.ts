@@ -1,5 +1,5 @@
 /** The meeting that a plan's head names and dates is the one that drew it up, and no work of the plan. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { isListLine } from './routine.ts'
 import { INTENTION } from './tense.ts'

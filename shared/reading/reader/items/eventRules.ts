@@ -1,6 +1,6 @@
 /** The rules of an event that the schedule above them lists give its time again, and no second item. */
-import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'

@@ -1,8 +1,8 @@
 /** Flags items whose month heading may start with a list number (三、四月份：), RULES R5. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import { type BlockLabel, typedNumber } from '#shared/plan/numbering.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { type BlockLabel, typedNumber } from '#shared/plan/numbering/numbering.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { NO_MONTHS } from './readerState.ts'
 import { numberRoleAt, scanLine, type ScannedLine } from './monthNumbers.ts'

@@ -2,8 +2,8 @@
  * In 一、二月份： and 3、4月份…, the leading number is either a list number or the first of several months.
  * The neighbouring list numbers and months decide.
  */
-import { memoize } from '#shared/plan/memoize.ts'
-import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
+import { typedNumber, type TypedNumber } from '#shared/plan/numbering/numbering.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 

@@ -1,5 +1,5 @@
-import type { Block } from '#shared/plan/block.ts'
-import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { typedNumber, type TypedNumber } from '#shared/plan/numbering/numbering.ts'
 import type { Line } from '../text/lines.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { frequencyIn } from '../phrases/recurrence.ts'

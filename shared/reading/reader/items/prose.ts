@@ -1,5 +1,5 @@
 /** Finds dated and recurring tasks in running text (`source: 'prose'`). */
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { oneOf, pattern, words } from '../text/patterns.ts'
 import { clausesOf, sentencesIn, type Span } from '../text/clauses.ts'
 import { datesIn, monthPhrases } from '../phrases/dates.ts'

@@ -1,5 +1,5 @@
 /** Finds which part of a dated sentence is the task. */
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { oneOf, pattern } from '../text/patterns.ts'
 import { clausesOf, type Span, trimSpan } from '../text/clauses.ts'
 import { monthPhrases } from '../phrases/dates.ts'

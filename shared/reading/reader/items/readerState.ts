@@ -1,4 +1,4 @@
-import type { ColumnRole } from '#shared/plan/block.ts'
+import type { ColumnRole } from '#shared/plan/blocks/block.ts'
 import type { Deadline, Part, SectionKind } from '#shared/plan/plan.ts'
 import type { Recurrence } from '../phrases/recurrence.ts'
 

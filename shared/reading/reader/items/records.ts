@@ -1,7 +1,7 @@
 /** Records: tasks written as labelled fields (活动名称：联欢会 / 时间：1月上旬 / 地点：礼堂). Each is one item. */
-import { fieldsIn } from '#shared/plan/fields.ts'
-import { memoize } from '#shared/plan/memoize.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { sectionKind } from '../front/sections.ts'
 import { englishFigures } from '../goals/englishGoals.ts'
 import { joinRanges, type Line, type LineRange } from '../text/lines.ts'

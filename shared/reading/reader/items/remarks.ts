@@ -1,6 +1,6 @@
 /** A task is a name, an order or a promise. These are the grammatical signs of a sentence that is none of them. */
-import { withoutLabelled } from '#shared/plan/fields.ts'
-import { memoize } from '#shared/plan/memoize.ts'
+import { withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import { timesIn } from '../phrases/times.ts'
 import { maskQuoted } from '../text/clauses.ts'
 import { type PatternRule, patternRule } from '../text/namedRule.ts'

@@ -1,6 +1,6 @@
 /** Headings that give a whole list its recurrence (每周工作：1、…2、…; Each month: • … • …). */
-import { memoize } from '#shared/plan/memoize.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { frequencyIn, type Recurrence } from '../phrases/recurrence.ts'
 import { toSimplified } from '../text/toSimplified.ts'

@@ -1,7 +1,7 @@
 /** Splits a line into tasks, and finds lists that are schedules although no heading says so. */
-import { tailsIn } from '#shared/plan/fields.ts'
-import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
-import { valueOf } from '#shared/plan/numerals.ts'
+import { tailsIn } from '#shared/plan/fields/fields.ts'
+import { typedNumber, type TypedNumber } from '#shared/plan/numbering/numbering.ts'
+import { valueOf } from '#shared/plan/numbering/numerals.ts'
 import type { Line } from '../text/lines.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import { monthPhrases } from '../phrases/dates.ts'

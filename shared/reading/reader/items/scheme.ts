@@ -3,11 +3,11 @@
  * A title without a noun such as 方案 needs headings for 活动时间 and a place. The writer changes the name, the time and
  * the owner where they stand, and refuses a name that would lose the item.
  */
-import type { Block } from '#shared/plan/block.ts'
-import { fieldsIn, isBlank } from '#shared/plan/fields.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { fieldsIn, isBlank } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoize } from '#shared/plan/memoize.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { namesWork } from '../front/sections.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { whenOf } from '../phrases/when.ts'

@@ -1,5 +1,5 @@
 /** Tells past events and document dates from planned work. Patterns expect Simplified characters. */
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { namesWork } from './workWords.ts'
 import { type PatternRule, patternRule } from '../text/namedRule.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'

@@ -1,5 +1,5 @@
 /** Finds, by their place and shape, the lines that close a list or a schedule, and the signature. */
-import { isFieldLine } from '#shared/plan/fields.ts'
+import { isFieldLine } from '#shared/plan/fields/fields.ts'
 import { isIssuer } from '../front/signature.ts'
 import { remarkSign } from '../items/remarks.ts'
 import { namesWork } from '../items/workWords.ts'

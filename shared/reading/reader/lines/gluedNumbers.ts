@@ -1,6 +1,6 @@
 /** 2.90%以上的职工…: a list's number that looks like the start of a decimal. */
-import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
-import { narrow } from '#shared/plan/numerals.ts'
+import { typedNumber, type TypedNumber } from '#shared/plan/numbering/numbering.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import { figuresIn } from '../values/figures.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 

@@ -1,5 +1,5 @@
 /** Weighs the evidence that a few words without a number are a heading, and no entry of the list above them. */
-import { isFieldLine } from '#shared/plan/fields.ts'
+import { isFieldLine } from '#shared/plan/fields/fields.ts'
 import { sectionKind } from '../front/sections.ts'
 import { remarkSign } from '../items/remarks.ts'
 import { namesWork } from '../items/workWords.ts'

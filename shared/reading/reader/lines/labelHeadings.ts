@@ -1,6 +1,6 @@
 /** Headings that only their shape and their neighbours tell from tasks. */
-import type { HeadingLevel } from '#shared/plan/block.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import type { HeadingLevel } from '#shared/plan/blocks/block.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { isIssuer } from '../front/signature.ts'
 import { routineHeadingOf } from '../items/routine.ts'
 import { namesOnlyMoney } from '../sums/stated.ts'

@@ -1,7 +1,7 @@
 /** Tells tasks from the other lines in and around a schedule. */
-import { fieldsIn, isFieldLine } from '#shared/plan/fields.ts'
-import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
-import { narrow } from '#shared/plan/numerals.ts'
+import { fieldsIn, isFieldLine } from '#shared/plan/fields/fields.ts'
+import { typedNumber, type TypedNumber } from '#shared/plan/numbering/numbering.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import { isStage, isTimeHeading } from '../front/sections.ts'
 import { isIssuer } from '../front/signature.ts'
 import { goalsIn } from '../goals/goals.ts'

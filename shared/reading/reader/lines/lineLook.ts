@@ -1,6 +1,6 @@
 /** Divides a line into its words and the signs around them, by which lines are compared with their neighbours. */
-import { memoize } from '#shared/plan/memoize.ts'
-import { printNumber, typedNumber } from '#shared/plan/numbering.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
+import { printNumber, typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { type LineShape, shapeOfLine } from './lineShapes.ts'
 

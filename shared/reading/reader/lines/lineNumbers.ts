@@ -1,5 +1,5 @@
 /** Line numbers in context: the level of a numbering style depends on the other styles in the text. */
-import { isGrand, typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
+import { isGrand, typedNumber, type TypedNumber } from '#shared/plan/numbering/numbering.ts'
 import type { SectionKind } from '#shared/plan/plan.ts'
 import { BULLET } from '../items/schedule.ts'
 import { isAction, namesWork } from '../items/workWords.ts'

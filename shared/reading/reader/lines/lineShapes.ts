@@ -1,5 +1,5 @@
 /** What a line looks like, whatever it says. Headings and closing lines are found where the shape changes. */
-import { memoize } from '#shared/plan/memoize.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import { sectionKind } from '../front/sections.ts'
 import { isListLine } from '../items/routine.ts'
 import { isAction, namesWork } from '../items/workWords.ts'

@@ -1,6 +1,6 @@
 /** Finds the title and the headings. A false heading is worse than a missed one. */
-import { tailsIn } from '#shared/plan/fields.ts'
-import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
+import { tailsIn } from '#shared/plan/fields/fields.ts'
+import { typedNumber, type TypedNumber } from '#shared/plan/numbering/numbering.ts'
 import type { SectionKind } from '#shared/plan/plan.ts'
 import { isCollectionTitle, titleOf } from '../front/front.ts'
 import { isAddressee, isNoticeTitle } from '../front/notice.ts'

@@ -1,6 +1,6 @@
 /** Recognises the lines that end a schedule: dates, signatures and closing remarks. */
-import { typedNumber } from '#shared/plan/numbering.ts'
-import { narrow } from '#shared/plan/numerals.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import { eventOfRules, RULES_NOUNS } from '../items/eventRules.ts'
 import { routineHeadingOf } from '../items/routine.ts'
 import type { Line } from '../text/lines.ts'

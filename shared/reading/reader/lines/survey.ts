@@ -1,5 +1,5 @@
 /** What only the whole text can tell about a line, such as whether it is a heading. It is found before the lines are read in order. */
-import type { HeadingLevel } from '#shared/plan/block.ts'
+import type { HeadingLevel } from '#shared/plan/blocks/block.ts'
 import { reviewRange } from '../front/review.ts'
 import { signingMonthLine } from '../front/signingMonth.ts'
 import { isMonthNumber, monthNumbers, type MonthNumbers } from '../items/monthNumbers.ts'

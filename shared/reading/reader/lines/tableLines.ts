@@ -1,4 +1,4 @@
-import type { ColumnRole } from '#shared/plan/block.ts'
+import type { ColumnRole } from '#shared/plan/blocks/block.ts'
 import type { MonthRun } from '../items/monthRun.ts'
 import {
   alignedCells,

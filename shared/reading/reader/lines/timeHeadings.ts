@@ -1,6 +1,6 @@
 /** "-- April --", 2027.3, 5月前后, "Term 2 (Apr–Jun)": a line that is only a time heads the lines below it, however it is written. */
-import { memoize } from '#shared/plan/memoize.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import type { Line } from '../text/lines.ts'
 import { parseTime } from '../values/time.ts'

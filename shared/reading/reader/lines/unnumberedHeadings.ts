@@ -1,6 +1,6 @@
 /** Headings in a text that numbers none: short lines with a blank line above and their text right below. */
-import { typedNumber } from '#shared/plan/numbering.ts'
-import { valueOf } from '#shared/plan/numerals.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { valueOf } from '#shared/plan/numbering/numerals.ts'
 import { sectionKind } from '../front/sections.ts'
 import type { Line } from '../text/lines.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'

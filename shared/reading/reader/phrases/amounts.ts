@@ -1,7 +1,7 @@
 /** The budget of a sentence or a cell, by the grammar in values/money.ts and values/proseSums.ts. */
-import type { Block } from '#shared/plan/block.ts'
-import { langOfBlocks } from '#shared/plan/lang.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { langOfBlocks } from '#shared/plan/blocks/lang.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Amount, Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { pattern, withFlags } from '../text/patterns.ts'
 import { toSimplified } from '../text/toSimplified.ts'

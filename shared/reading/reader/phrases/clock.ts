@@ -1,5 +1,5 @@
-import { isFieldLine } from '#shared/plan/fields.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { isFieldLine } from '#shared/plan/fields/fields.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { joinLines, type Line } from '../text/lines.ts'
 import { pattern, words } from '../text/patterns.ts'
 import { isDetailLine } from './details.ts'

@@ -1,6 +1,6 @@
 /** Plain-text tables: one row per line, with cells separated by bars, tabs or spaces. */
-import type { ColumnRole } from '#shared/plan/block.ts'
-import { memoize } from '#shared/plan/memoize.ts'
+import type { ColumnRole } from '#shared/plan/blocks/block.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { datesIn } from './dates.ts'
 import { monthHeadingOf } from './monthHeadings.ts'

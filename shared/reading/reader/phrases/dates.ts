@@ -1,5 +1,5 @@
 /** Locates the dates in running text. What each one means is decided by values/time.ts. */
-import { narrow } from '#shared/plan/numerals.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import { pattern, withFlags } from '../text/patterns.ts'
 import { maskQuoted } from '../text/clauses.ts'
 import type { DateOrder } from '../values/time/numericDates.ts'

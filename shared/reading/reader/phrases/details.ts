@@ -1,4 +1,4 @@
-import { isLabelledLine } from '#shared/plan/fields.ts'
+import { isLabelledLine } from '#shared/plan/fields/fields.ts'
 import { pattern, words } from '../text/patterns.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 

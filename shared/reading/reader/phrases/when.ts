@@ -1,4 +1,4 @@
-import { memoize } from '#shared/plan/memoize.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import type { Part } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { parseFrequency } from '../values/frequency.ts'

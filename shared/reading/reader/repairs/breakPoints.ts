@@ -1,5 +1,5 @@
 /** Finds the offsets where months, list entries and table rows start in a text that lost its line breaks. */
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { BULLETS } from '../items/schedule.ts'
 import { columnsOf, isColumnName } from '../phrases/columnNames.ts'
 import { pattern, withFlags } from '../text/patterns.ts'

@@ -1,5 +1,5 @@
 /** Tables copied as one cell per line: joins the cells of each row into one line. */
-import type { ColumnRole } from '#shared/plan/block.ts'
+import type { ColumnRole } from '#shared/plan/blocks/block.ts'
 import { columnsOf, isColumnName } from '../phrases/columnNames.ts'
 import { joinLines, type Line, type LineRange, TABLE } from '../text/lines.ts'
 import { pattern } from '../text/patterns.ts'

@@ -1,6 +1,6 @@
 /** Tables copied as one cell per line, with a blank line for each empty cell, so counting gives the column. */
-import type { ColumnRole } from '#shared/plan/block.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import type { ColumnRole } from '#shared/plan/blocks/block.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { joinLines, type Line, TABLE } from '../text/lines.ts'
 import { whenOf } from '../phrases/when.ts'
 

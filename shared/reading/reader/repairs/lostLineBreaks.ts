@@ -1,5 +1,5 @@
 /** Splits a plan that was copied as one long line at its headings, months and list numbers. */
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { isTitle } from '../front/sections.ts'
 import { BULLET, splitAtSpaces } from '../items/schedule.ts'
 import { spacedColumns } from '../phrases/columnNames.ts'

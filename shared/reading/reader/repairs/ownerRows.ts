@@ -2,8 +2,8 @@
  * 月份 | 工作内容 | 责任人, copied with every line of every cell on its own line: a month, its tasks, then the
  * owner. The owner is joined to the task right above it.
  */
-import type { ColumnRole } from '#shared/plan/block.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import type { ColumnRole } from '#shared/plan/blocks/block.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { joinLines, type Line } from '../text/lines.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import type { JoinedTable } from './gridRows.ts'

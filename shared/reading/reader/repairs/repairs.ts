@@ -1,6 +1,6 @@
 /** Undoes what copying did to a layout. A repair splits and joins lines, and keeps every character. */
-import { typedNumber } from '#shared/plan/numbering.ts'
-import { valueOf } from '#shared/plan/numerals.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { valueOf } from '#shared/plan/numbering/numerals.ts'
 import { joinRecords } from '../items/records.ts'
 import { joinLines, type Line, type MarkedHeadings } from '../text/lines.ts'
 import { joinTimeLines } from '../phrases/clock.ts'

@@ -1,4 +1,4 @@
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { isNoticeTitle } from '../front/notice.ts'
 import { isTitle } from '../front/sections.ts'
 import { joinRanges, type Line, type MarkedHeadings } from '../text/lines.ts'

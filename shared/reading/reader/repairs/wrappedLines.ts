@@ -1,5 +1,5 @@
 /** Hard-wrapped sentences: their lines are joined into one block, and the block is read without the breaks. */
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { titleOf } from '../front/front.ts'
 import { isTitle } from '../front/sections.ts'
 import { type Line, type MarkedHeadings, TABLE } from '../text/lines.ts'

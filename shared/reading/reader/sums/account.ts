@@ -2,11 +2,11 @@
  * Gives every sum of the text one role: it is counted, the stated budget, a subtotal, or left out. The rules only
  * propose one, and a member's decision replaces it (RULES R14).
  */
-import { endOfWords, tailsIn, withoutLabelled } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { endOfWords, tailsIn, withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Budget, Goal, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
-import { isMarked } from '#shared/plan/readAs.ts'
-import { COSTS_INCLUDE_ENTRIES, type Verdicts } from '#shared/plan/verdicts.ts'
+import { isMarked } from '#shared/plan/blocks/readAs.ts'
+import { COSTS_INCLUDE_ENTRIES, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import type { Reading } from '../fields/spans.ts'
 import { withCheckedBalance } from './balance.ts'
 import { claimsOf } from './claims.ts'

@@ -1,5 +1,5 @@
 import { type Amount, ceilingOf } from '#shared/plan/plan.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { currencyKey } from '../values/currencies.ts'
 
 /** Bounds that point different ways give only an estimate. Its top is always the sum of the tops. */

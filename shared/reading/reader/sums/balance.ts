@@ -3,8 +3,8 @@
  * They are subtotals in the typed plan.
  */
 import { type Amount, ceilingOf, type Plan, type Sum, type TotalSum } from '#shared/plan/plan.ts'
-import { sum } from '#shared/plan/sum.ts'
-import { decidedRole, type Verdicts } from '#shared/plan/verdicts.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
+import { decidedRole, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { currencyKey } from '../values/currencies.ts'
 import { balanceLabelOf } from './balanceLabels.ts'
 import { budgetedEntries, combinationOf } from './combination.ts'

@@ -1,7 +1,7 @@
 /** Which sums of the text the goals and items have as their budgets or targets. */
-import type { Block } from '#shared/plan/block.ts'
-import { isFieldLine } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { isFieldLine } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { ceilingOf, type Goal, type Plan } from '#shared/plan/plan.ts'
 import { MAX_FIELD_LINES } from '../fields/readFields.ts'
 import type { Reading } from '../fields/spans.ts'

@@ -1,5 +1,5 @@
 import { planRange } from '#shared/plan/calendar/spans.ts'
-import { times } from '#shared/plan/numerals.ts'
+import { times } from '#shared/plan/numbering/numerals.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
 import { isDoubtful } from '../fields/doubts.ts'
 import type { Reading } from '../fields/spans.ts'

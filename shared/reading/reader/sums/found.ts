@@ -1,5 +1,5 @@
 /** A sum of the text, with what its own line or row says about it. */
-import { memoize } from '#shared/plan/memoize.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import type { Amount, Sum } from '#shared/plan/plan.ts'
 import { withoutPadding } from '../phrases/columnNames.ts'
 import { COMES_IN } from '../phrases/spending.ts'

@@ -1,6 +1,6 @@
 /** The sums of a block of running text or of a list, each with the words that it is for. */
-import { fieldsIn, withoutLabelled } from '#shared/plan/fields.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { fieldsIn, withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { type Amount, ceilingOf, type Sum } from '#shared/plan/plan.ts'
 import { markerLength } from '../items/proseTask.ts'
 import { isCutShort, lostDashDoubt, unlistedRate } from '../phrases/amounts.ts'

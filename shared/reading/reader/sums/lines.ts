@@ -1,6 +1,6 @@
 /** The lines and table rows that have sums, each with what its place in the plan says about them. */
-import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan, Section, SectionKind } from '#shared/plan/plan.ts'
 import { statedUnit } from '../tables/cells.ts'
 import { markerLength } from '../items/proseTask.ts'

@@ -1,7 +1,7 @@
 /** The role that each sum has by its own words and place, or by a member's decision. */
-import { hasAnswer } from '#shared/plan/answers.ts'
+import { hasAnswer } from '#shared/plan/decisions/answers.ts'
 import type { Amount, Goal, Period, Plan } from '#shared/plan/plan.ts'
-import { isMarked } from '#shared/plan/readAs.ts'
+import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import {
   askedReason,
   decidedRole,
@@ -9,7 +9,7 @@ import {
   type SumRole,
   verdictKey,
   type Verdicts,
-} from '#shared/plan/verdicts.ts'
+} from '#shared/plan/decisions/verdicts.ts'
 import { hasOwnField, type Reading } from '../fields/spans.ts'
 import { markerLength } from '../items/proseTask.ts'
 import { isListLine } from '../items/routine.ts'

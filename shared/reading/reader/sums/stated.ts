@@ -2,7 +2,7 @@
  * The total budget that a plan states for itself. A clause gives one only if all its other words are about the whole
  * plan and its money, so 运动会总预算 and 去年总预算 give none.
  */
-import { memoize, memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoize, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { type Amount, ceilingOf, type Period } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { figureDoubt } from '../phrases/amounts.ts'

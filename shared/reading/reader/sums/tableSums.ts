@@ -1,6 +1,6 @@
 /** The sums of a table. A figure in a column of money needs no currency. */
 import { type Amount, ceilingOf, type Period } from '#shared/plan/plan.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { currencyInHeader, statedUnit } from '../tables/cells.ts'
 import { isDateCell } from '../tables/columnContent.ts'
 import { HEADER_SEARCH_ROWS, UNIT } from '../tables/tableLayout.ts'

@@ -4,8 +4,8 @@
  * counted.
  */
 import { ceilingOf, type Period } from '#shared/plan/plan.ts'
-import { sum } from '#shared/plan/sum.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { currencyKey } from '../values/currencies.ts'
 import type { Account } from './proposals.ts'

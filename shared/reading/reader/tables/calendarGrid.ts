@@ -1,5 +1,5 @@
 /** A calendar with one row for each week, a column for each weekday, and a column of work. */
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { isDateCell, timeOfCell, WEEK_COLUMN } from './columnContent.ts'
 import { type CellsByColumn, HEADER_SEARCH_ROWS } from './tableLayout.ts'

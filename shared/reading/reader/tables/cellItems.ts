@@ -1,5 +1,5 @@
 /** Reads the tasks and goals in one cell of a schedule. */
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import type { FieldWords } from '#shared/plan/plan.ts'
 import { type GoalReading, goalsIn } from '../goals/goals.ts'
 import { amountInCell, isSpreadsheetError } from '../phrases/amounts.ts'

@@ -1,7 +1,7 @@
 /** Reads schedules in real tables, whose cells are blocks. */
-import type { Block, ColumnRole } from '#shared/plan/block.ts'
+import type { Block, ColumnRole } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoize } from '#shared/plan/memoize.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import { withFlags } from '../text/patterns.ts'
 import { CURRENCY_AFTER, CURRENCY_BEFORE } from '../values/currencies.ts'
 import { isSpreadsheetError } from '../phrases/amounts.ts'

@@ -1,7 +1,7 @@
 /** Finds a table's column roles from what its cells hold. The header's wording is only a hint. */
-import type { Block, ColumnRole } from '#shared/plan/block.ts'
-import { memoize } from '#shared/plan/memoize.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
+import type { Block, ColumnRole } from '#shared/plan/blocks/block.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { BODY_SUFFIX } from '../values/people.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { whenOf } from '../phrases/when.ts'

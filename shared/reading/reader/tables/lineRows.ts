@@ -1,5 +1,5 @@
 /** Reads an item block that is a table's row in plain text. Its cells go to the reader of real tables. */
-import type { Block, ColumnRole } from '#shared/plan/block.ts'
+import type { Block, ColumnRole } from '#shared/plan/blocks/block.ts'
 import type { GoalReading } from '../goals/goals.ts'
 import { amountIn } from '../phrases/amounts.ts'
 import { whenOf } from '../phrases/when.ts'

@@ -1,5 +1,5 @@
 /** The table model. Tables from every format become cell blocks; this finds their header and column roles. */
-import { type Block, CELL_COLUMNS, type ColumnRole } from '#shared/plan/block.ts'
+import { type Block, CELL_COLUMNS, type ColumnRole } from '#shared/plan/blocks/block.ts'
 import {
   type Column,
   hasText,

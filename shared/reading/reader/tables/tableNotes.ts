@@ -1,7 +1,7 @@
 /** Beside a schedule table, a line such as "Exported: 2027-02-11" dates the file and is no task. */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { isRejectable } from '#shared/plan/verdicts.ts'
+import { isRejectable } from '#shared/plan/decisions/verdicts.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { namesWork } from '../items/workWords.ts'
 

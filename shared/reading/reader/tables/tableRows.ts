@@ -3,8 +3,8 @@
  * A time cell may have a name beside its date (三月（妇女月）), but an open end or a second step (3月起, 3月筹备，暑假完成) makes it
  * words.
  */
-import type { Block, ColumnRole } from '#shared/plan/block.ts'
-import { memoize } from '#shared/plan/memoize.ts'
+import type { Block, ColumnRole } from '#shared/plan/blocks/block.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import { thirdIn } from '../phrases/thirds.ts'
 import { daysOf, type When } from '../phrases/when.ts'
 import { hasStruck } from '../text/struck.ts'

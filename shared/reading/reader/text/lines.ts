@@ -1,4 +1,4 @@
-import type { BlockKind, HeadingLevel } from '#shared/plan/block.ts'
+import type { BlockKind, HeadingLevel } from '#shared/plan/blocks/block.ts'
 
 /** The placeholder line for a real table of an imported document. */
 export const TABLE = '\uFFFC'

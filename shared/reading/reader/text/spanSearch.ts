@@ -1,5 +1,5 @@
 /** Binary search by offset. A paragraph can have thousands of entries, and scanning them for each one is quadratic. */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Span } from './clauses.ts'
 
 /** How many elements pass `test`, in a list where all of those come first. */

@@ -1,5 +1,5 @@
-import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 
 /** A block without its struck text. `offsets` has the original offset of each remaining UTF-16 unit. */
 export type LiveBlock = Block & { offsets?: readonly number[] }

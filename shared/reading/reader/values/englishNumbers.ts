@@ -1,5 +1,5 @@
 /** English numbers: 1,200, 10k, 1.5 million, twenty-five, two hundred and fifty. Use the patterns with the `i` flag. */
-import { times } from '#shared/plan/numerals.ts'
+import { times } from '#shared/plan/numbering/numerals.ts'
 import type { Goal } from '#shared/plan/plan.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 

@@ -1,4 +1,4 @@
-import { CHINESE, NUMBER, times, valueOf } from '#shared/plan/numerals.ts'
+import { CHINESE, NUMBER, times, valueOf } from '#shared/plan/numbering/numerals.ts'
 import type { Comparator } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import type { Span } from '../text/clauses.ts'

@@ -3,7 +3,7 @@
  * From the bottom up: `parseMoney` tries the author's own total, then `budgetOf` a total beside its calculation or a
  * note, `arithmeticOf` a list of parts, and `partOf` one named price.
  */
-import { times } from '#shared/plan/numerals.ts'
+import { times } from '#shared/plan/numbering/numerals.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { BUDGET_NOUNS, FUND_NAME, TOTAL } from './budgetWords.ts'

@@ -2,7 +2,7 @@
  * What money and quantities share: a whole number in either language, its range, its bound and its rate.
  * The rules apply to `plainForm(text)`, with the `i` flag.
  */
-import { times, valueOf } from '#shared/plan/numerals.ts'
+import { times, valueOf } from '#shared/plan/numbering/numerals.ts'
 import type { Amount } from '#shared/plan/plan.ts'
 import { type Part, pattern, withFlags, words } from '../text/patterns.ts'
 import { ENGLISH_NUMBER, englishValue, NUMBER_WORD } from './englishNumbers.ts'

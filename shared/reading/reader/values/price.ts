@@ -1,5 +1,5 @@
 /** One sum of money with its bound and rate, and its product with counts. The rules apply to `plainForm(text)`. */
-import { times } from '#shared/plan/numerals.ts'
+import { times } from '#shared/plan/numbering/numerals.ts'
 import type { Amount } from '#shared/plan/plan.ts'
 import { pattern, withFlags } from '../text/patterns.ts'
 import { ANY_PREFIX, ANY_SUFFIX, currencyNamed, HAS_CURRENCY } from './currencies.ts'

@@ -1,6 +1,6 @@
 /** Finds the sums of money in prose, and says whether each is a total, a plain sum, a rate or a difference. */
-import { allMatches } from '#shared/plan/matches.ts'
-import { memoizeRecent } from '#shared/plan/memoize.ts'
+import { allMatches } from '#shared/plan/lib/matches.ts'
+import { memoizeRecent } from '#shared/plan/lib/memoize.ts'
 import type { Amount } from '#shared/plan/plan.ts'
 import type { Span } from '../text/clauses.ts'
 import { pattern, withFlags } from '../text/patterns.ts'

@@ -1,9 +1,9 @@
 /** A time, read from its first character to its last: 6月底前, 2028年1月15日, 二季度末, 4–6 June, Christmas. */
 import { monthIndex, monthOf } from '#shared/plan/calendar/days.ts'
-import { isBlank } from '#shared/plan/fields.ts'
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
-import { memoize } from '#shared/plan/memoize.ts'
-import { narrow } from '#shared/plan/numerals.ts'
+import { isBlank } from '#shared/plan/fields/fields.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { Deadline, Month, Part, Plan } from '#shared/plan/plan.ts'
 import type { Span } from '../text/clauses.ts'
 import { pattern } from '../text/patterns.ts'

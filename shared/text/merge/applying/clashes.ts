@@ -1,5 +1,5 @@
 /** Guards on the merge of a change with its own blocks. */
-import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { wordDifference } from '#shared/plan/compare/wordDifference.ts'
 import { NODES } from '../../schema.ts'
 import { describe } from '../merging/conflict.ts'
 import { idsOf } from '../node.ts'

@@ -1,5 +1,5 @@
 /** Which blocks of a wanted text are which of its base, and which of them moved. */
-import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
+import { longestIncreasingSubsequence } from '#shared/plan/compare/longestIncreasingSubsequence.ts'
 import { copyValues } from '../attributes.ts'
 import { alignVersions, DisjointSets } from '../matching/clusters.ts'
 import { withoutRenumbering } from '../merging/listNumbers.ts'

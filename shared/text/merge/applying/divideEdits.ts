@@ -1,5 +1,5 @@
 /** Divides the edits of blocks that stay where they are: text by clause, and a table by row, column and cell. */
-import { fieldsIn, withoutLabelled } from '#shared/plan/fields.ts'
+import { fieldsIn, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { NODES } from '../../schema.ts'
 import { pushAll, spliced } from '../arrays.ts'
 import { sameContent } from '../attributes.ts'

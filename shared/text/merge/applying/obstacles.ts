@@ -1,5 +1,5 @@
 /** Guards for a change whose own blocks merge cleanly, although colleagues have taken their text somewhere else. */
-import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { wordDifference } from '#shared/plan/compare/wordDifference.ts'
 import { idsOf, type Node, ownText } from '../node.ts'
 import { type Body, hasId, isHeading, sectionsOf, until } from '../outline.ts'
 import type { Guard } from './guard.ts'

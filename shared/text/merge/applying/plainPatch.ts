@@ -3,7 +3,7 @@
  * suggest one. What is left out of both sides, such as a link or a correction, stays as it is in the plan.
  */
 import { z } from 'zod'
-import { CELL_COLUMNS, CELL_ROWS, HEADING_LEVELS } from '#shared/plan/block.ts'
+import { CELL_COLUMNS, CELL_ROWS, HEADING_LEVELS } from '#shared/plan/blocks/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { NODES, TEXT_BLOCKS } from '../../schema.ts'
 import {

@@ -1,5 +1,5 @@
 /** 恢复这处: the changes that put single blocks back as an earlier text had them, and leave every other edit alone. */
-import type { Change as Difference } from '#shared/plan/difference.ts'
+import type { Change as Difference } from '#shared/plan/compare/difference.ts'
 import { changesBetween } from './divide.ts'
 import { idsOf as blockIds } from '../node.ts'
 import { LONG_PHRASE, phrasesOf, plainText, spaced } from './phrases.ts'

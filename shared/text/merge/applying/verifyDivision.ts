@@ -1,5 +1,5 @@
 /** Tries a division on its base. Where the changes do not add up to the wanted text, one larger change replaces them. */
-import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { spliced } from '../arrays.ts'
 import { applyChanges } from './change.ts'
 import { kindOf, movesBlocks } from './changeKind.ts'

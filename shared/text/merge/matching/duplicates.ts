@@ -1,6 +1,6 @@
 /** Finds blocks that both sides added, as when two people import the same file or propose the same item. */
 import { diffArrays } from 'diff'
-import { pairBy } from '#shared/plan/pairBy.ts'
+import { pairBy } from '#shared/plan/compare/pairBy.ts'
 import { NODES } from '../../schema.ts'
 import { areAlike, gistOf } from './alike.ts'
 import { isNew } from './clusters.ts'

@@ -1,5 +1,5 @@
 /** A table as cells addressed by row and column keys that are stable across versions. */
-import { pairBy } from '#shared/plan/pairBy.ts'
+import { pairBy } from '#shared/plan/compare/pairBy.ts'
 import { placeCells } from '../../placeCells.ts'
 import { NODES } from '../../schema.ts'
 import { maxOf, minOf } from '../arrays.ts'

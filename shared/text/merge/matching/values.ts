@@ -1,5 +1,5 @@
 /** Owners and sums recur throughout a plan, so one that turns up in another block is no sign that text moved there. */
-import { tailsIn } from '#shared/plan/fields.ts'
+import { tailsIn } from '#shared/plan/fields/fields.ts'
 import { at, ownText } from '../node.ts'
 import { baseLineOf, isBoundary, isFigure, type Line, type Token } from '../tokens.ts'
 

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { BlockId } from '#shared/plan/ids.ts'
-import { SUM_ROLES, Verdicts } from '#shared/plan/verdicts.ts'
+import { SUM_ROLES, Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { idsOf, type Node, textOf, type Versions, withoutSource } from '../node.ts'
 import { Change } from '../storedChange.ts'
 

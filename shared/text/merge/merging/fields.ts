@@ -1,9 +1,9 @@
 /**
- * Labelled fields (shared/plan/fields.ts) merge by name and scope. All three versions of a block get the merged fields first, so
+ * Labelled fields (shared/plan/fields/fields.ts) merge by name and scope. All three versions of a block get the merged fields first, so
  * the text merge sees only what happened to the sentence.
  */
-import { fieldEdit, type FieldId, fieldInsertion, fieldKey } from '#shared/plan/fieldEdits.ts'
-import { FIELD_NAMES, fieldsIn, tailsIn, withoutLabelled } from '#shared/plan/fields.ts'
+import { fieldEdit, type FieldId, fieldInsertion, fieldKey } from '#shared/plan/fields/fieldEdits.ts'
+import { FIELD_NAMES, fieldsIn, tailsIn, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { pushAll } from '../arrays.ts'
 import { type Conflict, CONTEXT_LENGTH, createConflict, type Report } from './conflict.ts'
 import { idsOf, mapVersions, type Node, ownText, SIDES, type Versions } from '../node.ts'

@@ -1,5 +1,5 @@
 /** Two people who number or punctuate a list differently disagree once, and not once for each item. */
-import { typedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { NODES } from '../../schema.ts'
 import { type Conflict, describe } from './conflict.ts'
 import { at, idsOf, type Node } from '../node.ts'

@@ -1,10 +1,15 @@
 /** A list's numbers (1、 2、 3、) follow from its order, by the rule of renumber.ts, and are not merged as text. */
-import type { Block, BlockKind } from '#shared/plan/block.ts'
+import type { Block, BlockKind } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { type BlockLine, listLines, pinnedNumbers, renumberedMarkers } from '#shared/plan/listLines.ts'
-import { memoize, memoizeWeak } from '#shared/plan/memoize.ts'
-import { listKey, paragraphNumber, renumbered } from '#shared/plan/paragraphNumbers.ts'
-import { type NumberedLine, numberedLines } from '#shared/plan/renumber.ts'
+import {
+  type BlockLine,
+  listLines,
+  pinnedNumbers,
+  renumberedMarkers,
+} from '#shared/plan/numbering/listLines.ts'
+import { memoize, memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { listKey, paragraphNumber, renumbered } from '#shared/plan/numbering/paragraphNumbers.ts'
+import { type NumberedLine, numberedLines } from '#shared/plan/numbering/renumber.ts'
 import { frontOfValues } from '../../fromDoc.ts'
 import { NODES } from '../../schema.ts'
 import { at, type Attrs, mapVersions, type Node, ownText, sameList, SIDES, type Versions } from '../node.ts'

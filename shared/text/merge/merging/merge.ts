@@ -1,4 +1,4 @@
-import { PERIOD_KEY } from '#shared/plan/storedPeriod.ts'
+import { PERIOD_KEY } from '#shared/plan/blocks/storedPeriod.ts'
 import { mergePeriods } from '../../period.ts'
 import { NODES } from '../../schema.ts'
 import { mergeValues } from '../attributes.ts'

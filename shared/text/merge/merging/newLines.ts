@@ -1,6 +1,6 @@
 /** Fits the number that a line brings with it, such as a restored one, to the list that it joins (RULES T2). */
-import { listKey } from '#shared/plan/paragraphNumbers.ts'
-import { type NumberedLine, numberedLines } from '#shared/plan/renumber.ts'
+import { listKey } from '#shared/plan/numbering/paragraphNumbers.ts'
+import { type NumberedLine, numberedLines } from '#shared/plan/numbering/renumber.ts'
 import { at } from '../node.ts'
 import type { Body } from '../outline.ts'
 import { linesOf, withNumbers } from './listNumbers.ts'

@@ -1,5 +1,5 @@
 /** Three-way merge of the order of blocks, rows or columns. */
-import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
+import { longestIncreasingSubsequence } from '#shared/plan/compare/longestIncreasingSubsequence.ts'
 import { pushAll } from '../arrays.ts'
 import { addTo, at, opposite, sameList, type Side, SIDES, type Versions } from '../node.ts'
 

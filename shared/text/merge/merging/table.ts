@@ -1,5 +1,5 @@
 /** Three-way merge of a table: rows and columns first, then each cell. */
-import { pairBy } from '#shared/plan/pairBy.ts'
+import { pairBy } from '#shared/plan/compare/pairBy.ts'
 import { NODES } from '../../schema.ts'
 import { pushAll } from '../arrays.ts'
 import { mergeShape } from '../attributes.ts'

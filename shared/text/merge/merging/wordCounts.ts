@@ -2,7 +2,7 @@
  * A check of the merged text that does not depend on the alignment. A word that the base has once must be in the
  * result once if both sides kept it, and not at all if one deleted it.
  */
-import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Outcome } from './arrange.ts'
 import { type Cluster, isUnchanged, nodesOf } from '../matching/clusters.ts'
 import type { Conflict } from './conflict.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sourceOf } from '#shared/plan/sourceOf.ts'
+import { sourceOf } from '#shared/plan/blocks/sourceOf.ts'
 import { importOf } from '../../../harness/importing.ts'
 
 const REVIEW = '1、发展会员41名。\n3月：举办插花课\n4月：组织春游\n2、每月检查一次食堂。'

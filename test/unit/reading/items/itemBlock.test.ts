@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Block } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../../harness/ids.ts'

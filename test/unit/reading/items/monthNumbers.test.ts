@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { correct, printFix } from '#shared/plan/fix.ts'
+import { correct, printFix } from '#shared/plan/decisions/fix.ts'
 import { questionsOf } from '#shared/reading/reader/questions.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
 import { entryIn } from '#shared/writing/fields/entry.ts'
 import { titleWordsOf } from '#shared/writing/fields/event.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { entryWith, rowsIn, textOf, written } from '../../../harness/operations.ts'
 
 const rowsOf = (text: ReadText): string[] =>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { printMonths, typedNumber } from '#shared/plan/numbering.ts'
-import { valueOf } from '#shared/plan/numerals.ts'
+import { printMonths, typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { valueOf } from '#shared/plan/numbering/numerals.ts'
 import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
 import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { parseFix, printFix, sumFix } from '#shared/plan/fix.ts'
+import { parseFix, printFix, sumFix } from '#shared/plan/decisions/fix.ts'
 import type { Amount, MonthlyItem } from '#shared/plan/plan.ts'
 import { correctedAmount } from '#shared/reading/reader/corrections.ts'
 import { questionsOf } from '#shared/reading/reader/questions.ts'

@@ -1,7 +1,7 @@
 import { canTick } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import type { Row } from '#shared/plugins/year/progress/rows.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { commonWords } from '../../../../i18n/common.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
 import { exactFigure } from '../../../../i18n/readings.ts'

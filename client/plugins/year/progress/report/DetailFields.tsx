@@ -1,4 +1,4 @@
-import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import { MAX_PARTICIPANTS, MAX_TITLE_LENGTH, type ReportContent } from '#shared/record/progress/events.ts'
 import { Field } from '../../../../ui/Field.tsx'
 import { useWords } from '../useWords.ts'

@@ -11,7 +11,7 @@ import {
 } from '#shared/plan/calendar/spans.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { ceilingOf, type Plan } from '#shared/plan/plan.ts'
-import { firstMonth } from '#shared/plan/term.ts'
+import { firstMonth } from '#shared/plan/calendar/term.ts'
 import { isReleased, withCurrentBudgets } from '#shared/reading/budget/reread.ts'
 import { type Entry, totalBudget } from '#shared/reading/budget/total.ts'
 import { currencyKey } from '#shared/reading/reader/values.ts'

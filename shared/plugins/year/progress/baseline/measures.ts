@@ -1,4 +1,4 @@
-import { tailsIn, withoutLabelled } from '#shared/plan/fields.ts'
+import { tailsIn, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Dropped, MonthlyItem, Plan, Section } from '#shared/plan/plan.ts'
 import { isTotalRow, statedPeopleIn } from '#shared/reading/reader/values.ts'

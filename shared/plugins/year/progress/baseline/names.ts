@@ -2,7 +2,7 @@
  * From reading 6 a row is named by whole sentences of the plan, because its name is what a tick confirms and what a
  * summary prints. The short titles of titles.ts still decide which rows there are, so open years keep theirs.
  */
-import { fieldsIn, isOwnField, withoutLabelled } from '#shared/plan/fields.ts'
+import { fieldsIn, isOwnField, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { pattern, toSimplified, withFlags, words } from '#shared/reading/reader/text.ts'
 import type { Baseline, TrackedGoal, TrackedItem, TrackedMeasure } from '#shared/record/progress/baseline.ts'

@@ -1,5 +1,5 @@
 /** How readings up to 7 searched a clause for money. Closed years depend on its mistakes too, so it must not change. */
-import { NUMBER, times, valueOf } from '#shared/plan/numerals.ts'
+import { NUMBER, times, valueOf } from '#shared/plan/numbering/numerals.ts'
 import type { Amount, MonthlyItem } from '#shared/plan/plan.ts'
 import { pattern, toSimplified, withFlags, words } from '#shared/reading/reader/text.ts'
 import { englishValue, partialDoubt, SPELLED_NUMBER } from '#shared/reading/reader/values.ts'

@@ -1,4 +1,4 @@
-import { narrow } from '#shared/plan/numerals.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { Goal, Plan } from '#shared/plan/plan.ts'
 import type { Criterion } from '#shared/record/progress/baseline.ts'
 import { carryKeys, numberer } from '../baseline/carryKeys.ts'

@@ -1,4 +1,4 @@
-import { narrow } from '#shared/plan/numerals.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 import { MAX_POINTS } from '#shared/record/progress/events.ts'
 
 const FIGURE = String.raw`([\d０-９]{1,3}(?:[.．][\d０-９])?)`

@@ -1,6 +1,6 @@
 import type { Section } from '#shared/plan/plan.ts'
 import type { Line } from '../baseline/lines.ts'
-import { sum } from '#shared/plan/sum.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { parsePoints, scoredClauses, shareOf } from './points.ts'
 
 type Candidate = { line: Line; text: string; group: string; points: number | null }

@@ -1,5 +1,5 @@
 import { monthOf, yearOf } from '#shared/plan/calendar/days.ts'
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import type { SummaryWords } from './zh-Hans.ts'
 
 const month = (index: number, withYear: boolean): string =>

@@ -1,4 +1,4 @@
-import { FESTIVALS as LUNAR } from '#shared/plan/lunar.ts'
+import { FESTIVALS as LUNAR } from '#shared/plan/calendar/lunar.ts'
 import { oneOf, words } from '../../text/patterns.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { narrow } from '#shared/plan/numerals.ts'
+import { narrow } from '#shared/plan/numbering/numerals.ts'
 
 /** Normalised text, and the source offset of each of its offsets. */
 export type Normalized = { text: string; sourceOffset: (offset: number) => number }

@@ -1,5 +1,5 @@
 /** Dates in figures, whose day or month may come first. */
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import type { Span } from '../../text/clauses.ts'
 
 export type DateOrder = 'day' | 'month'

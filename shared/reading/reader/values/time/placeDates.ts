@@ -10,7 +10,7 @@ import {
 } from '#shared/plan/calendar/days.ts'
 import { daysOf } from '#shared/plan/calendar/namedDays.ts'
 import { daySpan, type MonthRange, parseDate, PART_DAYS, placeMonth } from '#shared/plan/calendar/spans.ts'
-import { solarDate } from '#shared/plan/lunar.ts'
+import { solarDate } from '#shared/plan/calendar/lunar.ts'
 import type { ListedDate } from './dateList.ts'
 
 /** The first and last day within a month; null if it has no such day. */

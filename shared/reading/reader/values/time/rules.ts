@@ -1,5 +1,5 @@
 /** The words of a time. Each gives a part of a date, joins two dates, or qualifies one. */
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import type { Part } from '#shared/plan/plan.ts'
 import { oneOf, pattern, words } from '../../text/patterns.ts'
 import { DAY_NUMBER, MONTH, MONTH_COUNT, MONTH_NUMBER, monthOf } from './months.ts'

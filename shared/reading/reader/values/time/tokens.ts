@@ -1,5 +1,5 @@
 /** Splits a time or a frequency into tokens, skipping nothing but white space. */
-import { narrow, valueOf } from '#shared/plan/numerals.ts'
+import { narrow, valueOf } from '#shared/plan/numbering/numerals.ts'
 import { type Part, withFlags } from '../../text/patterns.ts'
 import type { Span } from '../../text/clauses.ts'
 import { englishValue } from '../englishNumbers.ts'

@@ -1,4 +1,4 @@
-import { valueOf } from '#shared/plan/numerals.ts'
+import { valueOf } from '#shared/plan/numbering/numerals.ts'
 import { oneOf } from '../../text/patterns.ts'
 
 export const FULL_YEAR = /(?:19|20)\d\d/u

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { BlockId } from '#shared/plan/ids.ts'
-import { sumVerdicts } from '#shared/plan/verdicts.ts'
+import { sumVerdicts } from '#shared/plan/decisions/verdicts.ts'
 import { draftNextYear } from '#shared/plugins/year/nextYear/draft.ts'
 import { buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
 import { formatSpending } from '#shared/plugins/year/progress/format.ts'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
 import type { EntryRef } from '#shared/writing/operations.ts'
-import type { ReadText } from '#shared/writing/workingCopy.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { costWith, entryWith, linesIn, planOf, written } from '../../../../harness/operations.ts'
 import { measuresIn, progressOf, versionOf } from '../../../../harness/progress.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { appendEvent } from '../../../../../server/features/plans/events.ts'
 import { loadProgress } from '../../../../../server/plugins/year/progress/loadProgress.ts'
 import type { PlanId } from '#shared/plan/ids.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { check } from '#shared/plan/check.ts'
+import { check } from '#shared/plan/check/check.ts'
 import { Attachment } from '#shared/plan/files/file.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'

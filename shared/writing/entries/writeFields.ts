@@ -1,0 +1,118 @@
+/** Writes fields where an entry stands. */
+import { FIELD_NAMES, type FieldName } from '#shared/plan/fields/fields.ts'
+import { parseFix, printFix, withoutFields } from '#shared/plan/decisions/fix.ts'
+import { ownerKey } from '#shared/plan/decisions/ownerAnswers.ts'
+import { enteredKey, withoutRejected } from '#shared/plan/decisions/verdicts.ts'
+import { kindOf, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
+import { editEntry, linesOf, rewriteCell, writtenSpan } from './editEntry.ts'
+import { entryMark } from '../fields/blockText.ts'
+import { entriesOf, type Entry, readingOf, sentenceOf } from '../fields/entry.ts'
+import { type Changes, type Rewrite, rewriteEntry } from '../fields/rewrite.ts'
+import type { RewriteOptions } from '../fields/writeField.ts'
+import { newAnswers } from '../fields/writeOwners.ts'
+import { differingFields, FIX_KEYS, langFor, wordsOfValue } from '../fields/fieldWords.ts'
+import type { Found, WorkingCopy } from '../change/workingCopy.ts'
+
+export function langOfEntry({ first }: WorkingCopy, entry: Entry, what?: string): ReturnType<typeof langFor> {
+  const { start, end } = sentenceOf(entry)
+  return langFor(what ?? entry.text.slice(start, end), first.plan)
+}
+
+/** The block's stored corrections without those that the new values replace. */
+function remainingFix(entry: Entry, changes: Changes): string | null {
+  const keys = FIELD_NAMES.flatMap((name) => (changes[name] === undefined ? [] : FIX_KEYS[name]))
+  const said = entriesOf(entry).flatMap(({ reading }) => (kindOf(reading) === entry.kind ? reading : []))
+  return printFix(withoutFields(parseFix(entry.block.fix), keys, said, entry.index))
+}
+
+/** The entries down to the next heading. They may take their time from a paragraph or a heading above. */
+function entriesBelow(copy: WorkingCopy, { block, readAround }: Entry): Found[] {
+  const later = readAround ? copy.blocks.slice(copy.indexOf(block.id) + 1) : []
+  const end = later.findIndex(({ kind }) => kind === 'heading')
+  return later.slice(0, end < 0 ? undefined : end).flatMap(({ id }) => copy.entriesIn(id))
+}
+
+export function writeFields(
+  copy: WorkingCopy,
+  entry: Entry,
+  changes: Changes,
+  options: RewriteOptions = {},
+): Rewrite {
+  const { id, kind, fix } = entry.block
+  const result = rewriteEntry(entry, changes, langOfEntry(copy, entry, changes.what), options)
+  const remaining = fix && kind === entry.kind ? remainingFix(entry, changes) : fix
+  const replacesFix = Boolean(fix) && remaining !== printFix(parseFix(fix))
+  // A corrected deadline or owner held for all goals of the block.
+  const others =
+    replacesFix && kind === 'goal' ? copy.entriesIn(id).filter((one) => one.index !== entry.index) : []
+  const below = changes.what === undefined ? [] : entriesBelow(copy, entry)
+  if (replacesFix) copy.apply({ type: 'set', block: id, attributes: { fix: remaining ?? null } })
+  const { edits, marks } = result
+  editEntry(copy, id, marks.length > 0 ? edits.slice(0, 1) : edits)
+  if (marks.length > 0) {
+    const [line = entry.block] = linesOf(copy, id)
+    for (const words of marks)
+      copy.apply({ type: 'mark', block: id, ...entryMark(writtenSpan(line, words), words.kind) })
+    editEntry(copy, id, edits.slice(1))
+  }
+  for (const { block, text } of result.cells) rewriteCell(copy, block, text)
+  if (result.entry.context.cell) copy.noteRow(id, result.entry.context.cell)
+  noteEntered(copy, result)
+  noteOwners(copy, entry, result)
+  keepValues(copy, [...others, ...below])
+  return result
+}
+
+/** An entry that has just been written, without a new reading of the plan. */
+export function foundAfter(copy: WorkingCopy, entry: Entry): Found | undefined {
+  const [own, [line]] = [readingOf(entry), linesOf(copy, entry.block.id)]
+  if (own === undefined || line === undefined) return undefined
+  const reading = { ...own, start: writtenSpan(line, quoteSpan(own)).start }
+  return { reading, index: entry.index, since: copy.steps.length }
+}
+
+/** The rest of the entry's sentence and row is to be compared with the values that replaced words there. */
+function noteEntered(copy: WorkingCopy, { entry, inPlace }: Rewrite): void {
+  const about = inPlace.length > 0 && foundAfter(copy, entry)
+  if (!about) return
+  for (const field of inPlace)
+    copy.answers.push({ about, keyOf: (now) => enteredKey(now, field), verdict: 'right' })
+}
+
+function noteOwners(copy: WorkingCopy, before: Entry, { entry }: Rewrite): void {
+  const answers = newAnswers(before, entry)
+  const about = answers.length > 0 && foundAfter(copy, entry)
+  if (!about) return
+  for (const answer of answers)
+    copy.answers.push({ about, keyOf: ({ block }) => ownerKey({ ...answer, block }), verdict: 'right' })
+}
+
+/** Writes the fields in which an entry no longer has the values of `wanted`, as labelled fields. */
+export function restoreFields(
+  copy: WorkingCopy,
+  now: Found,
+  wanted: Reading,
+  names: readonly FieldName[] = differingFields(wanted, now.reading),
+): void {
+  const entry = names.length === 0 ? null : copy.entryOf(now)
+  if (entry === null) return
+  const lang = langOfEntry(copy, entry)
+  const changes = Object.fromEntries(names.map((name) => [name, wordsOfValue(wanted, name, lang)]))
+  writeFields(copy, entry, changes, { keepsSentence: true })
+}
+
+/** Gives these entries back the values that later steps took from them, as when the words that they shared are gone. */
+export function keepValues(copy: WorkingCopy, entries: readonly Found[]): void {
+  const isListed = ({ reading }: Found): boolean =>
+    withoutRejected([reading], copy.first.front.verdicts).length > 0
+  // A rejected entry keeps only its budget, which may count as a cost.
+  const kept = entries.filter((one) => isListed(one) || one.reading.amount)
+  for (const before of kept.toSorted((a, b) => b.reading.start - a.reading.start)) {
+    const now = copy.follow(before)
+    if (now === undefined) continue
+    const names = differingFields(before.reading, now.reading).filter(
+      (name) => isListed(before) || name === 'budget',
+    )
+    restoreFields(copy, now, before.reading, names)
+  }
+}

@@ -1,0 +1,186 @@
+/** Checks a program's operations against a text, and writes all of them or none. */
+import type { BlockId } from '#shared/plan/ids.ts'
+import { FIELDS_OF } from '#shared/reading/reader/entries.ts'
+import { textOffsets } from '#shared/reading/reader/lines.ts'
+import type { Change, Text } from '../change/change.ts'
+import { entryIn } from '../fields/entry.ts'
+import type { Changes } from '../fields/rewrite.ts'
+import { affectingNeighbours } from './neighbours.ts'
+import type { EntryRef, Operation, Passage, Refusal, RowRef } from '../operations.ts'
+import type { OperationRequest, Row, Words } from './operationSchema.ts'
+import type { ReadText } from '../change/workingCopy.ts'
+import { readText, write } from '../write.ts'
+
+export { MAX_OPERATIONS, OperationRequest } from './operationSchema.ts'
+
+/** Why the operation at `index` is wrong. `reason` is in English, and quotes nothing of the request or the text. */
+export type OperationFault = { index: number; reason: string }
+
+const REASONS: Record<Refusal, string> = {
+  gone: 'The text has no such row or sum, or another operation of the list removes it',
+  needsWhat: 'The row would have no words: `what` must not be empty',
+  losesRow: 'With these words, the text would no longer give the row',
+  needsAmount: 'A cost and the total budget need a sum of money',
+  noSuchField: 'A cost has only `what` and `budget`',
+  fixedOrder: 'The text cannot hold this order: the rows differ in kind, month or section, or are prose',
+  notSuggestible: 'A suggestion can change only words, and this needs a member’s decision on the screen',
+}
+
+class WrongOperation extends Error {}
+
+/** Turns the references of a request into the writer's. Each method throws WrongOperation. */
+class Resolver {
+  private readonly text: ReadText
+  private readonly newId: () => BlockId
+  private readonly offsets: ReturnType<typeof textOffsets>
+  private readonly counts: Record<Row['kind'], Map<BlockId, unknown[]>>
+  private readonly addedIds = new Set<BlockId>()
+
+  constructor(text: ReadText, newId: () => BlockId) {
+    const { goals, monthly, costs = [] } = text.plan
+    this.text = text
+    this.newId = newId
+    this.offsets = textOffsets(text.front, text.blocks)
+    this.counts = { goal: byBlock(goals), monthlyItem: byBlock(monthly), cost: byBlock(costs) }
+  }
+
+  operation(request: OperationRequest): Operation {
+    switch (request.type) {
+      case 'set': {
+        const entry = this.entry(request.entry)
+        return { ...request, entry, changes: changesFor(entry.kind, request.changes), isPlainRename: true }
+      }
+      case 'add':
+        if (request.near !== undefined) this.requireBlock(request.near)
+        return {
+          ...request,
+          id: this.unusedId(request.id),
+          changes: changesFor(request.kind, request.changes),
+        }
+      case 'delete':
+      case 'drop':
+        return { ...request, entry: this.entry(request.entry) }
+      case 'move': {
+        const entry = this.entry(request.entry)
+        if (entry.kind !== 'monthlyItem')
+          throw new WrongOperation('Only an item has months: set a goal’s `due`')
+        return { ...request, entry }
+      }
+      case 'reorder':
+        return { ...request, entry: this.row(request.entry), other: this.row(request.other) }
+      case 'kind':
+        return { ...request, of: 'quote' in request.of ? this.passage(request.of) : this.row(request.of) }
+      case 'sum': {
+        const { block, start } = request.sum
+        return { ...request, sum: { block, start: start - this.requireBlock(block).text } }
+      }
+      case 'costsInclude':
+      case 'budget':
+        return request
+    }
+  }
+
+  private requireBlock(id: BlockId): { text: number } {
+    const offset = this.offsets.get(id)
+    if (offset === undefined) throw new WrongOperation('The text has no block with this id')
+    return offset
+  }
+
+  private unusedId(id = this.newId()): BlockId {
+    if (this.offsets.has(id) || this.addedIds.has(id)) throw new WrongOperation('`id` is already in use')
+    this.addedIds.add(id)
+    return id
+  }
+
+  private entry(ref: Row | Words): RowRef {
+    return 'quote' in ref ? this.prose(ref) : this.row(ref)
+  }
+
+  private row({ block, kind, index }: Row): RowRef {
+    this.requireBlock(block)
+    const count = this.counts[kind].get(block)?.length ?? 0
+    if (index === undefined && count > 1)
+      throw new WrongOperation(`The block has ${count} rows of this kind, so \`index\` is needed`)
+    const row = { block, kind, index: index ?? 0 }
+    // An empty goal or item block has a row on the screen, and none in the typed plan.
+    if (row.index >= count && (kind === 'cost' || entryIn(this.text, { ...row, kind }) === null))
+      throw new WrongOperation(`The block has ${count} rows of this kind`)
+    return row
+  }
+
+  private prose(words: Words): EntryRef {
+    const { block } = words
+    this.requireBlock(block)
+    const source = this.text.sourceOf(block)
+    const span = spanOf(source?.block.text ?? '', words.quote)
+    const isListed = this.text.plan.monthly.some(
+      (item) => item.block === block && item.start < span.end && span.start < item.start + item.quote.length,
+    )
+    if (isListed) throw new WrongOperation('These words are an item already: name it by `block` and `kind`')
+    return { block, kind: 'monthlyItem', index: 0, span }
+  }
+
+  private passage({ block, quote }: Words): Passage {
+    this.requireBlock(block)
+    return { block, ...spanOf(this.text.blocks.find(({ id }) => id === block)?.text ?? '', quote) }
+  }
+}
+
+const byBlock = (rows: readonly { block: BlockId }[]): Map<BlockId, unknown[]> =>
+  Map.groupBy(rows, ({ block }) => block)
+
+function spanOf(text: string, quote: string): { start: number; end: number } {
+  const start = text.indexOf(quote)
+  if (start < 0) throw new WrongOperation('The block does not have the words of `quote`')
+  if (text.includes(quote, start + 1))
+    throw new WrongOperation('The block has `quote` twice: quote more words')
+  // Spaces at the quote's ends only help to find it. Deleting them too would join its neighbours.
+  const words = quote.trim() || quote
+  const from = start + quote.indexOf(words)
+  return { start: from, end: from + words.length }
+}
+
+/** The writer skips a field that the kind lacks, and a program must hear of that. */
+function changesFor(kind: Row['kind'], changes: Changes): Changes {
+  const known: readonly string[] = ['what', ...(kind === 'cost' ? ['budget'] : FIELDS_OF[kind])]
+  const other = Object.keys(changes).find((name) => !known.includes(name))
+  if (other === 'target')
+    throw new WrongOperation('Only a goal has a `target`, and `set` makes no goal: `add` one')
+  if (other !== undefined) throw new WrongOperation(`A ${kind} has no \`${other}\`, only ${known.join(', ')}`)
+  return changes
+}
+
+/** The change that does all the operations, or else the wrong ones, in their order. `isWordsOnly` is for suggestions. */
+export function writeRequests(
+  text: Text,
+  requests: readonly OperationRequest[],
+  newId: () => BlockId,
+  { isWordsOnly = false } = {},
+): { change: Change } | { faults: OperationFault[] } {
+  const read = {
+    ...readText(text),
+    isWordsOnly,
+    isForProgram: true,
+    answersLapse: !requests.some((one) => 'holds' in one && one.holds),
+  }
+  const resolver = new Resolver(read, newId)
+  const faults: OperationFault[] = []
+  const operations = requests.flatMap((request, index) => {
+    try {
+      return resolver.operation(request)
+    } catch (cause) {
+      if (!(cause instanceof WrongOperation)) throw cause
+      faults.push({ index, reason: cause.message })
+      return []
+    }
+  })
+  if (faults.length > 0) return { faults }
+  const { change, refused } = write(read, operations, newId)
+  if (refused.size === 0) {
+    const affecting = affectingNeighbours(read, operations, change)
+    return affecting.length > 0 ? { faults: affecting } : { change }
+  }
+  return {
+    faults: [...refused].sort(([a], [b]) => a - b).map(([index, code]) => ({ index, reason: REASONS[code] })),
+  }
+}
