@@ -4,7 +4,7 @@ import type { PlanDocument } from './planDocument.ts'
 import { stateOf } from './state.ts'
 
 /** An operation on a plan's goals, items and costs, as the HTTP API takes it. */
-export type Operation = z.input<typeof OperationRequest>
+export type Operation = z.input<typeof OperationRequest.out>
 
 /**
  * Returns a new document with all the operations applied, each of which refers to `document.plan`. Throws GongniError

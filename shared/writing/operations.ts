@@ -31,9 +31,8 @@ export type SetFields = {
   type: 'set'
   entry: RowRef
   changes: Changes
+  /** The author chose to leave the old value in her sentence, so the new one becomes a label. */
   keepsSentence?: boolean
-  /** A cost's new title only replaces the old one, as programs expect, even if that had the month of a former task. */
-  isPlainRename?: boolean
   /** An owner is written even if the sentence names her, because only the words may be kept, as in a conflict. */
   isInWords?: boolean
 }

@@ -104,6 +104,7 @@ function changeOf(
   operations: readonly Operation[],
   refused: Map<number, Refusal>,
   stored: Verdicts,
+  hold: typeof heldByChange,
 ): Change | null {
   const causes = new Map<ExpectedSum, number>()
   const answers: Verdicts = {}
@@ -132,7 +133,7 @@ function changeOf(
   const verdicts = { ...ofEntries, ...sums.verdicts, ...answers }
   const written = operations.filter((_, index) => !refused.has(index))
   const isNew = (key: string, all: Verdicts): boolean => stored[key] !== all[key]
-  const held = heldByChange(
+  const held = hold(
     copy,
     written,
     stored,
@@ -147,16 +148,31 @@ function changeOf(
   }
 }
 
-export function write(text: ReadText, operations: readonly Operation[], newId: () => BlockId): Written {
+function writeWith(
+  hold: typeof heldByChange,
+  text: ReadText,
+  operations: readonly Operation[],
+  newId: () => BlockId,
+): Written {
   const refused = new Map<number, Refusal>()
   const { verdicts: stored } = text.front
   const hasAnswers = stored !== undefined && Object.keys(stored).some(isResolvedKey)
   const first = hasAnswers ? { ...text, front: { ...text.front, verdicts: wordVerdicts(stored) } } : text
   for (;;) {
-    const change = changeOf(new WorkingCopy(first, newId), operations, refused, stored ?? {})
+    const change = changeOf(new WorkingCopy(first, newId), operations, refused, stored ?? {}, hold)
     if (change !== null) return { change, refused }
   }
 }
+
+export const write = (text: ReadText, operations: readonly Operation[], newId: () => BlockId): Written =>
+  writeWith(heldByChange, text, operations, newId)
+
+/** Writes one step of a merge, which ties the answers to their lines itself, at its end (merge/heldAnswers.ts). */
+export const writeInMerge = (
+  text: ReadText,
+  operations: readonly Operation[],
+  newId: () => BlockId,
+): Change => writeWith(() => ({}), text, operations, newId).change
 
 /** The blocks of each block's line: itself, or the cells of its row. */
 const linesByBlock = memoizeWeak(({ blocks }: ReadText) => {

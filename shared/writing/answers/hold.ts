@@ -61,26 +61,20 @@ export type Holding = {
   plain?: ReadonlySet<string>
   /** Whether a line had a mark before the change. If it has none now, its goal or task has gone elsewhere. */
   hadMark?: (block: string) => boolean
-  /** The change is a program's that did not ask for its answers to hold. It only ends those that it replaces. */
-  answersLapse?: boolean
 }
 
-function answerOf(
-  part: Part,
-  old: PartAnswer | undefined,
-  { verdicts, answersLapse }: Holding,
-): PartAnswer['answer'] {
+function answerOf(part: Part, verdicts: Verdicts): PartAnswer['answer'] {
   const none = 'sum' in part ? 'sum' : 'row'
   const given =
     'sum' in part
       ? decidedRole(part.sum, verdicts)
       : withoutRejected([part.entry], verdicts).length === 0 && 'dropped'
-  return given && (!answersLapse || given === old?.answer) ? given : none
+  return given || none
 }
 
 /** What is to be stored for a line's sums, or for its rows. An answer that is in question stays as it was. */
 function partAnswers(stored: PartAnswer[], parts: Part[], isPlain: boolean, holding: Holding): PartAnswer[] {
-  const { verdicts, isDecided, moved, answersLapse } = holding
+  const { verdicts, isDecided, moved } = holding
   const { answers, lost } = follow(stored, parts)
   const isSettled = (part: Part): boolean =>
     hasVerdict(part, verdicts) ||
@@ -94,8 +88,8 @@ function partAnswers(stored: PartAnswer[], parts: Part[], isPlain: boolean, hold
     .map((part): PartAnswer => {
       const [old, isNew] = [moved?.(part) ?? answers.get(part), isDecided?.(part)]
       if (old && 'sum' in part && !isNew && lapseOf(old, part)) return old
-      const answer = answerOf(part, old, holding)
-      const basis = isNew ? !answersLapse && 'sum' in part && basisOf(part) : old?.basis
+      const answer = answerOf(part, verdicts)
+      const basis = isNew ? 'sum' in part && basisOf(part) : old?.basis
       const { title, values, shape } = part
       return {
         answer,
@@ -113,7 +107,7 @@ function partAnswers(stored: PartAnswer[], parts: Part[], isPlain: boolean, hold
 function lineAnswer(
   block: Block,
   rows: readonly RowPart[],
-  { stored, verdicts, plain, hadMark, answersLapse }: Holding,
+  { stored, verdicts, plain, hadMark }: Holding,
 ): (typeof LINE_ANSWERS)[number] | undefined {
   const [old] = LINE_ANSWERS.filter((one) => hasAnswer(stored, block.id, one))
   const listed = withoutRejected(
@@ -127,7 +121,7 @@ function lineAnswer(
   if (entryMarksOf(block).length === 0) return old === 'plain' || hadMark?.(block.id) ? undefined : old
   const mark = lineMarkOf(block)
   if (mark === undefined || mark.as === 'checked') return undefined
-  const isNew = !answersLapse && isWholeLine(block.text, { start: mark.from, end: mark.to })
+  const isNew = isWholeLine(block.text, { start: mark.from, end: mark.to })
   return isNew || (old && old !== 'plain') ? mark.as : undefined
 }
 

@@ -50,10 +50,10 @@ export function heldByChange(
   stored: Verdicts,
   added: Verdicts,
 ): Verdicts {
-  const { isWordsOnly, answersLapse = false, front } = copy.first
+  const { isWordsOnly, front } = copy.first
   const held = answersByBlock(stored)
-  if (isWordsOnly || (answersLapse && held.size === 0)) return {}
-  const plain = new Set(answersLapse ? [] : operations.flatMap((one) => plainLine(copy, one)))
+  if (isWordsOnly) return {}
+  const plain = new Set(operations.flatMap((one) => plainLine(copy, one)))
   const blocks = new Set([
     ...plain,
     ...Object.keys(added).flatMap((key) =>
@@ -75,7 +75,7 @@ export function heldByChange(
     one.type === 'sectionSums' ? lineKey(one.heading, 'costs') : [],
   )
   return {
-    ...holdAnswers({ text, stored, verdicts, blocks, isDecided, plain, hadMark, answersLapse }),
+    ...holdAnswers({ text, stored, verdicts, blocks, isDecided, plain, hadMark }),
     ...Object.fromEntries(sections.map((key) => [key, 'right'])),
   }
 }

@@ -22,12 +22,7 @@ import { spanAfter } from '../fields/blockText.ts'
 import { type Entry, entryIn, entryOfSource } from '../fields/entry.ts'
 import type { EntryRef, Passage } from '../operations.ts'
 
-export type ReadText = Text &
-  PlanReading &
-  Pick<Entry, 'isWordsOnly' | 'isForProgram'> & {
-    /** The change's answers hold only while their words stay the same, as programs expect. */
-    answersLapse?: boolean
-  }
+export type ReadText = Text & PlanReading & Pick<Entry, 'isWordsOnly'>
 
 /** A goal or an item as it was read after `since` steps. `index` counts rejected entries too, as an `Entry`'s does. */
 export type Found = { reading: Reading; index: number; since: number }

@@ -45,11 +45,11 @@ export function budgetRange({ blocks }: WorkingCopy): readonly [from: number, to
 const isRemark = ({ kind, text }: Block): boolean =>
   kind === 'paragraph' && /^\D+[。.]$/u.test(text) && endsSchedule(text)
 
-/** Where a new line ends the budget section. Unless a program adds it, that is above the plan's closing remarks. */
+/** Where a new line ends the budget section: above the plan's closing remarks. */
 export function endOfBudget(copy: WorkingCopy): number {
   const [from, to] = budgetRange(copy)
   const section = copy.blocks.slice(from, endOf(copy.blocks, to))
-  return from + 1 + section.findLastIndex((block) => copy.first.isForProgram || !isRemark(block))
+  return from + 1 + section.findLastIndex((block) => !isRemark(block))
 }
 
 const NAMES_AMOUNT = /金[额額]|[经經][费費]|[预預]算|amount|cost/iu

@@ -46,12 +46,9 @@ export function deleteCost(copy: WorkingCopy, cost: PlacedSum): void {
   if (entry === null || isAlone || deleteEntry(copy, entry) !== null) deleteSum(copy, cost)
 }
 
-/** Marks an entry's words, as far as the sum of `cost` unless that is in a label. */
-function markEntry(copy: WorkingCopy, { reading, since }: Found, cost?: PlacedSum): void {
-  const end = Math.max(
-    reading.start + endOfWords(reading.quote),
-    cost && !cost.isLabelled ? cost.words.end : 0,
-  )
+/** Marks an entry's words, as far as the sum of `cost`. */
+function markEntry(copy: WorkingCopy, { reading, since }: Found, cost: PlacedSum): void {
+  const end = Math.max(reading.start + endOfWords(reading.quote), cost.words.end)
   const { block, ...all } = copy.passageNow({ block: reading.block, start: reading.start, end }, since)
   copy.apply({ type: 'mark', block, ...entryMark(all, kindOf(reading)) })
 }
@@ -71,19 +68,6 @@ function renameEntry(copy: WorkingCopy, entry: Entry, old: string, title: string
 
 const isIntact = (copy: WorkingCopy, one: Found): boolean =>
   copy.follow(one)?.reading.quote === one.reading.quote
-
-/** Keeps the entry behind a renamed cost without adding words, so that a merge still recognises its row. */
-function markAsFormer(
-  copy: WorkingCopy,
-  former: Found,
-  cost: PlacedSum,
-  neighbours: readonly Found[],
-): boolean {
-  markEntry(copy, former, cost)
-  for (const one of neighbours) if (!isIntact(copy, one)) markEntry(copy, one)
-  const entry = entryNow(copy, former)
-  return entry !== null && dropEntry(copy, entry) === null
-}
 
 /** Whether a former entry reads its budget from this sum. */
 function isFormerBudget(copy: WorkingCopy, { words }: PlacedSum): boolean {
@@ -115,11 +99,7 @@ function setRepeat(copy: WorkingCopy, cost: PlacedSum, budget: string): void {
 }
 
 /** A new title may lack the month that set a task apart. Its words and its sum would then pass to the task before it. */
-export function changeCost(
-  copy: WorkingCopy,
-  cost: PlacedSum,
-  { changes, isPlainRename }: SetFields,
-): Refusal | null {
+export function changeCost(copy: WorkingCopy, cost: PlacedSum, { changes }: SetFields): Refusal | null {
   const { what, ...others } = changes
   if (changes.budget !== undefined) setRepeat(copy, cost, changes.budget)
   const former = what === undefined ? undefined : formerEntry(copy, cost)
@@ -132,9 +112,8 @@ export function changeCost(
   const isDone = copy.attempt(() => {
     refusal = setCost(copy, cost, changes)
     if (refusal !== null || copy.entriesIn(cost.sum.block).length >= before.length) return true
-    if (isPlainRename && !isWordsOnly) copy.attempt(() => markAsFormer(copy, former, cost, neighbours))
     // A suggestion has no marks or verdicts to keep the entry with, so only its neighbours have to stay.
-    return isPlainRename === true || (isWordsOnly && neighbours.every((one) => isIntact(copy, one)))
+    return isWordsOnly && neighbours.every((one) => isIntact(copy, one))
   })
   if (isDone) return refusal
   if (isWordsOnly) return 'notSuggestible'

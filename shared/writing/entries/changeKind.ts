@@ -95,8 +95,7 @@ function mark(copy: WorkingCopy, words: Passage, kind: EntryKind, months?: reado
   const first = markerLength(text)
   const start = words.start < first && first < words.end ? first : words.start
   const { block, end } = words
-  const isLine = !(copy.first.isForProgram && copy.first.answersLapse) && isWholeLine(text, words)
-  const made = isLine
+  const made = isWholeLine(text, words)
     ? lineMark(block, { start, end }, kind, months)
     : entryMark({ start, end }, kind, months)
   copy.apply({ type: 'mark', block, ...made })

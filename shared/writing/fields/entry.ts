@@ -39,8 +39,6 @@ export type Entry = {
   verdicts?: Verdicts | undefined
   /** The change is to become a suggestion, which carries words and no marks. */
   isWordsOnly?: boolean | undefined
-  /** The change comes through the API, whose callers expect the words and places that earlier releases wrote. */
-  isForProgram?: boolean | undefined
   /** The words of prose that is no entry yet. Its `index` is then -1. */
   span?: Span
 }
@@ -54,11 +52,11 @@ export const newEntry = (kind: EntryKind, months: readonly number[] = []): Entry
   context: NO_BLOCK_CONTEXT,
 })
 
-type ReadPlan = PlanReading & Pick<Entry, 'isWordsOnly' | 'isForProgram'> & { front?: Front }
+type ReadPlan = PlanReading & Pick<Entry, 'isWordsOnly'> & { front?: Front }
 
 /** The first entry of a kind in a block, whether or not the plan lists it. */
 export const entryOfSource = (
-  { front, isWordsOnly, isForProgram, text, readAround }: ReadPlan,
+  { front, isWordsOnly, text, readAround }: ReadPlan,
   { block, context }: BlockSource,
   kind: EntryKind,
 ): Entry => ({
@@ -69,7 +67,7 @@ export const entryOfSource = (
   block,
   context,
   ...(context.cell && { table: text }),
-  ...(front && { printing: front.fields ?? 'typed', verdicts: front.verdicts, isWordsOnly, isForProgram }),
+  ...(front && { printing: front.fields ?? 'typed', verdicts: front.verdicts, isWordsOnly }),
   ...((block.kind === 'paragraph' || block.kind === 'heading') && { readAround }),
 })
 
@@ -174,12 +172,9 @@ export function taskInLine(entry: Entry): Span | undefined {
   return start < 0 ? undefined : { start, end: start + title.length }
 }
 
-/** 体检 | 6月 | 王芳: a row of plain text that has its time in a cell, and stands under no month heading. A program moves it under one. */
-export const isDatedLine = ({ block, context, isForProgram }: Entry): boolean =>
-  !isForProgram &&
-  block.kind === 'monthlyItem' &&
-  !block.months?.length &&
-  includesTimeCell(block.text, context.columns)
+/** 体检 | 6月 | 王芳: a row of plain text that has its time in a cell, and stands under no month heading. */
+export const isDatedLine = ({ block, context }: Entry): boolean =>
+  block.kind === 'monthlyItem' && !block.months?.length && includesTimeCell(block.text, context.columns)
 
 /** What is to be done: the entry's words up to its tail. */
 export function sentenceOf(entry: Entry): Span {

@@ -64,7 +64,7 @@ const NEXT_CLAUSE = /[，；](?:[并並再]|同[时時])?|[并並]|[,;]? (?:and 
 
 /** 举办棋赛，并组织春游: where the first task of a prose row ends, if a later clause starts other work. */
 function endOfFirstTask(entry: Entry, own: Placed): number | undefined {
-  if (entry.isForProgram || isWholeBlock(entry)) return undefined
+  if (isWholeBlock(entry)) return undefined
   const { text } = entry.block
   const words = withoutBracketedFields(text).slice(own.start, sentenceAround(text, own).end)
   const link = matchesOf(words, NEXT_CLAUSE).find(({ start, end }) => {
@@ -91,7 +91,6 @@ function tailPlaces(entry: Entry, own: Placed): number[] {
   // In 每月走访一次，并举办讲座 the rest gives the item no value, and may be a task that has no row.
   const endsWithClause =
     entry.kind === 'monthlyItem' &&
-    !entry.isForProgram &&
     Object.values(own.spans).every((spans) => spans.every(({ end }) => end <= clause))
   const ends = endsWithClause ? [clause, sentence] : [sentence, clause]
   return [...new Set(isLast ? ends : [clause])].map((end) => endOfWords(text.slice(0, end)))

@@ -169,7 +169,7 @@ function withPreposition(text: string, { start, end }: Span, words: string): Tex
 export function isGuessed(entry: Entry, name: FieldName): boolean {
   const own = placedOf(entry)
   const [span] = own?.spans[name] ?? []
-  if (entry.isForProgram || own === undefined || span?.label !== undefined) return false
+  if (own === undefined || span?.label !== undefined) return false
   if (name === 'owners') return areGuessedOwners(entry.text, own.reading.owners)
   if (name === 'frequency') return span !== undefined && isGuessedFrequency(entry.text, span)
   if (name === 'budget') return own.reading.doubt?.reason === 'partial' && isInDoubt(entry, name)

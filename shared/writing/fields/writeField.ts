@@ -105,8 +105,7 @@ function withRepeatInRow(entry: Entry, { name, words, lang }: Wanted, edits: Way
 }
 
 /** Recruit reps | 5 reps | By Easter: the month that a row's time lacked is also its goal's. */
-const isUndatedGoalOfRow = ({ block, context, isForProgram }: Entry, other: Entry): boolean =>
-  !isForProgram &&
+const isUndatedGoalOfRow = ({ block, context }: Entry, other: Entry): boolean =>
   other.kind === 'goal' &&
   context.cell !== null &&
   hasUnreadTime(context.cell) &&

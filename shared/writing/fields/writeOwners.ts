@@ -33,8 +33,7 @@ const hasLabel = (entry: Entry): boolean => placedOf(entry)?.spans.owners?.[0]?.
 
 export function writeOwners(entry: Entry, wanted: Wanted, options: RewriteOptions): Written {
   const own = placedOf(entry)
-  if (!options.mayAnswer || entry.isWordsOnly || entry.isForProgram || own === undefined)
-    return writeField(entry, wanted, options)
+  if (!options.mayAnswer || entry.isWordsOnly || own === undefined) return writeField(entry, wanted, options)
   const withdrawn = withAnswers(entry, [])
   const inWords = writeField(withdrawn, wanted, options)
   const names = namesIn(wanted.words)

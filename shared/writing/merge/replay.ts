@@ -3,7 +3,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { Changes } from '../fields/rewrite.ts'
 import type { Operation, RowRef } from '../operations.ts'
-import { write } from '../write.ts'
+import { writeInMerge } from '../write.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { hasChosenKind } from './rowEdits.ts'
@@ -134,7 +134,7 @@ export function replay({ versioner, all }: Merge, start: Version, scope: readonl
   const run = (operations: readonly Operation[]): boolean => {
     const usable = operations.filter((one) => !('entry' in one) || one.entry.index >= 0)
     if (usable.length === 0) return false
-    const { steps, verdicts, firstDerived } = write(version.text, usable, versioner.newId).change
+    const { steps, verdicts, firstDerived } = writeInMerge(version.text, usable, versioner.newId)
     version = versioner.apply(version, { steps: steps.slice(0, firstDerived), verdicts })
     return steps.length > 0
   }

@@ -9,7 +9,7 @@ import type { Change } from '#shared/text/merge/storedChange.ts'
 import { monthCellsOf } from '../schedule/monthRows.ts'
 import type { Operation } from '../operations.ts'
 import { WorkingCopy } from '../change/workingCopy.ts'
-import { write } from '../write.ts'
+import { writeInMerge } from '../write.ts'
 import { isDeleted, isRenamedTo, notedTitle } from './follow.ts'
 import { blockIdsOf, isTable } from './revert.ts'
 import { lineOf, type PlanRow, rowsIn } from './rows.ts'
@@ -133,7 +133,7 @@ export function withoutMovedTasks(
     type: 'delete',
     entry: { block, kind, index },
   }))
-  const { steps } = write(known.text, deletions, versioner.newId).change
+  const { steps } = writeInMerge(known.text, deletions, versioner.newId)
   return versioner.apply(known, { steps, verdicts: {} })
 }
 

@@ -81,15 +81,14 @@ export class Versioner {
     this.blocks = new SharedBlocks([
       ...new Set([...(read?.blocks ?? []), ...sources.map(({ block }) => block)]),
     ])
-    this.texts = read ? [{ ...read, isWordsOnly: false, answersLapse: true, reread: this.reader }] : []
+    this.texts = read ? [{ ...read, isWordsOnly: false, reread: this.reader }] : []
   }
 
   readonly newId = (): BlockId => BlockId.parse(deriveId(`${this.seed} ${this.count++}`))
 
   private readText(front: Front, blocks: readonly Block[]): ReadText {
     const same = this.texts.find((one) => sameList(one.blocks, blocks) && isSameValue(one.front, front))
-    // The merge ties answers to their lines only at its end (heldAnswers.ts).
-    const text = same ?? { blocks, answersLapse: true, ...this.reader(front, blocks) }
+    const text = same ?? { blocks, ...this.reader(front, blocks) }
     if (same === undefined) this.texts = [text, ...this.texts.slice(0, KEPT_TEXTS - 1)]
     return text
   }

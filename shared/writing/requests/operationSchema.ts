@@ -28,7 +28,7 @@ export type Row = z.infer<typeof Row>
 
 const Words = z
   .strictObject({ block: BlockId, quote: Line.min(1).describe('Words that the block has exactly once.') })
-  .describe('Prose that is no row yet.')
+  .describe('Words of a block, such as prose that is no row yet.')
 export type Words = z.infer<typeof Words>
 
 const RowOrWords = z.union([Row, Words])
@@ -55,12 +55,12 @@ const keepsSentence = z
   .optional()
   .describe('Adds the value as a label, and leaves an older one in the sentence. By default it is replaced.')
 
-const holds = z
-  .boolean()
-  .optional()
-  .describe(
-    'Ties the answers of this list to their lines, as the screen does. By default an answer lapses when its words change.',
-  )
+const SumAt = z
+  .object({ block: BlockId, start: z.int().min(0) })
+  .describe('A sum of the typed plan’s `costs` or `budget`.')
+const Total = Line.optional().describe(
+  'With `cost`: what a rate comes to, such as £480. It is written after it.',
+)
 
 /** The operations that change only words, and so can be suggested. */
 export const SuggestibleOperation = z.discriminatedUnion('type', [
@@ -95,41 +95,60 @@ export const SuggestibleOperation = z.discriminatedUnion('type', [
     .describe('Sets the plan’s total budget: £2,400. An empty string clears it.'),
 ])
 
-export const OperationRequest = z.discriminatedUnion('type', [
+const AnyOperation = z.discriminatedUnion('type', [
   ...SuggestibleOperation.options,
   z
-    .strictObject({ type: z.literal('drop'), entry: RowOrWords, holds })
+    .strictObject({ type: z.literal('drop'), entry: RowOrWords })
     .describe('Keeps a row’s words, and stops counting them.'),
   z
-    .strictObject({
-      type: z.literal('kind'),
-      of: RowOrWords,
-      kind: RowKind,
-      months: Months.optional(),
-      holds,
-    })
+    .strictObject({ type: z.literal('kind'), of: RowOrWords, kind: RowKind, months: Months.optional() })
     .describe('Makes a goal, an item or a cost of a row or of prose.'),
+  z
+    .strictObject({ type: z.literal('plain'), of: Words })
+    .describe('Makes plain text of words: they give no row, and their sums do not count.'),
   z
     .strictObject({
       type: z.literal('sum'),
-      sum: z
-        .object({ block: BlockId, start: z.int().min(0) })
-        .describe('A sum of the typed plan’s `costs` or `budget`.'),
+      sum: SumAt,
       as: z.enum(['cost', 'stated', 'subtotal', 'leftOut']),
-      holds,
+      total: Total,
     })
     .describe('Says what a sum of money is. `stated` is the total budget.'),
+  z
+    .strictObject({
+      type: z.literal('figure'),
+      of: Words,
+      as: z.enum(['cost', 'stated', 'leftOut']),
+      total: Total,
+    })
+    .describe('Says what a figure is that was read as no sum. To count, it gains its currency or a label.'),
+  z
+    .strictObject({
+      type: z.literal('sectionSums'),
+      heading: BlockId,
+      counted: z.array(SumAt).max(MAX_OPERATIONS),
+    })
+    .describe('Says which sums under a heading count. Its later lines of a name and a price count too.'),
   z
     .strictObject({ type: z.literal('costsInclude'), entries: z.boolean() })
     .describe('Says whether the costs include the budgets of the goals and items.'),
 ])
+
+/** Every answer holds, so a request to that effect is ignored. Any other unknown key may be a typing error, and is refused. */
+const withoutHolds = (sent: unknown): unknown =>
+  z.util.isPlainObject(sent)
+    ? Object.fromEntries(Object.entries(sent).filter(([key]) => key !== 'holds'))
+    : sent
+
+export const OperationRequest = z.preprocess(withoutHolds, AnyOperation)
 export type OperationRequest = z.infer<typeof OperationRequest>
 
 /** The ids of the blocks that an operation refers to. */
 export function blocksNamedBy(request: OperationRequest): BlockId[] {
   if (request.type === 'add') return request.near === undefined ? [] : [request.near]
   if (request.type === 'reorder') return [request.entry.block, request.other.block]
-  if (request.type === 'kind') return [request.of.block]
+  if ('of' in request) return [request.of.block]
+  if (request.type === 'sectionSums') return [request.heading, ...request.counted.map(({ block }) => block)]
   if (request.type === 'sum') return [request.sum.block]
   return 'entry' in request ? [request.entry.block] : []
 }

@@ -1,12 +1,15 @@
 /** Checks a program's operations against a text, and writes all of them or none. */
 import type { BlockId } from '#shared/plan/ids.ts'
-import { FIELDS_OF } from '#shared/reading/reader/entries.ts'
+import type { Sum } from '#shared/plan/plan.ts'
+import { FIELDS_OF, overlap } from '#shared/reading/reader/entries.ts'
 import { textOffsets } from '#shared/reading/reader/lines.ts'
+import { parseMoney } from '#shared/reading/reader/values.ts'
 import type { Change, Text } from '../change/change.ts'
+import { sumsOfBlock } from '../costs/sums.ts'
 import { entryIn } from '../fields/entry.ts'
 import type { Changes } from '../fields/rewrite.ts'
 import { affectingNeighbours } from './neighbours.ts'
-import type { EntryRef, Operation, Passage, Refusal, RowRef } from '../operations.ts'
+import type { EntryRef, Operation, Passage, Refusal, RowRef, SumRef } from '../operations.ts'
 import type { OperationRequest, Row, Words } from './operationSchema.ts'
 import type { ReadText } from '../change/workingCopy.ts'
 import { readText, write } from '../write.ts'
@@ -48,7 +51,7 @@ class Resolver {
     switch (request.type) {
       case 'set': {
         const entry = this.entry(request.entry)
-        return { ...request, entry, changes: changesFor(entry.kind, request.changes), isPlainRename: true }
+        return { ...request, entry, changes: changesFor(entry.kind, request.changes) }
       }
       case 'add':
         if (request.near !== undefined) this.requireBlock(request.near)
@@ -56,6 +59,7 @@ class Resolver {
           ...request,
           id: this.unusedId(request.id),
           changes: changesFor(request.kind, request.changes),
+          addsUp: true,
         }
       case 'delete':
       case 'drop':
@@ -70,14 +74,36 @@ class Resolver {
         return { ...request, entry: this.row(request.entry), other: this.row(request.other) }
       case 'kind':
         return { ...request, of: 'quote' in request.of ? this.passage(request.of) : this.row(request.of) }
-      case 'sum': {
-        const { block, start } = request.sum
-        return { ...request, sum: { block, start: start - this.requireBlock(block).text } }
-      }
-      case 'costsInclude':
+      case 'plain':
+        return { ...request, of: this.passage(request.of) }
+      case 'sum':
+        return { ...request, sum: this.sum(request.sum) }
+      case 'sectionSums':
+        if (!this.text.plan.sections.some(({ block }) => block === request.heading))
+          throw new WrongOperation('`heading` is not the block of a section')
+        return { ...request, counted: request.counted.map((one) => this.sum(one)) }
+      case 'figure':
+        return { ...request, sum: this.figure(request.of) }
       case 'budget':
+        return { ...request, addsUp: true }
+      case 'costsInclude':
         return request
     }
+  }
+
+  /** The typed plan counts `start` from the top of the text, and the writer from the start of the block. */
+  private sum({ block, start }: SumRef): SumRef {
+    return { block, start: start - this.requireBlock(block).text }
+  }
+
+  private figure(words: Words): Sum {
+    const { block, ...span } = this.passage(words)
+    if (sumsOfBlock(this.text, block).some((one) => overlap(one.words, span)))
+      throw new WrongOperation('These words have a sum of the typed plan already: use `sum`')
+    const quote = words.quote.trim()
+    const amount = parseMoney(quote, this.text.text.conventions.currency)
+    if (amount === null) throw new WrongOperation('`quote` is no figure')
+    return { block, start: span.start, quote, title: '', amount }
   }
 
   private requireBlock(id: BlockId): { text: number } {
@@ -157,12 +183,7 @@ export function writeRequests(
   newId: () => BlockId,
   { isWordsOnly = false } = {},
 ): { change: Change } | { faults: OperationFault[] } {
-  const read = {
-    ...readText(text),
-    isWordsOnly,
-    isForProgram: true,
-    answersLapse: !requests.some((one) => 'holds' in one && one.holds),
-  }
+  const read = { ...readText(text), isWordsOnly }
   const resolver = new Resolver(read, newId)
   const faults: OperationFault[] = []
   const operations = requests.flatMap((request, index) => {

@@ -152,7 +152,7 @@ export function withRowInPlace(
   const isAlone = entriesOf(entry).filter(({ reading }) => 'task' in reading).length === 1
   if (!own || !isAlone || !isInMonthOrder(copy, tasks)) return write(entry)
   // The author put "By Easter" where she wants it, and a table that is half such times shows no order.
-  const unread = copy.first.isForProgram ? [] : tasks.filter(({ row }) => hasUnreadTime(row))
+  const unread = tasks.filter(({ row }) => hasUnreadTime(row))
   if (unread.includes(own) || 2 * unread.length >= tasks.length) return write(entry)
   const itemIn = (id: BlockId): Entry =>
     copy.entryInExcerpt(id, entry) ?? copy.entryNow(id, kind, entry.index) ?? entry

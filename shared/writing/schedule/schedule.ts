@@ -93,13 +93,13 @@ const firstMonths = memoizeWeak(
  * before "In December we hold a party". Null if the item's month has a run there, or fewer than `least` blocks are dated.
  */
 export function placeInProse(
-  { plan, isForProgram }: ReadText,
+  { plan }: ReadText,
   blocks: readonly Block[],
   month: number | undefined,
   near: number,
   least = 2,
 ): number | null {
-  if (isForProgram || month === undefined) return null
+  if (month === undefined) return null
   const from = blocks.findLastIndex(({ kind }, at) => at <= near && kind === 'heading') + 1
   const to = blocks.findIndex(({ kind }, at) => at > near && kind === 'heading')
   const dated = blocks.slice(from, to < 0 ? undefined : to).flatMap(({ id, kind, months }, at) => {
@@ -118,7 +118,7 @@ export function placeInProse(
 function isInUnorderedTable({ first }: WorkingCopy, id: BlockId): boolean {
   const columnsOf = (block: BlockId): string => first.sourceOf(block)?.context.columns.join() ?? ''
   const columns = columnsOf(id)
-  if (first.isForProgram || columns === '') return false
+  if (columns === '') return false
   const months = first.blocks.map((block) =>
     columnsOf(block.id) === columns ? block.months?.[0] : undefined,
   )

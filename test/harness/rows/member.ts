@@ -23,7 +23,7 @@ export type Edit = {
   (
     | { type: 'addWords' | 'cutWords'; words: string }
     | { type: 'set'; field: SetField; words: string; value: string }
-    | { type: 'rename'; isPlain?: boolean; words: string; word: string }
+    | { type: 'rename'; words: string; word: string }
     | { type: 'move'; month: number }
     | { type: 'reorder'; place: 'before' | 'after'; other: string }
     | { type: 'add'; kind: RowRef['kind']; words: string; near: string; budget?: string; month?: number }
@@ -88,9 +88,7 @@ function operationOf(edit: Edit, view: View, newId: () => BlockId): Operation | 
         entry && { type: 'set', entry, changes: { [edit.field === 'time' ? 'due' : edit.field]: edit.words } }
       )
     case 'rename':
-      return (
-        entry && { type: 'set', entry, changes: { what: edit.words }, isPlainRename: edit.isPlain ?? false }
-      )
+      return entry && { type: 'set', entry, changes: { what: edit.words } }
     case 'move':
       return entry?.kind === 'monthlyItem' ? { type: 'move', entry, months: [edit.month] } : undefined
     case 'reorder': {

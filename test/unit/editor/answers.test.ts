@@ -148,19 +148,16 @@ describe('R19 the answer to a sum', () => {
     expect(role(page, 235)).toBe('cost')
   })
 
-  test.each([
-    [undefined, 'asked: unclear'],
-    [true, 'leftOut'],
-  ])('of a program with holds: %s is then %s', (holds, wanted) => {
+  test('of a program holds too', () => {
     const page = counted()
     const text = textOf(page)
     const { block, start } = sumWith(text, 210).sum
     const sum = { block, start: start + (textOffsets(text.front, text.blocks).get(block)?.text ?? 0) }
-    const written = writeRequests(text, [{ type: 'sum', sum, as: 'leftOut', holds }], testId)
+    const written = writeRequests(text, [{ type: 'sum', sum, as: 'leftOut' }], testId)
     if ('change' in written) applyToEditor(page.editor, written.change)
     expect(role(page, 210)).toBe('leftOut')
     retype(page, '210', '235')
-    expect(role(page, 235)).toBe(wanted)
+    expect(role(page, 235)).toBe('leftOut')
   })
 })
 

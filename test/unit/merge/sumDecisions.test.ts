@@ -20,12 +20,11 @@ const budget = (id: string, words: string): Edit => ({
   words,
   value: words.replace(/\D/gu, ''),
 })
-const rename = (id: string, word: string, isPlain = false): Edit => ({
+const rename = (id: string, word: string): Edit => ({
   id,
   type: 'rename',
   words: word,
   word,
-  isPlain,
 })
 const move = (id: string, month: number): Edit => ({ id, type: 'move', month })
 const makeCost = (id: string): Edit => ({ id, type: 'makeCost' })
@@ -99,13 +98,6 @@ test.for([
   })),
   ...SENTENCES.flatMap((text) => [
     {
-      title: `a cost that a program renamed gets a colleague’s sum: ${text}`,
-      text: `## 一、主要工作\n${text}`,
-      one: [makeCost('合唱'), rename('合唱', '服装费', true)],
-      other: [budget('合唱', '850元'), budget('食堂', '260元')],
-      sums: { 合唱: '850', 食堂: '260' },
-    },
-    {
       title: `a task that was renamed and then made a cost gets a colleague’s sum: ${text}`,
       text: `## 一、主要工作\n${text}`,
       one: [rename('合唱', '服装费'), makeCost('合唱')],
@@ -132,7 +124,7 @@ test('a cost’s new name that replaced two clauses is asked about, and both cho
 
 test.for(SENTENCES)('a renamed cost against its deletion is one conflict: %s', (text) => {
   const edits = [makeCost('合唱'), rename('合唱', '服装费')]
-  for (const one of [edits, edits.toReversed(), edits.with(1, rename('合唱', '服装费', true))]) {
+  for (const one of [edits, edits.toReversed()]) {
     const { base, ours, theirs } = apart(`## 一、主要工作\n${text}`, one, [{ id: '合唱', type: 'delete' }])
     const { result, mine = result, questions, faults } = judgeMerge(base, ours, theirs)
     expect([result, mine].map((version) => counted(version)['合唱'])).toEqual(['700', undefined])
@@ -204,11 +196,7 @@ test.for(OVERRULED)(
   'a task that became a cost counts once, with a colleague’s budget: $text',
   ({ text, id, names: [name], sums: [sum] }) => {
     const other = [budget(id, sum)]
-    for (const one of [
-      [makeCost(id)],
-      [makeCost(id), rename(id, name)],
-      [makeCost(id), rename(id, name, true)],
-    ])
+    for (const one of [[makeCost(id)], [makeCost(id), rename(id, name)]])
       for (const { base, ours, theirs } of [apart(text, one, other), apart(text, other, one)]) {
         const { result, questions, faults } = judgeMerge(base, ours, theirs)
         expect({ sums: counted(result), questions, faults }).toEqual({

@@ -41,14 +41,16 @@ test('a date that is in doubt stays in its sentence', () => {
   expect(now.plan.monthly.map(({ months }) => months)).toEqual([[9]])
 })
 
-test('a program still replaces a name in brackets', () => {
-  const text = planOf(`${JULY}Book sale (Sam)`)
+test('a program keeps words in brackets too', () => {
+  const text = planOf(`${JULY}Book sale (Bristol)`)
   const result = writeRequests(
     text,
     [{ type: 'set', entry: entryWith(text, 'Book'), changes: { owners: 'Jo' } }],
     testId,
   )
-  expect('change' in result && applyToText(text, result.change).blocks.at(-1)?.text).toBe('Book sale (Jo)')
+  expect('change' in result && applyToText(text, result.change).blocks.at(-1)?.text).toBe(
+    'Book sale (Bristol) (Owner: Jo)',
+  )
 })
 
 test('a label stands beside its task, and not after work that has no row', () => {
@@ -124,24 +126,6 @@ test.each([
   const text = set(planOf(MEASURES + line), '歌会', { due: '6月' })
   expect([linesIn(text).at(-1), contradictionsOf(text)]).toEqual([expected, []])
   expect(text.plan.monthly.map(({ months }) => months)).toEqual([[6]])
-})
-
-test('a program still moves a row of plain text under its new month', () => {
-  const text = readText(
-    readSource(
-      '2027年工作计划\n一、工作安排\n工作内容 | 时间 | 负责人\n体检 | 5月 | 王芳\n春游 | 6月 | 李红',
-      testId,
-    ),
-  )
-  const result = writeRequests(
-    text,
-    [{ type: 'set', entry: entryWith(text, '体检'), changes: { due: '7月' } }],
-    testId,
-  )
-  expect('change' in result && applyToText(text, result.change).blocks.at(-1)).toMatchObject({
-    text: '体检 | 7月 | 王芳',
-    months: [7],
-  })
 })
 
 test.each(['Quiz (Sam) (Owner: Jo)', 'Meet weekly (Repeats: —)'])(

@@ -1,8 +1,5 @@
 /** Deleting or renaming one row of a sentence or a cell leaves its neighbours' words and sums. */
 import { expect, test } from 'vitest'
-import { applyToText } from '#shared/writing/change/change.ts'
-import { writeRequests } from '#shared/writing/requests/request.ts'
-import { testId } from '../../harness/ids.ts'
 import { costsIn, costWith, entryWith, linesIn, planOf, tableOf, written } from '../../harness/operations.ts'
 
 function withCost(body: string, words: string) {
@@ -54,25 +51,6 @@ test('such a name cannot be suggested if the task before it would take its words
   const text = { ...withCost(TWO_TASKS, '长跑'), isWordsOnly: true }
   const entry = costWith(text, '长跑')
   expect(() => written(text, { type: 'set', entry, changes: { what: '饮用水' } })).toThrow('notSuggestible')
-})
-
-test.for([
-  ['6月组织长跑（经费：200元）。', '饮用水（经费：200元）。'],
-  ['5月举办合唱比赛，经费700元；6月组织长跑，经费200元。', '5月举办合唱比赛，经费700元；饮用水，经费200元。'],
-  [
-    '5月举办合唱比赛（经费：700元），6月组织长跑（经费：200元）。',
-    '5月举办合唱比赛（经费：700元），饮用水（经费：200元）。',
-  ],
-])('a program’s rename of such a cost adds no label: %s', ([line, expected]) => {
-  const text = withCost(`## 一、主要工作\n${line}`, '长跑')
-  const result = writeRequests(
-    text,
-    [{ type: 'set', entry: costWith(text, '长跑'), changes: { what: '饮用水' } }],
-    testId,
-  )
-  expect(
-    'change' in result ? applyToText(text, result.change).blocks.at(-1)?.text : result.faults[0]?.reason,
-  ).toEqual(expected)
 })
 
 test('a cost whose title reaches back over a goal leaves that goal', () => {

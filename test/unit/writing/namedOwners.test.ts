@@ -57,7 +57,6 @@ test.each([
   ['the sentence does not name her', own('棋赛', '孙莉'), '（负责人：孙莉）'],
   ['it names only one of them', own('棋赛', '周敏、孙莉'), '（负责人：周敏、孙莉）'],
   ['the change is a suggestion', asIf({ isWordsOnly: true }, own('棋赛', '周敏')), '（负责人：周敏）'],
-  ['a program makes it', asIf({ isForProgram: true }, own('棋赛', '周敏')), '（负责人：周敏）'],
 ])('a label is written if %s', (_, edit, label) =>
   expect(linesIn(after(planOf(CHINESE), edit))[1]).toContain(label),
 )
@@ -124,7 +123,8 @@ describe('the owner can be changed and cleared', () => {
   test('a row that was cleared offers nobody', () =>
     expect(offersIn(after(text, own('棋赛', '')), ['周敏', '何平'])).toEqual([['周敏']]))
 
-  test.each([{ isWordsOnly: true }, { isForProgram: true }])('by a label, with %j', (mode) => {
+  test('by a label, in a suggestion', () => {
+    const mode = { isWordsOnly: true }
     const labelled = after(text, asIf(mode, own('棋赛', '何平')))
     const cleared = [text, labelled].map((one) => after(one, asIf(mode, own('棋赛', ''))))
     expect([labelled, ...cleared].map((one) => ownersIn(one)[0])).toEqual(['何平', '', ''])
