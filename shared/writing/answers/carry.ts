@@ -27,7 +27,7 @@ import {
   sumParts,
 } from '#shared/reading/reader/answers.ts'
 import { linesWithSums } from '#shared/reading/reader/sums.ts'
-import { applyStep, type Change, type Step } from '../change/change.ts'
+import { applyToText, type Change, type Step } from '../change/change.ts'
 import { entryMark, lineMark } from '../fields/blockText.ts'
 import type { ReadText } from '../change/workingCopy.ts'
 import { holdAnswers, wordVerdicts } from './hold.ts'
@@ -206,7 +206,7 @@ function changeOf(after: ReadText, old: Verdicts, carried: readonly Carried[]): 
   const entries = carried.flatMap(({ verdicts }) => Object.entries(verdicts))
   const lines: Verdicts = Object.fromEntries(entries.toSorted(([, a], [, b]) => b.localeCompare(a)))
   const words: Verdicts = Object.fromEntries(moves.flatMap(({ verdicts }) => Object.entries(verdicts)))
-  const [stored, marked] = [{ ...old, ...lines }, steps.reduce(applyStep, after.blocks)]
+  const [stored, marked] = [{ ...old, ...lines }, applyToText(after, { steps, verdicts: {} }).blocks]
   const answers = new Map(moves.map(({ now, stored: own }) => [placeOf(now), own]))
   const text = { blocks: marked, ...after.reread({ ...after.front, verdicts: stored }, marked) }
   const held = holdAnswers({

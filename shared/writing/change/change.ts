@@ -72,10 +72,14 @@ function inserted(blocks: readonly Block[], added: readonly Block[], before: Blo
 }
 
 /** Blocks that the step leaves alone stay the same objects, so the reader's cache holds for them. */
-export function applyStep(blocks: readonly Block[], step: Step): readonly Block[] {
+export function applyStep(
+  blocks: readonly Block[],
+  step: Step,
+  indexOf = (id: BlockId): number => blocks.findIndex((one) => one.id === id),
+): readonly Block[] {
   if (step.type === 'insert') return inserted(blocks, step.blocks, step.before)
   const id = step.type === 'move' ? step.blocks[0] : step.block
-  const index = blocks.findIndex((one) => one.id === id)
+  const index = id === undefined ? -1 : indexOf(id)
   const block = blocks[index]
   if (block === undefined) throw new Error(`The text has no block ${id}`)
   const table = block.cell?.table
@@ -86,7 +90,7 @@ export function applyStep(blocks: readonly Block[], step: Step): readonly Block[
       return blocks.with(index, spliced(block, from, to, { words: text, marks }))
     }
     case 'copy': {
-      const source = blocks.find((one) => one.id === step.source) ?? block
+      const source = blocks[indexOf(step.source)] ?? block
       return blocks.with(index, spliced(block, step.at, step.at, cut(wordsOf(source), step.from, step.to)))
     }
     case 'mark':
@@ -99,10 +103,8 @@ export function applyStep(blocks: readonly Block[], step: Step): readonly Block[
     }
     case 'insertItem':
       return withItem(blocks, index, step.item)
-    case 'moveBeside': {
-      const other = blocks.findIndex((one) => one.id === step.other)
-      return (block.cell ? withRowBeside : withItemBeside)(blocks, index, step.place, other)
-    }
+    case 'moveBeside':
+      return (block.cell ? withRowBeside : withItemBeside)(blocks, index, step.place, indexOf(step.other))
     case 'remove':
       return withoutBlock(blocks, index)
     case 'insertRow':
@@ -117,6 +119,6 @@ export function applyToText({ front, blocks }: Text, { steps, verdicts }: Change
   const isJudged = Object.keys(verdicts).length > 0
   return {
     front: isJudged ? { ...front, verdicts: { ...front.verdicts, ...verdicts } } : front,
-    blocks: steps.reduce(applyStep, blocks),
+    blocks: steps.reduce((all, step) => applyStep(all, step), blocks),
   }
 }

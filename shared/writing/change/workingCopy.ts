@@ -60,6 +60,10 @@ const rowsById = memoizeWeak(
   ({ text }: PlanReading) => new Map(Array.from(text.cells, ([{ id }, row]) => [id, row])),
 )
 
+const indexesById = memoizeWeak(
+  ({ blocks }: Text) => new Map(blocks.map(({ id }, at) => [id, at] as const).reverse()),
+)
+
 function foundIn({ sourceOf }: PlanReading, block: BlockId, since: number): Found[] {
   const { goals = [], monthly = [] } = sourceOf(block)?.reading ?? {}
   return [goals, monthly].flatMap((readings) => readings.map((reading, index) => ({ reading, index, since })))
@@ -87,7 +91,7 @@ export class WorkingCopy {
   }
 
   apply(step: Step): void {
-    this.blocks = applyStep(this.blocks, step)
+    this.blocks = applyStep(this.blocks, step, (id) => this.indexOf(id))
     this.steps.push(step)
   }
 
@@ -126,11 +130,16 @@ export class WorkingCopy {
   }
 
   indexOf(id: BlockId): number {
-    const known = this.indexes.get(id) ?? -1
-    if (this.blocks[known]?.id === id) return known
-    const index = this.blocks.findIndex((block) => block.id === id)
-    this.indexes.set(id, index)
-    return index
+    const { blocks } = this
+    const known = this.indexes.get(id) ?? indexesById(this.first).get(id) ?? 0
+    // A step shifts the other blocks by a few places, so the search spreads from there.
+    for (let away = 0; away <= known || known + away < blocks.length; away++) {
+      const index = blocks[known + away]?.id === id ? known + away : known - away
+      if (index < 0 || blocks[index]?.id !== id) continue
+      this.indexes.set(id, index)
+      return index
+    }
+    return -1
   }
 
   block(id: BlockId): Block | undefined {
@@ -185,10 +194,11 @@ export class WorkingCopy {
   }
 
   /** The entry in a cell of a long table, without a new reading. `like` is one of that table. Null in a short table. */
-  entryInExcerpt(id: BlockId, like: Entry): Entry | null {
+  entryInExcerpt(id: BlockId, like: Entry, hasAllSharers = false): Entry | null {
     const expected = this.rowsNow()(id)
     const found =
-      expected && excerptAround(this.blocks, this.indexOf(id), expected, this.first.text.conventions)
+      expected &&
+      excerptAround(this.blocks, this.indexOf(id), expected, this.first.text.conventions, hasAllSharers)
     if (!found) return null
     const { block, table, row } = found
     return { ...like, block, text: block.text, table, context: { ...like.context, cell: row } }
@@ -197,7 +207,7 @@ export class WorkingCopy {
   /** Whether an entry of the caller's text still has its words, marks and months. */
   private isUntouched({ block: { id }, context }: Entry): boolean {
     const at = this.indexOf(id)
-    const [old, now] = [this.first.blocks.find((block) => block.id === id), this.blocks[at]]
+    const [old, now] = [this.first.blocks[indexesById(this.first).get(id) ?? -1], this.blocks[at]]
     const below = fieldLinesBelow(withoutStruck(this.blocks.slice(at, at + 1 + MAX_FIELD_LINES)), 0)
     return (
       (['text', 'marks', 'months', 'fix'] as const).every((name) => old?.[name] === now?.[name]) &&

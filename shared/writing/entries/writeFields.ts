@@ -1,4 +1,5 @@
 /** Writes fields where an entry stands. */
+import type { Block } from '#shared/plan/blocks/block.ts'
 import { FIELD_NAMES, type FieldName } from '#shared/plan/fields/fields.ts'
 import { parseFix, printFix, withoutFields } from '#shared/plan/decisions/fix.ts'
 import { ownerKey } from '#shared/plan/decisions/ownerAnswers.ts'
@@ -32,6 +33,16 @@ function entriesBelow(copy: WorkingCopy, { block, readAround }: Entry): Found[] 
   return later.slice(0, end < 0 ? undefined : end).flatMap(({ id }) => copy.entriesIn(id))
 }
 
+/** An excerpt may lack rows that share a merged cell, and rewriting that cell must not change them unseen. */
+function withAllSharers(copy: WorkingCopy, entry: Entry, { cells }: Rewrite): Entry | null {
+  const { block, table } = entry
+  const isCut = ({ id, cell }: Block): boolean =>
+    cells.some((edit) => edit.block === id) && cell?.rows !== copy.block(id)?.cell?.rows
+  if (cells.length === 0 || !table?.blocks.some(isCut)) return null
+  const whole = copy.entryInExcerpt(block.id, entry, true) ?? copy.entryNow(block.id, entry.kind, entry.index)
+  return whole && { ...entry, ...whole }
+}
+
 export function writeFields(
   copy: WorkingCopy,
   entry: Entry,
@@ -39,7 +50,10 @@ export function writeFields(
   options: RewriteOptions = {},
 ): Rewrite {
   const { id, kind, fix } = entry.block
-  const result = rewriteEntry(entry, changes, langOfEntry(copy, entry, changes.what), options)
+  const lang = langOfEntry(copy, entry, changes.what)
+  const tried = rewriteEntry(entry, changes, lang, options)
+  const wider = withAllSharers(copy, entry, tried)
+  const result = wider ? rewriteEntry(wider, changes, lang, options) : tried
   const remaining = fix && kind === entry.kind ? remainingFix(entry, changes) : fix
   const replacesFix = Boolean(fix) && remaining !== printFix(parseFix(fix))
   // A corrected deadline or owner held for all goals of the block.

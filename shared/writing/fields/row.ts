@@ -69,12 +69,14 @@ const columnOf = ({ table }: Entry, { cell }: Block): Block[] =>
   table?.blocks.filter((other) => other.cell?.table === cell?.table && other.cell?.column === cell?.column) ??
   []
 
+/** 4200, or a header that names the unit of such figures. */
+export const hasBareFigure = ({ text }: Block): boolean =>
+  /^[\d.,]+$|[（(][^（()）]*(?:元|\p{Sc})/u.test(text)
+
 /** 4200元 as 0.42 under 经费（万元）, if the column has bare figures or names their unit. A working follows in brackets. */
 function bareFigure(entry: Entry, cell: Block, words: string): string[] {
   const [amount, one] = [parseMoney(words), amountInCell('1', entry.context.cell?.unit ?? '')]
-  const isBare = columnOf(entry, cell).some(({ text }) =>
-    /^[\d.,]+$|[（(][^（()）]*(?:元|\p{Sc})/u.test(text),
-  )
+  const isBare = columnOf(entry, cell).some(hasBareFigure)
   if (!amount || !one || (!isBare && one.value === 1)) return []
   const figure = `${Number((amount.value / one.value).toPrecision(12))}`
   const lang = langOf([entry.text])

@@ -142,7 +142,9 @@ function writeInRow(copy: WorkingCopy, item: Found, changes: Changes, options: R
 export function takeOut(copy: WorkingCopy, tasks: readonly TaskCell[], entry: Entry): void {
   const own = placedOf(entry)
   if (own === undefined) return
-  const { id, text, cell } = entry.block
+  const { id, text } = entry.block
+  // The entry's own block may be an excerpt's, whose rows have other numbers.
+  const cell = copy.block(id)?.cell
   const later = entriesOf(entry).filter((one) => one.start >= own.end)
   const starts = later.map(({ start }) => start)
   editEntry(copy, id, removal(text, wordsOfEntry(entry, own), starts))

@@ -40,9 +40,8 @@ function timeLike(copy: WorkingCopy, rows: readonly TaskCell[], months: readonly
   const { lang } = copy.first.plan
   // An empty time cell would repeat the time above it.
   if (months.length === 0) return UNDECIDED[lang]
-  return (
-    rows.map(({ row }) => monthsLike(row.words, months)).find(Boolean) ?? monthsInWords(months, null, lang)
-  )
+  const model = rows.find(({ row }) => monthsLike(row.words, months))
+  return (model && monthsLike(model.row.words, months)) ?? monthsInWords(months, null, lang)
 }
 
 const covers = (cell: Cell, column: number): boolean =>
