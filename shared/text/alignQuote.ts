@@ -157,6 +157,7 @@ export function alignQuote(
   const ends = runs.filter(({ score }) => score >= least * size).sort((a, b) => b.score - a.score)
   const used = new Set<Run>()
   const found: Alignment[] = []
+  const isTaken = new Uint8Array(source.text.length)
   for (const end of ends) {
     const all = takeChain(end, used)
     const [first] = all
@@ -165,8 +166,9 @@ export function alignQuote(
     const kept = all.reduce((sum, { old, length }) => sum + upTo(old + length) - upTo(old), 0) / size
     if (score < least * size || Math.max(kept, score / total) < least) continue
     const { from, to } = rangeIn(all, source.text, own)
-    if (from < to && !found.some((one) => one.from < to && from < one.to))
-      found.push({ from, to, start: first.now, skipped: first.old, score, share: score / total, kept })
+    if (from >= to || isTaken.subarray(from, to).includes(1)) continue
+    isTaken.fill(1, from, to)
+    found.push({ from, to, start: first.now, skipped: first.old, score, share: score / total, kept })
   }
   return found.sort((a, b) => b.score - a.score)
 }

@@ -3,6 +3,7 @@
  * removes are looked for among those that it adds, since a split, a join or a move deletes and inserts.
  */
 import type { BlockId } from '#shared/plan/ids.ts'
+import { countLeading } from '#shared/plan/lib/countLeading.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { pairBy } from '#shared/plan/compare/pairBy.ts'
 import { labelLength } from './lineLabel.ts'
@@ -36,7 +37,7 @@ export const rangeOf = ({ starts }: Lines, { from, to }: SpotSpan): Range => ({
 })
 
 export function spanOf(lines: Lines, { from, to }: Range): SpotSpan {
-  const passage = lines.starts.findLastIndex((start) => start <= from)
+  const passage = countLeading(lines.starts, (start) => start <= from) - 1
   const start = lines.starts[passage] ?? 0
   return { from: { passage, offset: from - start }, to: { passage, offset: to - start } }
 }

@@ -44,8 +44,9 @@ const COLUMNS = ['title', 'time', ...VALUES] as const
 
 export const hasSameCells = (a: Cells, b: Cells): boolean => COLUMNS.every((name) => a[name] === b[name])
 
-const titleOf = ({ cells: { title = '' } }: Row): string => bareWords(title) || title
-const titleGrams = memoizeWeak((row: Row) => gramsOf(titleOf(row)))
+/** Only rows with the same one can match by `title`. */
+export const bareTitle = ({ cells: { title = '' } }: Row): string => bareWords(title) || title
+const titleGrams = memoizeWeak((row: Row) => gramsOf(bareTitle(row)))
 const bareCells = memoizeWeak(({ cells }: Row) =>
   COLUMNS.map((name) => cells[name] && bareWords(cells[name])),
 )
@@ -108,7 +109,7 @@ function passesFor(sides: (readonly Row[])[]): Pass[] {
     columns.map((name) => name !== 'title' && cells[name]).join('\n')
   const allOf = (row: Row): string => `${blockOf(row)} ${kindOf(row)} ${valuesOf(row)}`
   const titleAnd = (keyOf: (row: Row) => string) => (row: Row) =>
-    titleOf(row) && `${titleOf(row)} ${keyOf(row)}`
+    bareTitle(row) && `${bareTitle(row)} ${keyOf(row)}`
   const ifFilled = (names: readonly (keyof Cells)[]) => (row: Row) =>
     names.some((name) => columns.includes(name) && row.cells[name]) ? allOf(row) : ''
   return [
@@ -122,7 +123,7 @@ function passesFor(sides: (readonly Row[])[]): Pass[] {
     ['title', titleAnd(kindOf), byScore(agreement)],
     ['likeness', blockOf, byScore(likeness)],
     // A goal's title may hold its target: 发展会员20人.
-    ['likeness', (row) => (row.cells.target ? titleOf(row).replace(/\d/gu, '') : ''), byScore(agreement)],
+    ['likeness', (row) => (row.cells.target ? bareTitle(row).replace(/\d/gu, '') : ''), byScore(agreement)],
     ['cells', ifFilled(VALUES), ifAlone],
     ['elimination', ifFilled(['time']), ifAlone],
     ['elimination', blockOf, inOrder],

@@ -6,8 +6,13 @@ export type Body = readonly Node[]
 
 export const firstIds = (nodes: Body): string[] => nodes.flatMap((node) => idsOf(node).slice(0, 1))
 
-export const hasId = (node: Node | undefined, ids: readonly string[]): boolean =>
-  node !== undefined && idsOf(node).some((id) => ids.includes(id))
+/** Each change looks for its blocks in the whole text, so the usual block is tested without listing its ids. */
+export function hasId(node: Node | undefined, ids: readonly string[]): boolean {
+  if (node === undefined) return false
+  const { id, listItem } = node.attrs
+  if (typeof id === 'string' && id !== '' && listItem === undefined) return ids.includes(id)
+  return idsOf(node).some((one) => ids.includes(one))
+}
 
 /** A heading's level; Infinity for any other block. */
 export const levelOf = (node: Node): number =>

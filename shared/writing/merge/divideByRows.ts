@@ -1,7 +1,8 @@
 /** Divides a draft into suggestions, so that accepting only some of them cannot lose, double or mix up a row. */
 import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import type { Verdicts } from '#shared/plan/decisions/verdicts.ts'
-import { applyChanges } from '#shared/text/merge/applying/change.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { bodyAfter } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
 import { idsOf, ownText, sameList, sameNode, withoutSource } from '#shared/text/merge/node.ts'
@@ -35,8 +36,8 @@ const blockOf = ({ cell, from, to, move }: Change): string | undefined =>
     : undefined)
 
 function applied({ versioner, old }: Draft, changes: readonly Change[]): Version | undefined {
-  const result = applyChanges(changes, old.tree.body)
-  return 'body' in result ? versioner.withBody(old, result.body) : undefined
+  const body = bodyAfter(changes, old.tree.body)
+  return body ? versioner.withBody(old, body) : undefined
 }
 
 /** Leaves out the changes of totals and 序号 that accepting the others works out. A new price needs no suggestion for its 合计. */
@@ -56,13 +57,24 @@ function withoutDerived(draft: Draft, changes: Change[]): Change[] {
   })
 }
 
+/** What the rows become by one change alone; undefined if it does not apply. */
+type Alone = (change: Change) => ReadonlyMap<PlanRow, PlanRow> | undefined
+
+/** Each try reads the whole plan, so the changes of a round share one. They must be of different blocks. */
+function tryInRounds(draft: Draft, rounds: readonly (readonly Change[])[]): Alone {
+  const roundOf = new Map(rounds.flatMap((round) => round.map((change) => [change, round] as const)))
+  const rowsAfter = memoizeWeak((changes: readonly Change[]) => {
+    const result = applied(draft, changes)
+    return result && follow(draft.old, result)
+  })
+  return (change) => rowsAfter(roundOf.get(change) ?? [change]) ?? rowsAfter([change])
+}
+
 /** Whether one edit alone would lose a row, or give it a value that nobody wrote, as deleting 6月 does without its （时间：6月）. */
-function misleads(draft: Draft, change: Change): boolean {
-  const { old, followed } = draft
+function misleads({ old, followed }: Draft, change: Change, rowsAfter: Alone): boolean {
   const rows = rowsOfBlock(old, blockOf(change))
-  const result = rows.length > 0 ? applied(draft, [change]) : undefined
-  if (result === undefined) return false
-  const alone = follow(old, result)
+  const alone = rows.length > 0 ? rowsAfter(change) : undefined
+  if (alone === undefined) return false
   return rows.some((row) => {
     const [own, final] = [alone.get(row), followed.get(row)]
     if (own === undefined) return final !== undefined
@@ -83,11 +95,8 @@ const differInTime = (a: PlanRow | undefined, b: PlanRow | undefined): boolean =
   !!a && !!b && !hasSameValue(a, b, 'due')
 
 /** Whether an edit of a moved item is about its time, as when it moves from May to June and its 5月8日 becomes 6月8日. */
-function redates(draft: Draft, edit: Change, move: Change): boolean {
-  const [edited, moved] = [edit, move].map((change) => {
-    const result = applied(draft, [change])
-    return result && follow(draft.old, result)
-  })
+function redates(draft: Draft, edit: Change, move: Change, rowsAfter: Alone): boolean {
+  const [edited, moved] = [edit, move].map(rowsAfter)
   return rowsOfBlock(draft.old, blockOf(edit)).some(
     (row) => differInTime(row, edited?.get(row)) || differInTime(moved?.get(row), draft.followed.get(row)),
   )
@@ -101,15 +110,15 @@ const hasNewTimeLabel = (from: PlanRow, to: PlanRow): boolean =>
 /** Pairs the changes that confuse two rows. If 青年歌会 is renamed 游园 and 老年歌会 is added, the words take 游园 for the new line. */
 function mistakenChanges({ followed }: Draft, changes: readonly Change[]): [edit: Change, added: Change][] {
   return [...followed].flatMap(([old, row]) => {
+    if (!isRenamedTo(old, row)) return []
     const edit = changes.find(
       ({ cell, from }) => cell === null && from.some((node) => hasId(node, [old.block])),
     )
-    if (edit === undefined || !isRenamedTo(old, row)) return []
     const words = blockIn(row.version).get(row.block)?.text
     const added = changes.find(
       ({ from, to }) => from.length === 0 && to.some((node) => ownText(node) === words),
     )
-    return added ? [[edit, added]] : []
+    return edit && added ? [[edit, added]] : []
   })
 }
 
@@ -125,12 +134,27 @@ function movesOf(draft: Draft, { candidates }: Trail): string[][] {
   )
 }
 
-/** The edits of one block that hold only together, or only with that block's move. */
-function linksIn(draft: Draft, id: string, own: Change[], changes: readonly Change[]): Change[][] {
-  const isOne = own.length > 1 && (isRelisted(draft, id) || own.some((one) => misleads(draft, one)))
+/** The edits of each block that hold only together, or only with that block's move. */
+function linksInBlocks(draft: Draft, changes: readonly Change[]): Change[][] {
   // A section takes its months along, so its move gives no row another time.
-  const move = changes.find((change) => change.move.includes(id) && !change.from.some(isHeading))
-  return [isOne ? own : [], move ? [move, ...own.filter((change) => redates(draft, change, move))] : []]
+  const moves = changes.filter(({ move, from }) => move.length > 0 && !from.some(isHeading))
+  const blocks = [...Map.groupBy(changes, blockOf)].flatMap(([id, own]) => {
+    const move = moves.find((change) => id && change.move.includes(id))
+    return id && (own.length > 1 || move) ? { id, own, move } : []
+  })
+  const length = blocks.reduce((most, { own }) => Math.max(most, own.length), 0)
+  const rowsAfter = tryInRounds(draft, [
+    ...Array.from({ length }, (_, at) => blocks.flatMap(({ own }) => own[at] ?? [])),
+    [...new Set(blocks.flatMap(({ move }) => move ?? []))],
+  ])
+  return blocks.flatMap(({ id, own, move }) => {
+    const isOne =
+      own.length > 1 && (isRelisted(draft, id) || own.some((one) => misleads(draft, one, rowsAfter)))
+    return [
+      isOne ? own : [],
+      move ? [move, ...own.filter((one) => redates(draft, one, move, rowsAfter))] : [],
+    ]
+  })
 }
 
 function groupsOf(draft: Draft, trail: Trail, changes: readonly Change[]): Change[][] {
@@ -140,9 +164,7 @@ function groupsOf(draft: Draft, trail: Trail, changes: readonly Change[]): Chang
     ...moves,
     ...changes.map((change) => [change, ...cellsOf(change).filter((id) => moving.has(id))]),
     ...mistakenChanges(draft, changes),
-    ...[...Map.groupBy(changes, blockOf)].flatMap(([id, own]) =>
-      id ? linksIn(draft, id, own, changes) : [],
-    ),
+    ...linksInBlocks(draft, changes),
   ]
   const sets = new DisjointSets<Change | string>()
   for (const link of links) for (const one of link) sets.union(one, link[0] ?? one)
@@ -161,19 +183,19 @@ function rebuiltRows(old: Version, wanted: Body): string[] {
 /** Joins a group of changes into one; null if no single change gives the same text. */
 function joined(base: Body, group: readonly Change[]): Change | null {
   const move = group.find((change) => change.move.length > 0)
-  const result = applyChanges(
+  const body = bodyAfter(
     group.filter((change) => change !== move),
     base,
   )
-  if (!('body' in result)) return null
-  if (move === undefined) return patchBetween(base, result.body)
+  if (body === null) return null
+  if (move === undefined) return patchBetween(base, body)
   const to = move.to.map((node) => {
-    const { runs } = result.body.find((one) => hasId(one, idsOf(node))) ?? node
+    const { runs } = body.find((one) => hasId(one, idsOf(node))) ?? node
     return withoutSource({ ...node, runs })
   })
-  const [one, all] = [[{ ...move, to }], group].map((changes) => applyChanges(changes, base))
+  const [one, all] = [[{ ...move, to }], group].map((changes) => bodyAfter(changes, base))
   // The joined move carries only new words, so it would lose another edit, such as a block's new type.
-  const addsUp = one && all && 'body' in one && 'body' in all && sameList(one.body, all.body, sameNode)
+  const addsUp = one && all && sameList(one, all, sameNode)
   return addsUp ? { ...move, to } : null
 }
 

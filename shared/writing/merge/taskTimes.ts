@@ -34,6 +34,12 @@ const tasksOf = (version: Version, cell: string): PlanRow[] => [
   ),
 ]
 
+/** For each row of the later text, the row that it was and that row's place among the pairs. */
+const originsOf = memoizeWeak(
+  (pairs: ReadonlyMap<PlanRow, PlanRow>) =>
+    new Map(Array.from(pairs, ([old, row], place) => [row, { old, place }])),
+)
+
 /**
  * Stores in a change the time of each task of its cell, before and after: "Picnic", from May to June.
  * `followed` maps the rows of `base` to those of `wanted`, the text after the change.
@@ -49,8 +55,11 @@ export function withTimes(
   const [before, after] = [tasksOf(base, cell), tasksOf(wanted, cell)]
   if (before.length + after.length === 0) return change
   const pairs = followed()
-  const kept = [...pairs].flatMap(([old, row]) => (after.includes(row) ? old : []))
-  const known = new Set(pairs.values())
+  const known = originsOf(pairs)
+  const kept = after
+    .flatMap((row) => known.get(row) ?? [])
+    .sort((a, b) => a.place - b.place)
+    .map(({ old }) => old)
   const times = [
     ...Array.from(new Set([...before, ...kept]), (old) => ({ old, row: pairs.get(old) })),
     ...after.flatMap((row) => (known.has(row) ? [] : { old: undefined, row })),

@@ -3,8 +3,9 @@
  * May's cell, and a colleague moves the picnic to June's cell before the suggestion is accepted.
  */
 import { isRenamedKey, leadsTo, renamedKey } from '#shared/plan/decisions/renames.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Verdicts } from '#shared/plan/decisions/verdicts.ts'
-import { matchRows, matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRows.ts'
+import { bareTitle, matchRows, matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRows.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { monthCellsOf } from '../schedule/monthRows.ts'
 import type { Operation } from '../operations.ts'
@@ -12,7 +13,7 @@ import { WorkingCopy } from '../change/workingCopy.ts'
 import { writeInMerge } from '../write.ts'
 import { isDeleted, isRenamedTo, notedTitle } from './follow.ts'
 import { blockIdsOf, isTable } from './revert.ts'
-import { lineOf, type PlanRow, rowsIn } from './rows.ts'
+import { lineOf, type PlanRow, rowsIn, rowsOfBlock } from './rows.ts'
 import { blockIn, type Version, type Versioner } from './version.ts'
 
 type Stored = Pick<Change, 'cell' | 'from'>
@@ -20,17 +21,29 @@ type Stored = Pick<Change, 'cell' | 'from'>
 const storedCells = ({ cell, from }: Stored): string[] =>
   cell === null ? from.filter(isTable).flatMap(blockIdsOf) : [cell]
 
-/** The tasks in a change's cells, such as May's, and the `others` in the same table. */
-function tasksOf(change: Stored, version: Version): { own: PlanRow[]; others: PlanRow[] } {
+const tableOf = (version: Version, id: string): number | undefined => blockIn(version).get(id)?.cell?.table
+
+const tasksIn = memoizeWeak((version: Version) =>
+  rowsIn(version).filter(({ entry, block }) => entry && tableOf(version, block) !== undefined),
+)
+const tasksByTitle = memoizeWeak((version: Version) => Map.groupBy(tasksIn(version), bareTitle))
+
+/** The tasks in a change's cells, such as May's. */
+function ownTasks(change: Stored, version: Version): PlanRow[] {
   const cells = new Set(storedCells(change))
-  const tableOf = (id: string): number | undefined => blockIn(version).get(id)?.cell?.table
-  const tables = new Set(Array.from(cells, tableOf).filter((table) => table !== undefined))
-  const tasks = rowsIn(version).filter(({ entry, block }) => entry && tables.has(tableOf(block) ?? -1))
-  const { own = [], others = [] } = Object.groupBy(tasks, ({ block }) =>
-    cells.has(block) ? 'own' : 'others',
-  )
-  return { own, others }
+  return tasksIn(version).filter(({ block }) => cells.has(block))
 }
+
+/** Those of `tasks` that are in the other cells of a change's tables. */
+function otherTasks(change: Stored, version: Version, tasks = tasksIn(version)): PlanRow[] {
+  const cells = new Set(storedCells(change))
+  const tables = new Set(Array.from(cells, (id) => tableOf(version, id)))
+  return tasks.filter(({ block }) => !cells.has(block) && tables.has(tableOf(version, block)))
+}
+
+/** The tasks that have one of the titles of `tasks`, these included. */
+const namesakesOf = (tasks: readonly PlanRow[], version: Version): PlanRow[] =>
+  [...new Set(tasks.map(bareTitle))].flatMap((title) => tasksByTitle(version).get(title) ?? [])
 
 /** The `rows` that the `lost` tasks became: "Picnic" in another cell, or "Barbecue" if a member renamed it to that. */
 function becomeOf(lost: readonly Row[], rows: readonly PlanRow[], { verdicts }: Version): PlanRow[] {
@@ -41,22 +54,28 @@ function becomeOf(lost: readonly Row[], rows: readonly PlanRow[], { verdicts }: 
   return rows.filter((row) => matches.get(row)?.by === 'title' || isRenamed(row))
 }
 
-function tasksInTable(version: Version, cell: string): PlanRow[] {
-  const { own, others } = tasksOf({ cell, from: [] }, version)
-  return [...own, ...others]
-}
+const tasksInTable = (version: Version, cell: string): PlanRow[] =>
+  [ownTasks, otherTasks].flatMap((find) => find({ cell, from: [] }, version))
+
+/** The first cell of each table that has a row for each task, and none for each month. */
+const headersIn = memoizeWeak(({ text }: Version) => {
+  const firsts = text.blocks.filter(({ cell }, at) => cell && cell.table !== text.blocks[at - 1]?.cell?.table)
+  const byTask = firsts.filter(({ id, cell }) => !monthCellsOf(new WorkingCopy(text, () => id), cell?.table))
+  return new Map(byTask.map(({ id, cell }) => [cell?.table, id]))
+})
 
 /** A cell's address by its task, such as column 3 beside "Picnic". `header` is the first cell, and names the table. */
 function rowOf(cell: string, base: Version): NonNullable<Change['tasks']>['row'] {
-  const [place, line] = [blockIn(base).get(cell)?.cell, lineOf(base, cell).map(({ id }) => id)]
-  const header = base.text.blocks.find((block) => block.cell?.table === place?.table)?.id
+  const place = blockIn(base).get(cell)?.cell
+  const header = place && headersIn(base).get(place.table)
   // An owner's cell that spans two rows, or a cell that lists all of May's tasks, belongs to no single task.
-  if (!place || !header || place.rows || monthCellsOf(new WorkingCopy(base.text, () => header), place.table))
-    return undefined
-  const tasks = tasksInTable(base, cell)
-  const [task, other] = tasks.filter(({ block }) => line.includes(block))
-  const rest = tasks.filter((one) => one !== task)
-  if (!task || other || matchRows(rest, [task], 'title').size > 0) return undefined
+  if (!place || !header || place.rows) return undefined
+  const [task, other] = lineOf(base, cell).flatMap(({ id }) =>
+    rowsOfBlock(base, id).filter(({ entry }) => entry),
+  )
+  if (!task || other) return undefined
+  const rest = otherTasks({ cell: task.block, from: [] }, base, namesakesOf([task], base))
+  if (matchRows(rest, [task], 'title').size > 0) return undefined
   return { title: task.cells.title, column: place.column, header }
 }
 
@@ -75,9 +94,10 @@ export function inTodaysCell(change: Change, today: Version): Change {
  * "Meeting", June's must not later be taken for May's. `followed` maps the rows of `base` to those after the change.
  */
 export function withTasks(change: Change, base: Version, followed?: ReadonlyMap<PlanRow, PlanRow>): Change {
-  const { own, others } = tasksOf(change, base)
+  const own = ownTasks(change, base)
   const row = change.cell === null ? undefined : rowOf(change.cell, base)
   if (own.length === 0 && row === undefined) return change
+  const others = otherTasks(change, base, namesakesOf(own, base))
   const repeated = [...matchRows(others, own, 'title').keys()].map(({ cells }) => cells.title)
   const renamed = own
     .map((task) => ({ from: notedTitle(task), to: notedTitle(followed?.get(task) ?? task) }))
@@ -97,12 +117,13 @@ export function withRenames(
 ): Change {
   if (storedCells(change).length > 0 || change.to.length === 0) return change
   const blocks = new Set(change.from.flatMap(blockIdsOf))
-  const renamed = rowsIn(base).flatMap((old) => {
-    if (!blocks.has(old.block)) return []
-    const row = followed.get(old)
-    const isStored = row ? isRenamedTo(old, row) : isDeleted(old, wanted)
-    return isStored ? { from: notedTitle(old), to: row ? notedTitle(row) : '' } : []
-  })
+  const renamed = rowsIn(base)
+    .filter(({ block }) => blocks.has(block))
+    .flatMap((old) => {
+      const row = followed.get(old)
+      const isStored = row ? isRenamedTo(old, row) : isDeleted(old, wanted)
+      return isStored ? { from: notedTitle(old), to: row ? notedTitle(row) : '' } : []
+    })
   return renamed.length > 0 ? { ...change, tasks: { repeated: [], renamed } } : change
 }
 
@@ -123,8 +144,8 @@ export function withoutMovedTasks(
   const moved = changes.flatMap((change) => {
     const { repeated } = change.tasks ?? {}
     if (repeated === undefined) return []
-    const { own, others } = tasksOf(change, known)
-    const staying = new Set(matchRows(own, tasksOf(change, today).own, 'title').values())
+    const [own, others] = [ownTasks(change, known), otherTasks(change, known)]
+    const staying = new Set(matchRows(own, ownTasks(change, today), 'title').values())
     const lost = own.filter((row) => !staying.has(row) && !repeated.includes(row.cells.title))
     return becomeOf(lost, others, today)
   })

@@ -1,4 +1,5 @@
 /** Hard-wrapped sentences: their lines are joined into one block, and the block is read without the breaks. */
+import { countLeading } from '#shared/plan/lib/countLeading.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { titleOf } from '../front/front.ts'
 import { isTitle } from '../front/sections.ts'
@@ -8,7 +9,6 @@ import { datesIn } from '../phrases/dates.ts'
 import { isDetailLine } from '../phrases/details.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { countLeading } from '../text/spanSearch.ts'
 
 const SENTENCE_END = /[。；;！!？?：:.)）”"』」】|｜]$/u
 const BULLET = /^[•·●■◆▪○※☆★*–—\p{Extended_Pictographic}-]/u

@@ -1,4 +1,5 @@
 /** Which sums of the text the goals and items have as their budgets or targets. */
+import { countLeading } from '#shared/plan/lib/countLeading.ts'
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { isFieldLine } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
@@ -6,7 +7,6 @@ import { ceilingOf, type Goal, type Plan } from '#shared/plan/plan.ts'
 import { MAX_FIELD_LINES } from '../fields/readFields.ts'
 import type { Reading } from '../fields/spans.ts'
 import { isDoubtful } from '../fields/doubts.ts'
-import { countLeading } from '../text/spanSearch.ts'
 import { isSameBudget } from './entryCost.ts'
 import type { Line } from './lines.ts'
 import { isTotalLine } from './stated.ts'

@@ -2,6 +2,7 @@
  * The total budget that a plan states for itself. A clause gives one only if all its other words are about the whole
  * plan and its money, so 运动会总预算 and 去年总预算 give none.
  */
+import { countLeading } from '#shared/plan/lib/countLeading.ts'
 import { memoize, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { type Amount, ceilingOf, type Period } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
@@ -11,7 +12,6 @@ import { toSimplified } from '../text/toSimplified.ts'
 import { MONEY_WORD, SPENDING_WORD } from '../values/budgetWords.ts'
 import { UPPER_BOUND } from '../values/numbers.ts'
 import { moneyIn } from '../values/proseSums.ts'
-import { countLeading } from '../text/spanSearch.ts'
 
 /** A text block, or a table row with its cells joined by spaces. */
 export type BudgetLine = { text: string; isItem: boolean; isInBudgetSection: boolean }

@@ -1,17 +1,7 @@
 /** Binary search by offset. A paragraph can have thousands of entries, and scanning them for each one is quadratic. */
+import { countLeading } from '#shared/plan/lib/countLeading.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Span } from './clauses.ts'
-
-/** How many elements pass `test`, in a list where all of those come first. */
-export function countLeading<T>(list: readonly T[], test: (one: T) => boolean): number {
-  let [low, high] = [0, list.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (test(list[middle] as T)) low = middle + 1
-    else high = middle
-  }
-  return low
-}
 
 /** A span, or an entry or a sum with its words. */
 type Located = Span | { start: number; quote: string }

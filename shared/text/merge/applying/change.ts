@@ -1,6 +1,6 @@
 /** Applies an earlier change to the current text: by a three-way merge, or not at all. See docs/develop/merging.md. */
 import { describe } from '../merging/conflict.ts'
-import { keepListsConsecutive } from '../merging/listNumbers.ts'
+import { haveSameLines, keepListsConsecutive } from '../merging/listNumbers.ts'
 import { type Attrs, sameList, sameNode } from '../node.ts'
 import type { Body } from '../outline.ts'
 import type { Change } from '../storedChange.ts'
@@ -44,13 +44,51 @@ function applyToBlocks(body: Body, change: Change): Attempt {
   return { body: keepMonthHeadings(body, trial.result, trial.to), obstacle: obstacleOf(trial) }
 }
 
+/**
+ * Rewords one block that is still as the change found it. There is nothing to merge, to guard or to renumber, each of
+ * which would go through the whole text. Null for any other change.
+ */
+function rewordUntouched(body: Body, { from, to, move, places }: Change): Attempt | null {
+  const [[old], [wanted]] = [from, to]
+  if (!old || !wanted || from.length + to.length > 2 || move.length > 0 || places !== undefined) return null
+  const id = old.attrs['id']
+  const isRewording =
+    (id !== undefined || body.length === 1) &&
+    old.children.length === 0 &&
+    sameNode({ ...old, runs: wanted.runs }, wanted)
+  if (!isRewording || !haveSameLines(from, to)) return null
+  const index = body.findIndex(({ attrs }) => attrs['id'] === id)
+  const own = body[index]
+  return own && sameNode(own, old) ? { body: body.with(index, wanted), obstacle: null } : null
+}
+
 /** Null if no cell has the change's id. */
 function applyToCell(nodes: Body, change: Change): Attempt | null {
-  for (const [index, node] of nodes.entries()) {
-    const attempt = (node.attrs['id'] === change.cell ? applyToBlocks : applyToCell)(node.children, change)
+  for (let index = 0, node = nodes[0]; node; node = nodes[++index]) {
+    const { attrs, children } = node
+    const attempt =
+      attrs['id'] === change.cell
+        ? (rewordUntouched(children, change) ?? applyToBlocks(children, change))
+        : applyToCell(children, change)
     if (attempt !== null) return { ...attempt, body: nodes.with(index, { ...node, children: attempt.body }) }
   }
   return null
+}
+
+const attemptOf = (body: Body, change: Change, front?: Attrs): Attempt | null =>
+  change.cell === null
+    ? (rewordUntouched(body, change) ?? keepListsConsecutive(body, change, applyToBlocks, front))
+    : applyToCell(body, change)
+
+/** The text with all of the changes. Null as soon as one does not apply. */
+export function bodyAfter(changes: readonly Change[], current: Body): Body | null {
+  let body = current
+  for (const change of changes) {
+    const attempt = change.isContested ? null : attemptOf(body, change)
+    if (attempt === null || attempt.obstacle !== null) return null
+    body = attempt.body
+  }
+  return body
 }
 
 /** Applies all of the changes, or says what is in the way of the first that does not apply. */
@@ -58,10 +96,7 @@ export function applyChanges(changes: readonly Change[], current: Body, front?: 
   let body = current
   let obstacle: Obstacle | null = null
   for (const change of changes) {
-    const attempt =
-      change.cell === null
-        ? keepListsConsecutive(body, change, applyToBlocks, front)
-        : applyToCell(body, change)
+    const attempt = attemptOf(body, change, front)
     if (attempt === null) return { ...MISSING, forced: null }
     body = attempt.body
     obstacle ??= attempt.obstacle ?? (change.isContested ? changed(change.from) : null)

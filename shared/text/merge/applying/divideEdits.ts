@@ -3,7 +3,7 @@ import { fieldsIn, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { NODES } from '../../schema.ts'
 import { pushAll, spliced } from '../arrays.ts'
 import { sameContent } from '../attributes.ts'
-import { applyChanges } from './change.ts'
+import { bodyAfter } from './change.ts'
 import { alignVersions } from '../matching/clusters.ts'
 import type { Version } from './comparison.ts'
 import { AXES, type Axis, buildRows, keysOf, matchTracks, readGrid } from '../matching/grid.ts'
@@ -118,8 +118,8 @@ function verified(parts: Version[], whole: Version, least = 2): Version[] {
       ...createChange(whole.from, part, originOf(whole, part)),
       keepsNumbers: true,
     }))
-    const result = applyChanges(changes, whole.from)
-    return 'body' in result && sameList(result.body, whole.to, isSame)
+    const result = bodyAfter(changes, whole.from)
+    return result !== null && sameList(result, whole.to, isSame)
   }
   return parts.length >= least && gives(parts) && gives(parts.toReversed()) ? parts : [whole]
 }
@@ -178,9 +178,9 @@ function withCrossings(tracks: Version[], old: Node, layout: Node, selection: Se
   let to: Body = [old]
   for (const axis of AXES) {
     const changes = byTrack(at(to, 0), layout, axis, selection).map((part) => createChange(to, part, to))
-    const result = applyChanges(changes, to)
-    if (!('body' in result)) return tracks
-    to = result.body
+    const result = bodyAfter(changes, to)
+    if (result === null) return tracks
+    to = result
   }
   return [{ from: [old], to }]
 }

@@ -6,8 +6,11 @@ import { MAX_NEIGHBOURS, type Place } from '../storedChange.ts'
 /** The weight of a vote that only breaks ties. */
 const WEAK = 0.001
 
-const indexById = (body: Body): Map<string | undefined, number> =>
-  new Map(body.flatMap((node, index) => idsOf(node).map((id) => [id, index] as const)))
+function indexById(body: Body): Map<string | undefined, number> {
+  const indexes = new Map<string | undefined, number>()
+  for (const [index, node] of body.entries()) for (const id of idsOf(node)) indexes.set(id, index)
+  return indexes
+}
 
 /** The place directly behind the first of `after` that is left. */
 export function placeBehind(body: Body, after: string[], blocks: string[]): Place {
@@ -24,8 +27,7 @@ export function placeBehind(body: Body, after: string[], blocks: string[]): Plac
 }
 
 /** The first and last index at which the run can be inserted without leaving its section. */
-function sectionRange(body: Body, place: Place): [number, number] {
-  const index = indexById(body)
+function sectionRange(body: Body, place: Place, index: ReturnType<typeof indexById>): [number, number] {
   const settled = (ids: readonly string[]): number[] =>
     ids.flatMap((id) => (place.unsettled?.includes(id) ? [] : (index.get(id) ?? [])))
   const headingAbove = (position: number): number => body.slice(0, position + 1).findLastIndex(isHeading)
@@ -71,7 +73,7 @@ function nearestBefore(months: readonly unknown[]): unknown[] {
 /** The index at which a run that starts with `first` belongs: where it `stands`, or behind what colleagues added there. */
 export function findPlace(body: Body, place: Place, first: Node, stands = -1): number {
   const index = indexById(body)
-  const [start, end] = sectionRange(body, place)
+  const [start, end] = sectionRange(body, place, index)
   const votes = (ids: readonly string[], agrees: (position: number) => boolean): number =>
     ids.reduce((sum, id, rank) => {
       const position = index.get(id)

@@ -1,7 +1,8 @@
 /** Tries a division on its base. Where the changes do not add up to the wanted text, one larger change replaces them. */
 import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { spliced } from '../arrays.ts'
-import { applyChanges } from './change.ts'
+import { bodyAfter } from './change.ts'
+import { linesOf } from '../merging/listNumbers.ts'
 import { kindOf, movesBlocks } from './changeKind.ts'
 import type { Comparison, Version } from './comparison.ts'
 import { createChange } from './divideEdits.ts'
@@ -26,19 +27,22 @@ function readsAlike(a: Body, b: Body, read = asWritten): boolean {
 
 /** Each pair of changes meets in both orders, and each move meets all the other changes. */
 function addsUp(changes: readonly Change[], base: Body, wanted: Body): boolean {
-  const { moves, others = [] } = Object.groupBy(changes, (change) =>
+  // Only a number that is typed in the text is compared, and counting the lists again is half of the work.
+  const isCounted = [base, wanted].some((body) =>
+    linesOf(body).some(({ source, marker }) => source === 'text' && marker !== ''),
+  )
+  const all = isCounted ? changes : changes.map((change) => ({ ...change, keepsNumbers: true }))
+  const { moves, others = [] } = Object.groupBy(all, (change) =>
     movesBlocks(kindOf(change)) ? 'moves' : 'others',
   )
-  const orders = [changes, changes.toReversed(), ...(moves ? [[...others, ...moves]] : [])]
-  const results = orders
-    .map((order) => applyChanges(order, base))
-    .flatMap((one) => ('body' in one ? [one.body] : []))
-  const [first = []] = results
-  return (
-    results.length === orders.length &&
-    results.every((body) => readsAlike(body, first)) &&
-    // Applying counts a typed list again, which its author may not have done.
-    readsAlike(first, wanted, withoutNumber)
+  const first = bodyAfter(all, base)
+  // Applying counts a typed list again, which its author may not have done.
+  if (first === null || !readsAlike(first, wanted, withoutNumber)) return false
+  return [...(all.length > 1 ? [all.toReversed()] : []), ...(moves ? [[...others, ...moves]] : [])].every(
+    (order) => {
+      const body = bodyAfter(order, base)
+      return body !== null && readsAlike(body, first)
+    },
   )
 }
 

@@ -59,7 +59,7 @@ const storedIn = memoizeWeak((body: Body): Map<unknown, NumberedLine & Pick<Bloc
   )
 })
 
-const haveSameLines = (a: Body, b: Body): boolean =>
+export const haveSameLines = (a: Body, b: Body): boolean =>
   sameList(linesOf(a), linesOf(b), (x, y) => x.id === y.id && x.marker === y.marker && x.opens === y.opens)
 
 const pinnedIn = (base: Body, side: Body): Numbers =>
