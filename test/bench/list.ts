@@ -9,6 +9,7 @@ export const BENCHES: Record<string, (options: Options) => Promise<void>> = {
   tenfold: async () => (await import('./tenfold.ts')).tenfold(),
   merge: async (options) => (await import('./merge.ts')).merge(options),
   operations: async () => (await import('./operations.ts')).operations(),
+  batches: async () => (await import('./batches.ts')).batches(),
   export: async () => (await import('./export.ts')).exportBench(),
   annex: async () => (await import('./annex.ts')).annex(),
   relay: async () => (await import('./relay.ts')).relay(),
