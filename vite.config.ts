@@ -55,6 +55,8 @@ export default defineConfig({
     },
   },
   worker: {
+    // So that the import worker loads jschardet only for a text file.
+    format: 'es',
     plugins: () => [traditional(), dropDescriptions(), workerPolyfills(), notices.collect()],
     rolldownOptions: { checks: { pluginTimings: false } },
   },

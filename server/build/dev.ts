@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { createServer } from 'vite'
 import { type Release, RELEASE_PATH, SERVER_HEADER } from '#shared/wire/release.ts'
 import { loadEnvFile } from '../lib/envFile.ts'
-import { orExit } from '../lib/errors.ts'
+import { exitWith } from '../lib/errors.ts'
 import { serve } from '../serve.ts'
 
 const BASE = '/@client/'
@@ -58,7 +58,7 @@ function intercept(server: Server, event: string, handle: (...args: never[]) => 
   })
 }
 
-orExit(() => loadEnvFile(process.env))
+await loadEnvFile(process.env).catch(exitWith)
 const server = await serve(process.argv.slice(2))
 
 intercept(

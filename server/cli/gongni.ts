@@ -1,11 +1,11 @@
 /** `gongni COMMAND …`. Each command's module is loaded only when it runs. */
 import { loadEnvFile } from '../lib/envFile.ts'
-import { orExit } from '../lib/errors.ts'
+import { exitWith } from '../lib/errors.ts'
 import { tr } from '../lib/locale.ts'
 import type { Command } from '../plugins/types.ts'
 
 // The demo takes no settings, so a broken file must not stop it.
-if (process.argv[2] !== 'demo') orExit(() => loadEnvFile(process.env))
+if (process.argv[2] !== 'demo') await loadEnvFile(process.env).catch(exitWith)
 
 const COMMANDS: Record<string, Command> = {
   serve: {

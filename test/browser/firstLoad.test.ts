@@ -71,6 +71,14 @@ test('little JavaScript loads between an invitation link and readable, then edit
   expect(errors).toEqual([])
 })
 
+test('the detector of encodings is a chunk by itself, which is kept for offline use', async () => {
+  const { assets } = (await (await fetch(server.url + RELEASE_PATH)).json()) as Release
+  const holders: string[] = []
+  for (const path of assets)
+    if ((await (await fetch(server.url + path)).text()).includes('big5hkscs')) holders.push(path)
+  expect(holders).toEqual([expect.stringMatching(/^\/assets\/jschardet/u)])
+})
+
 test('the chunks that open a plan begin with the compile hint', async () => {
   const { assets } = (await (await fetch(server.url + RELEASE_PATH)).json()) as Release
   const hinted: string[] = []

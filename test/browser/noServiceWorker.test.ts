@@ -11,9 +11,14 @@ test('[L9][P3][P4] typing, tools and prefetched panels work offline, and merge w
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const laptop = await newDevice(chair)
   const { editor, toolbar } = laptop
-  const prefetched = ['task-grid', 'comments-refused', 'history-list', 'fix-popup', '.docx,.doc'].map(
-    async (text) => (await laptop.page.waitForResponse(scriptWith(text), { timeout: 0 })).finished(),
-  )
+  const prefetched = [
+    'task-grid',
+    'comments-refused',
+    'history-list',
+    'fix-popup',
+    '.docx,.doc',
+    'big5hkscs',
+  ].map(async (text) => (await laptop.page.waitForResponse(scriptWith(text), { timeout: 0 })).finished())
   await laptop.openPlan(plan)
   const colleague = await open(member, plan)
   await Promise.all(prefetched)
@@ -29,7 +34,9 @@ test('[L9][P3][P4] typing, tools and prefetched panels work offline, and merge w
   await laptop.check.open()
   await laptop.shows('处目标没有写期限')
   await laptop.importDialog.open()
-  await laptop.importDialog.textbox.waitFor()
+  const buffer = Buffer.from('Month,Task,Budget\r\nMarch,Quiz,£20\r\nMay,Fair,£50', 'latin1')
+  await laptop.importDialog.chooseFile({ name: 'plan.csv', buffer })
+  await laptop.importDialog.text('£20').first().waitFor()
   await laptop.dialog.close()
   await laptop.correctValue('6个', '8')
   await editor.readings('8个').waitFor()

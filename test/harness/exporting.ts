@@ -3,6 +3,7 @@ import * as Y from 'yjs'
 import { type ExportedFile, exportPlan } from '#shared/documents/export/exportPlan.ts'
 import type { ExportFormat, ExportOptions } from '#shared/documents/export/formats.ts'
 import { textOfFile } from '#shared/reading/inputs/readFile.ts'
+import { textOfString } from '#shared/reading/inputs/textToBlocks.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { importPlan } from '#shared/writing/import/importPlan.ts'
 import { testId } from './ids.ts'
@@ -10,7 +11,7 @@ import { testSealing } from './stamping.ts'
 
 /** The document that importing a text or a file gives. */
 export function importDoc(source: string | Uint8Array): Y.Doc {
-  const read = textOfFile(typeof source === 'string' ? Buffer.from(source) : source, TextDecoder)
+  const read = typeof source === 'string' ? textOfString(source) : textOfFile(source, TextDecoder)
   if (!read.ok) throw new Error(read.why)
   const { front, blocks, nodes } = importPlan(read.document, testId)
   const doc = new Y.Doc()

@@ -149,14 +149,14 @@ export function refuseNewerData(): void {
 }
 
 /** The settings that the service will have. A wrong one must not show only once the running version has stopped. */
-export function serviceConfig({ domain }: Site): Config {
+export async function serviceConfig({ domain }: Site): Promise<Config> {
   const environment = {
     GONGNI_URL: `https://${domain}`,
     GONGNI_DATA: DATA,
     GONGNI_ENV_FILE: existsSync(SETTINGS) ? SETTINGS : '',
   }
   try {
-    loadEnvFile(environment)
+    await loadEnvFile(environment)
     return readConfig(environment, [])
   } catch (cause) {
     throw new CliError(`${SETTINGS}: ${errorMessage(cause)}`)

@@ -129,7 +129,7 @@ async function installAt(given: string, values: Values): Promise<void> {
   const installed = installedVersion()
   refuseDowngrade(program.version, installed)
   refuseNewerData()
-  const config = serviceConfig(site)
+  const config = await serviceConfig(site)
   requirePorts(site)
   requireCaddy()
   const arrival = values.from === undefined ? null : await checkArrival(values.from, url, config)

@@ -27,17 +27,17 @@ test('help and errors contain no Chinese in English', async () => {
   }
 })
 
-const SETTINGS = 'GONGNI_DATA=D:\\工会\r\nGONGNI_PORT=1\r\nOTHER=1\r\n'
+const SETTINGS = 'GONGNI_DATA=C:\\Users\\张伟\\gongni\r\nGONGNI_PORT=1\r\nOTHER=1\r\n'
 test.each([
   ['UTF-8 with a BOM', Buffer.from(`\uFEFF${SETTINGS}`)],
   ['UTF-16', Buffer.from(`\uFEFF${SETTINGS}`, 'utf16le')],
-  ['GBK', Buffer.from(SETTINGS.replace('工会', '\xB9\xA4\xBB\xE1'), 'latin1')],
-])('a settings file in %s fills in what the environment lacks', (_, bytes) => {
+  ['GBK', Buffer.from(SETTINGS.replace('张伟', '\xD5\xC5\xCE\xB0'), 'latin1')],
+])('a settings file in %s fills in what the environment lacks', async (_, bytes) => {
   const file = join(tempFolder(), '.env')
   writeFileSync(file, bytes)
   const env = { GONGNI_ENV_FILE: file, GONGNI_PORT: '2' }
-  loadEnvFile(env)
-  expect(env).toEqual({ GONGNI_ENV_FILE: file, GONGNI_PORT: '2', GONGNI_DATA: 'D:\\工会' })
+  await loadEnvFile(env)
+  expect(env).toEqual({ GONGNI_ENV_FILE: file, GONGNI_PORT: '2', GONGNI_DATA: 'C:\\Users\\张伟\\gongni' })
 })
 
 test('GONGNI_URL may end in a slash but have no path, query or fragment', () => {

@@ -5,6 +5,7 @@ import * as fc from 'fast-check'
 import { strToU8, zipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import type { Plan } from '#shared/plan/plan.ts'
+import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
 import { textOfFile } from '#shared/reading/inputs/readFile.ts'
 import { blocksOfDocument } from '#shared/reading/inputs/textToBlocks.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
@@ -295,7 +296,9 @@ describe('[P7][R8] an unreadable .docx is refused with a reason', () => {
     ['more than 50,000 paragraphs', docx({ document: document(p('甲\n'.repeat(50_001))) }), 'too-long'],
     ['a text of more than 50,000 lines', Buffer.from('甲\n'.repeat(50_001)), 'too-long'],
     ['excessive nesting', docx({ document: document('<w:p>'.repeat(600)) }), 'broken'],
-  ])('%s', (_, bytes, why) => expect(textOf(bytes)).toBe(`refused: ${why}`))
+  ])('%s', async (_, bytes, why) =>
+    expect(await readInput(bytes, 'plan.docx', TextDecoder)).toMatchObject({ ok: false, why }),
+  )
 
   test('700 mutations of a real file neither crash nor hang', () => {
     fc.assert(

@@ -44,8 +44,8 @@ async function attempt<T>(step: Step, work: () => T | Promise<T>, port?: number)
 }
 
 /** One server on SQLite. The settings page decides where it listens. */
-function launcherConfig({ values }: StoredSettings): Network['config'] {
-  loadEnvFile(process.env)
+async function launcherConfig({ values }: StoredSettings): Promise<Network['config']> {
+  await loadEnvFile(process.env)
   const config = readConfig(process.env, process.argv.slice(2))
   const chosenBackupDir = values.backupFolder
   return { ...config, chosenBackupDir, databaseUrl: null, redisUrl: null, tlsCert: null, tlsKey: null }

@@ -1,7 +1,8 @@
 /** Picks the reader for an import. Kept apart from readFile.ts, so that the editor does not load these libraries. */
 import { hasText } from '#shared/plan/files/bytes.ts'
 import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
-import { type Decoder, decodeText, refusalOf, strictly } from '../decode.ts'
+import { type Decoder, refusalOf, strictly } from '../decode.ts'
+import { decodeText } from '../decodeText.ts'
 import type { DocumentText } from '../docx/document.ts'
 import { hasStream, isOffice } from '../docx/docx.ts'
 import { hasPart, isTooLarge, OfficePackage } from '../docx/parts.ts'
@@ -50,7 +51,7 @@ export async function readInput(bytes: Uint8Array, name: string, TextDecoder: De
       bytes.length > MAX_IMPORT_BYTES && hasText(bytes, `{"format":"${JSON_HEADER.format}"`)
     const json = isLargeExport ? strictly(TextDecoder)('utf-8', bytes) : null
     if (json !== null) return textOfString(json)
-    const decoded = decodeText(bytes, TextDecoder)
+    const decoded = await decodeText(bytes, TextDecoder)
     return decoded.ok ? readText(decoded.text, name) : decoded
   } catch (cause) {
     return refusalOf(cause)
