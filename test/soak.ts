@@ -1,7 +1,7 @@
 /**
- * `npm run soak -- [--minutes 60] [--item N]… [--seed N] [--cases N] [--plans DIR] [--wine ROOT]`: runs the scenarios of
+ * `npm run soak -- [--minutes 60] [--item NAME]… [--seed N] [--cases N] [--plans DIR] [--wine ROOT]`: runs the scenarios of
  * harness/cases.ts until their soak count or time budget is reached. Time that an item leaves goes to the later ones.
- * To repeat one failing case: `npm run soak -- --item N --seed SEED --cases 1`.
+ * To repeat one failing case: `npm run soak -- --item NAME --seed SEED --cases 1`.
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -49,10 +49,10 @@ const { values } = parseArgs({
 
 const needsBrowser = (file: string): boolean => /(^|\/)(browser|component|installed)\//u.test(file)
 const minutes = Number(values.minutes)
-const chosen = ITEMS.filter(({ item }) => values.item?.includes(String(item)) ?? true)
-if (!(minutes > 0) || chosen.length === 0) {
-  const items = ITEMS.map(({ item }) => item).join(', ')
-  console.error(`Write: npm run soak -- --minutes 60 --item N, where N is one of ${items}.`)
+const chosen = ITEMS.filter(({ name }) => values.item?.includes(name) ?? true)
+if (!(minutes > 0) || values.item?.some((name) => !chosen.some((item) => item.name === name))) {
+  console.error('Write: npm run soak -- --minutes 60 --item NAME, where NAME is one of:')
+  for (const { name, what } of ITEMS) console.error(`  ${name.padEnd(15)}${what}`)
   process.exit(2)
 }
 const missing = installPrograms(ALL_PROGRAMS)
@@ -145,7 +145,7 @@ for (const [index, one] of chosen.entries()) {
   failed += outcome.failures.length
   const verdict = outcome.isShort ? 'none failed, but time ran out' : 'ok'
   report.push(
-    `${one.item}. ${one.what}: ${outcome.failures.length === 0 ? verdict : `${outcome.failures.length} FAILED`}`,
+    `${one.name} (${one.what}): ${outcome.failures.length === 0 ? verdict : `${outcome.failures.length} FAILED`}`,
     ...outcome.lines.map((line) => `   ${line}`),
     ...outcome.failures.map((line) => `   FAILED ${line}`),
   )

@@ -28,7 +28,7 @@ const PINYIN: Record<string, string> = {
 const X_KEYS: Record<string, string> = { Control: 'ctrl', Enter: 'Return', Backspace: 'BackSpace' }
 
 test.skipIf(!hasFcitx || !hasBrowser('Firefox'))(
-  'twenty changes with fcitx5 pinyin in Firefox (needs the packages in CONTRIBUTING.md) give what their author expects',
+  'twenty changes with fcitx5 pinyin in Firefox (needs the packages in docs/develop/testing.md) give what their author expects',
   async () => {
     const { plan, changes } = CHANGE_LISTS[0] ?? expect.unreachable()
     const server = await startOffice(HOST)

@@ -9,7 +9,7 @@ import { EDITOR, hasBrowser, HOST, loginLink, startTab } from './driver.ts'
 
 for (const name of ['Firefox', 'Chromium'] as const)
   test.skipIf(!hasFcitx || !hasBrowser(name))(
-    `real fcitx5 pinyin in ${name} (needs the packages in CONTRIBUTING.md) types, replaces, suggests and mentions`,
+    `real fcitx5 pinyin in ${name} (needs the packages in docs/develop/testing.md) types, replaces, suggests and mentions`,
     async () => {
       const server = await startOffice(HOST)
       const chair = await foundCommittee(server)

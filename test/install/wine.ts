@@ -1,4 +1,4 @@
-/** A Windows account under Wine, in a Debian root that CONTRIBUTING.md describes. It needs root, for chroot and mount. */
+/** A Windows account under Wine, in a Debian root that docs/develop/testing.md describes. It needs root, for chroot and mount. */
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'

@@ -1,4 +1,4 @@
-/** Opens drafts that a release edited at random: stored ones in CI, and new ones in soak item 29. */
+/** Opens drafts that a release edited at random: stored ones in CI, and new ones in the soak's `upgrades`. */
 import { expect, test } from 'vitest'
 import { scenario } from '../harness/cases.ts'
 import { releasedJson, releasedPath } from '../harness/released.ts'

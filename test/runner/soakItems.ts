@@ -2,7 +2,8 @@
 import { markedFiles } from './shares.ts'
 
 export type Item = {
-  item: number
+  /** What `--item` takes. */
+  name: string
   what: string
   /** Under test/. */
   files: readonly string[]
@@ -20,16 +21,16 @@ export type Item = {
 
 /** In running order: bounded items first, so that the open-ended ones share the remaining time. */
 export const ITEMS: readonly Item[] = [
-  { item: 2, what: 'fsync before acknowledgement', files: ['relay/fsync'], scenarios: 0, weight: 1 },
+  { name: 'fsync', what: 'fsync before acknowledgement', files: ['relay/fsync'], scenarios: 0, weight: 1 },
   {
-    item: 3,
+    name: 'disk-faults',
     what: 'full disk, EIO and BUSY',
     files: ['relay/sqlFaults', 'relay/storeFaults', 'relay/diskFull'],
     scenarios: 0,
     weight: 1,
   },
   {
-    item: 8,
+    name: 'restores',
     what: 'older pages and restored backups',
     files: [
       'relay/accessChanges',
@@ -42,14 +43,14 @@ export const ITEMS: readonly Item[] = [
     weight: 1,
   },
   {
-    item: 7,
+    name: 'access',
     what: 'roles, messages, plans and revocations',
     files: ['relay/access', 'relay/apiTokens'],
     scenarios: 2,
     weight: 3,
   },
   {
-    item: 20,
+    name: 'properties',
     what: 'hostile input to the reader and to paste; properties under a new seed',
     files: [
       'component/pasteFuzz',
@@ -85,14 +86,14 @@ export const ITEMS: readonly Item[] = [
     weight: 2,
   },
   {
-    item: 13,
+    name: 'whole-year',
     what: 'a folder of plans, each through a closed year, its binder and next year’s draft',
     files: ['plugins/demo/unit/ownPlans'],
     scenarios: 0,
     weight: 1,
   },
   {
-    item: 35,
+    name: 'office-move',
     what: 'an office’s move to an installed server, and offline work there on https, in Chromium',
     files: ['plugins/hosting/installed/fromHome'],
     scenarios: 0,
@@ -100,87 +101,99 @@ export const ITEMS: readonly Item[] = [
     weight: 1,
   },
   {
-    item: 33,
+    name: 'install',
     what: 'gongni install on a Debian server with Caddy and Pebble, with an office’s data too, and cut off at each step',
     files: ['plugins/hosting/installed/install', 'plugins/hosting/installed/from'],
     scenarios: 0,
     isIsolated: true,
     weight: 1,
   },
-  { item: 14, what: 'the Windows download under Wine', files: ['install/windows'], scenarios: 0, weight: 1 },
   {
-    item: 34,
+    name: 'windows',
+    what: 'the Windows download under Wine',
+    files: ['install/windows'],
+    scenarios: 0,
+    weight: 1,
+  },
+  {
+    name: 'container',
     what: 'the container image, built and run with buildah, and compose.yaml',
     files: ['container/image', 'container/compose'],
     scenarios: 0,
     weight: 1,
   },
   {
-    item: 21,
+    name: 'webkit',
     what: 'starting offline, commenting, and merging under each storage fault, in WebKit',
     files: ['webkit/offline', 'webkit/review', 'webkit/storageFaults'],
     scenarios: 0,
     weight: 1,
   },
   {
-    item: 26,
+    name: 'firefox',
     what: 'the main job and a cut link in Firefox, and typing with fcitx5 there and in Chromium',
     files: ['firefox/mainJob', 'firefox/lateChunks', 'firefox/fcitx', 'firefox/changeList'],
     scenarios: 0,
     weight: 1,
   },
   {
-    item: 25,
+    name: 'bad-link',
     what: 'a link that drops at each request of a visit',
     files: ['browser/badLink'],
     scenarios: 0,
     weight: 1,
   },
   {
-    item: 27,
+    name: 'simulation',
     what: 'simulated devices with failing links, servers and storage',
     files: ['simulation/simulation'],
     scenarios: 1,
     weight: 20,
   },
   {
-    item: 28,
+    name: 'row-merges',
     what: 'table edits of two and three members who work apart, and suggestions that are accepted late',
     files: ['property/rowMerges'],
     scenarios: 3,
     weight: 30,
   },
   {
-    item: 29,
+    name: 'upgrades',
     what: 'drafts that the last release edited at random, opened with today’s code',
     files: ['property/upgrade'],
     scenarios: 1,
     weight: 6,
   },
   {
-    item: 31,
+    name: 'revisions',
     what: 'revisions of typed and imported plans, against a model of the outline',
     files: ['unit/editor/revisionScripts'],
     scenarios: 2,
     weight: 6,
   },
   {
-    item: 32,
+    name: 'answers',
     what: 'edits, moves and merges of answered lines',
     files: ['property/answers'],
     scenarios: 1,
     weight: 3,
   },
-  { item: 10, what: 'first opens of a new plan', files: ['relay/createRace'], scenarios: 1, weight: 2 },
   {
-    item: 12,
+    name: 'first-opens',
+    what: 'first opens of a new plan',
+    files: ['relay/createRace'],
+    scenarios: 1,
+    weight: 2,
+  },
+  {
+    name: 'cluster',
     what: 'faults in a cluster of three relays',
     files: ['plugins/cluster/relay/clusterFaults'],
     scenarios: 5,
     weight: 30,
   },
   {
-    item: 11,
+    name: 'text-merges',
     what: 'offline merges, changes, submitted drafts and their authors, and comments in a revised plan',
     files: [
       'property/merge',
@@ -194,50 +207,56 @@ export const ITEMS: readonly Item[] = [
     weight: 14,
   },
   {
-    item: 36,
+    name: 'deletions',
     what: 'restoring every deleted passage of random histories',
     files: ['property/deletedPassages'],
     scenarios: 1,
     weight: 4,
   },
   {
-    item: 18,
+    name: 'office',
     what: 'an office with devices, lost databases, restores and swapped sticks',
     files: ['property/office/office'],
     scenarios: 1,
     weight: 4,
   },
   {
-    item: 15,
+    name: 'input-methods',
     what: 'the same keys at a desk and on Android, with an input method',
     files: ['component/inputMethod'],
     scenarios: 1,
     weight: 8,
   },
   {
-    item: 6,
+    name: 'networks',
     what: 'networks',
     files: ['relay/network', 'relay/halfOpen', 'relay/invalidInput', 'relay/exchange'],
     scenarios: 2,
     weight: 4,
   },
   {
-    item: 9,
+    name: 'store-crashes',
     what: 'crashes in compaction and migration',
     files: ['relay/storeCrash', 'relay/compactionCrash', 'unit/store/migrations'],
     scenarios: 2,
     weight: 4,
   },
   {
-    item: 4,
+    name: 'fuzz',
     what: 'mutated, truncated, random and number-bomb updates and state vectors',
     files: ['relay/fuzz', 'relay/connectionLimits'],
     scenarios: 2,
     weight: 14,
   },
-  { item: 1, what: 'SIGKILL under 20 writers', files: ['relay/crash'], scenarios: 1, weight: 14 },
   {
-    item: 5,
+    name: 'relay-crashes',
+    what: 'SIGKILL under 20 writers',
+    files: ['relay/crash'],
+    scenarios: 1,
+    weight: 14,
+  },
+  {
+    name: 'convergence',
     what: 'histories of up to 5 replicas',
     files: ['relay/convergenceInProcess', 'relay/convergence', 'component/collaboration'],
     scenarios: 1,
@@ -246,7 +265,7 @@ export const ITEMS: readonly Item[] = [
   },
   // This one is bounded but comes last, because it would use up the time of the random scenarios.
   {
-    item: 30,
+    name: 'rest-of-ci',
     what: 'what CI leaves out: our own tools, other languages and screen sizes, and further cases',
     files: markedFiles(),
     scenarios: 0,

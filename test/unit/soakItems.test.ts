@@ -11,6 +11,11 @@ test('every file of the soak exists', () => {
   expect(listed.filter((file) => !existsSync(file))).toEqual([])
 })
 
+test('each item has a name of its own', () => {
+  const names = ITEMS.map(({ name }) => name)
+  expect([...new Set(names)]).toEqual(names)
+})
+
 test('every test that has a larger count for the soak is in it', () => {
   const withCounts = globSync('test/**/*.test.ts', { cwd: source('.') })
     .map((file) => source(file))

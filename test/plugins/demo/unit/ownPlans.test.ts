@@ -1,4 +1,4 @@
-/** `npm run soak -- --item 13 --plans DIR` takes every plan in a folder through this. `npm test` takes two of ours. */
+/** `npm run soak -- --item whole-year --plans DIR` takes every plan in a folder through this. `npm test` takes two of ours. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
