@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, posix } from 'node:path'
 import { defineConfig, type OxlintOverride } from 'oxlint'
 
 /**
@@ -14,7 +14,7 @@ const LAYERS: Record<string, string> = {
     schema readings layout yjs messages`,
   'client/sync': 'plans holdings account session status merge recovery record files transport storage yjs',
 
-  shared: 'wire documents record questions writing reading text plan',
+  shared: 'upgrade wire documents record questions writing reading text plan',
   'shared/record': 'reminders+search .+adoption+consultation+progress',
   'shared/reading': 'proofreading paper table budget inputs typing render reader',
   'shared/reading/reader': '. gaps lines sums repairs fields tables items goals front phrases values text',
@@ -28,6 +28,12 @@ const LAYERS: Record<string, string> = {
 
 /** The modules of `shared/reading/reader` that other code may import. All but the first two only pass on what it needs. */
 const READER_MODULES = 'read matchRows answers entries frontMatter gaps lines sums text values'
+
+/** The only files that import `shared/upgrade`, whatever their layer: there, stored data enters. */
+const UPGRADE_ENTRIES = [
+  // Events
+  'shared/record/events.ts',
+]
 
 /** Each plugin, and those that it may import. The core imports only the files directly in a `plugins` folder. */
 const PLUGINS: Record<string, string[]> = {
@@ -52,10 +58,15 @@ type Pattern = {
 const names = (list: string): string[] => list.split(/\s+/)
 
 /** The last override that matches a file replaces the others' patterns, so each lists all that apply. */
-const restrict = (files: string, patterns: Pattern[]): OxlintOverride => ({
-  files: [files],
-  rules: { 'no-restricted-imports': ['error', { patterns }] },
-})
+function restrict(files: string, patterns: Pattern[]): OxlintOverride[] {
+  const override = (own: string[], list: Pattern[]): OxlintOverride => ({
+    files: own,
+    rules: { 'no-restricted-imports': ['error', { patterns: list }] },
+  })
+  const entries = UPGRADE_ENTRIES.filter((entry) => posix.matchesGlob(entry, files))
+  const others = patterns.filter((pattern) => pattern !== UPGRADE)
+  return [override([files], patterns), ...(entries.length > 0 ? [override(entries, others)] : [])]
+}
 
 /** Forbids the layers above: `outer` are those of enclosing folders, and `inner` this folder's own subfolders. */
 function above(folder: string, outer: string[], inner: string[] = []): Pattern[] {
@@ -97,6 +108,10 @@ const INNER_READER: Pattern = {
   group: ['**/reader/**', ...names(READER_MODULES).map((name) => `!**/reader/${name}.ts`)],
   message: 'Import the reader through one of READER_MODULES.',
 }
+const UPGRADE: Pattern = {
+  regex: '(^|/)upgrade/',
+  message: 'Only UPGRADE_ENTRIES convert old data. Use what they return.',
+}
 const BY_ALIAS: Pattern = { regex: '^(\\.\\./)+shared/', message: 'Import it as #shared/….' }
 const NODE = ['node:*', 'node:*/*', 'ws', 'kysely']
 
@@ -116,6 +131,7 @@ function otherPlugins(folder: string): Pattern {
 const forbiddenIn = (folder: string): Pattern[] => [
   ...packagesOutside(folder),
   otherPlugins(folder),
+  ...(folder.startsWith('shared/upgrade') ? [] : [UPGRADE]),
   ...(/^shared\/(?:text|writing)\/merge/u.test(folder) ? [] : [BARE_MERGE]),
   ...(folder.startsWith('shared/reading/reader') ? [] : [INNER_READER]),
 ]
@@ -146,19 +162,21 @@ function layerOverrides(folder: string, higher: string[] = []): OxlintOverride[]
   const own = restrict(`${folder}/**`, [...forbiddenIn(folder), ...above(folder, higher)])
   const list = LAYERS[folder]
   if (list === undefined)
-    return [own, ...subfolders.flatMap((name) => layerOverrides(`${folder}/${name}`, higher))]
+    return [...own, ...subfolders.flatMap((name) => layerOverrides(`${folder}/${name}`, higher))]
 
   const layers = names(list).map((layer) => layer.split('+'))
   const unlisted = subfolders.find((name) => name !== 'plugins' && !layers.flat().includes(name))
   if (unlisted !== undefined) throw new Error(`Add ${folder}/${unlisted} to LAYERS.`)
   const files = entries.filter((one) => one.isFile()).map(({ name }) => `${name}$`)
   return [
-    own,
+    ...own,
     ...(subfolders.includes('plugins') ? layerOverrides(`${folder}/plugins`) : []),
     ...layers.flatMap((layer, index) => {
       const paths = layers
         .slice(0, index)
         .flat()
+        // UPGRADE guards this layer.
+        .filter((name) => name !== 'upgrade')
         .flatMap((name) => (name === '.' ? files : `${name}/`))
       return layer.flatMap((name) =>
         name === '.'

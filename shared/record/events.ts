@@ -2,6 +2,8 @@ import { z } from 'zod'
 import { FileHash } from '#shared/plan/files/file.ts'
 import { CommitteeId, EventId, InviteId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
+import { EVENT_UPGRADES } from '#shared/upgrade/events/steps.ts'
+import { upgrade } from '#shared/upgrade/step.ts'
 import { rulesOf } from './decide.ts'
 import { Erase } from './entries.ts'
 import { LostSummary } from './lostSummary.ts'
@@ -118,7 +120,7 @@ const hasErasableFields = (kind: string): boolean => typeof rulesOf(kind)?.erasa
 
 /** Parses the events that this version understands and skips the rest. Partly erased ones get their remainders. */
 export const knownEvents = (events: readonly RawEvent[]): StampedPlanEvent[] =>
-  withRemainders(events, hasErasableFields).flatMap(
-    (event) =>
-      StampedPlanEvent.safeParse(event.standIn ? { ...event, body: event.standIn } : event).data ?? [],
-  )
+  withRemainders(events, hasErasableFields).flatMap((event) => {
+    const known = StampedPlanEvent.safeParse(event.standIn ? { ...event, body: event.standIn } : event).data
+    return known ? { ...known, body: known.body && upgrade(EVENT_UPGRADES, known.body) } : []
+  })

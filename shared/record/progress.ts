@@ -203,7 +203,7 @@ export const progress: Subject<ProgressState, typeof ProgressEvent> = {
         break
       case 'year-closed':
         state.stage = 'closed'
-        state.progress.closed = { event: id, reading: body.reading }
+        state.progress.closed = { event: id, reading: body.reading, addsRepeats: body.addsRepeats }
         break
       case 'year-reopened':
         state.progress.closed = undefined

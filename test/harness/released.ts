@@ -1,6 +1,7 @@
 /** Opens the data in test/fixtures/released with today's server. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { DatabaseSync } from 'node:sqlite'
 import { gunzipSync } from 'node:zlib'
 import { expect, onTestFinished } from 'vitest'
 import { gongni } from './command.ts'
@@ -26,6 +27,18 @@ export const releasedFile = (release: Release, name: string): Buffer =>
 
 export const releasedJson = (release: Release, name: string) =>
   JSON.parse(releasedFile(release, name).toString())
+
+/** Queries a release's database as that release left it. */
+export function releasedRows<Row>(release: Release, sql: string, file = 'gongni.sqlite'): Row[] {
+  const path = join(tempFolder(), file)
+  writeFileSync(path, releasedFile(release, file))
+  const db = new DatabaseSync(path)
+  try {
+    return db.prepare(sql).all() as Row[]
+  } finally {
+    db.close()
+  }
+}
 
 /** Unpacks one of a release's folders into an existing one. */
 export function unpackReleased(release: Release, folder: string, into: string): void {

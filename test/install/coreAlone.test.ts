@@ -47,7 +47,7 @@ function run(cwd: string, ...args: string[]): Promise<{ isOk: boolean; output: s
   })
 }
 
-test('the linter refuses an import from the core to a plugin, and between plugins that do not name each other', async () => {
+test('the linter refuses an import of shared/upgrade, from the core to a plugin, and between plugins that do not name each other', async () => {
   const root = copyTree()
   const imports = {
     'client/features/table/a.ts': '../../plugins/year/view/messages.ts',
@@ -55,6 +55,8 @@ test('the linter refuses an import from the core to a plugin, and between plugin
     'server/c.ts': './plugins/robots/send.ts',
     'server/plugins/year/d.ts': '../federation/duties.ts',
     'shared/record/e.ts': '#shared/plugins/year/progress/rows.ts',
+    'shared/wire/f.ts': '#shared/upgrade/step.ts',
+    'server/features/g.ts': '#shared/upgrade/step.ts',
     'server/plugins/robots/allowed.ts': '../year/progress/loadProgress.ts',
   }
   for (const [file, target] of Object.entries(imports))

@@ -23,8 +23,6 @@ export type { DateSpan }
 
 /** Rises when the same text and reports give other rows or totals. See "Closed years" in docs/develop/formats.md. */
 export const READING = 12
-/** A year that was closed with an earlier reading adds the figures of work that was reported twice. */
-export const HELD_REPEATS = 12
 /** That of release 0.3. Years that it and 0.2 closed are still read this way. */
 export const RELEASED_READING = 5
 

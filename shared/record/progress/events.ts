@@ -183,7 +183,11 @@ export const ProgressEvent = z.discriminatedUnion('kind', [
     scores: ScoreList,
   }),
   z.object({ kind: z.literal('year-started') }),
-  /** `reading` is that of the baseline. Years that releases 0.2 and 0.3 closed have none. */
-  z.object({ kind: z.literal('year-closed'), reading: z.int().optional() }),
+  z.object({
+    kind: z.literal('year-closed'),
+    reading: z.int().optional(),
+    /** The year's totals count both reports of work that was reported twice. */
+    addsRepeats: z.literal(true).optional(),
+  }),
 ])
 export type ProgressEvent = z.infer<typeof ProgressEvent>

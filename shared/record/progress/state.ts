@@ -52,5 +52,5 @@ export type ProgressState = {
   /** Whether the chair took the baseline's `reread` figures. It is absent until the chair has chosen. */
   isReread?: boolean
   /** The `year-closed` event, until the year is reopened. */
-  closed?: { event: EventId; reading: number | undefined } | undefined
+  closed?: { event: EventId; reading: number | undefined; addsRepeats?: true | undefined } | undefined
 }

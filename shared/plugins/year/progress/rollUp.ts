@@ -1,5 +1,5 @@
 import type { EventId } from '#shared/plan/ids.ts'
-import { type Baseline, type Closed, HELD_REPEATS } from '#shared/record/progress/baseline.ts'
+import type { Baseline, Closed } from '#shared/record/progress/baseline.ts'
 import type { Status } from '#shared/record/progress/events.ts'
 import { asChosen, type BudgetReadings, budgetReadings, leftOutOf, plannedOf } from './budgetReadings.ts'
 import { goalRows } from './goalRows.ts'
@@ -139,8 +139,7 @@ export function rollUp(
     ...goalRows({ ...context, reportsOn: finder(own, ({ goal }) => goal) }),
   ]
   const asEntered = rowsOf(entered)
-  const addsRepeats = state.closed !== undefined && (state.closed.reading ?? 0) < HELD_REPEATS
-  const repeats = addsRepeats ? [] : findRepeats(asEntered, state.reports.values())
+  const repeats = state.closed?.addsRepeats ? [] : findRepeats(asEntered, state.reports.values())
   const counted = new Map(repeats.map((one) => [one.report, withoutHeld(one)]))
   const reports = entered.map((one) => counted.get(one) ?? one)
   const all = repeats.length === 0 ? asEntered : rowsOf(reports)

@@ -10,6 +10,9 @@ import type { Row } from '#shared/plugins/year/progress/rows.ts'
 import { printedSentences } from '#shared/plugins/year/progress/sentence.ts'
 import { enteredFor, sheetOf } from '#shared/plugins/year/summary/factSheet.ts'
 import { isReadyToTick } from '#shared/plugins/year/view/readyToTick.ts'
+import type { BodyOf } from '#shared/record/subjects.ts'
+import { EVENT_UPGRADES } from '#shared/upgrade/events/steps.ts'
+import { upgrade } from '#shared/upgrade/step.ts'
 import { READING } from '#shared/record/progress/baseline.ts'
 import type { ProgressEvent, ReportContent } from '#shared/record/progress/events.ts'
 import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
@@ -117,7 +120,8 @@ test.each([
   [11, [15_200, 162, 4]],
   [READING, [7600, 80, 2]],
 ])('[G5] a year that was closed with reading %s keeps its totals', (reading, wanted) => {
-  const { state } = inTurn(FIRST, reported(SECOND), { kind: 'year-closed', reading })
+  const closing = upgrade(EVENT_UPGRADES, { kind: 'year-closed', reading }) as BodyOf<'year-closed'>
+  const { state } = inTurn(FIRST, reported(SECOND), closing)
   expect(totals(rollUp(closeBaseline(baseline, state, eventId(2)), state, []))).toEqual(wanted)
 })
 

@@ -1,0 +1,15 @@
+import type { PlanEventBody } from '#shared/record/subjects.ts'
+import { HELD_REPEATS } from '../readings.ts'
+import type { Step } from '../step.ts'
+
+/** The defaults of old events. They apply to the parsed body, so the hashed one stays as it is. */
+export const EVENT_UPGRADES: readonly Step<PlanEventBody>[] = [
+  {
+    name: 'a closed year adds up work that was reported twice',
+    writtenUpTo: '0.9',
+    up: (body) =>
+      body.kind === 'year-closed' && (body.reading ?? 0) < HELD_REPEATS
+        ? { ...body, addsRepeats: true }
+        : body,
+  },
+]
