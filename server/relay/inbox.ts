@@ -6,6 +6,7 @@ import { Backpressure, MAX_PENDING_FRAMES } from '../ops/limits/backpressure.ts'
 import type { PendingFrame } from './batch/validateFrame.ts'
 import { basisOnArrival } from './batch/writeGuard.ts'
 import type { ConnectionState } from './connection/connectionState.ts'
+import { isEmptyVector } from './connection/stockCopy.ts'
 import { DigestRequests } from './sync/digestRequests.ts'
 import { SyncRequests } from './sync/syncRequests.ts'
 import { isStateVector } from './validate/validateUpdate.ts'
@@ -26,16 +27,37 @@ export class Inbox {
     const step = decoding.readVarUint(decoder)
     const payload = decoding.readVarUint8Array(decoder)
     const basis = basisOnArrival(state, step)
+    const returning = state.stock?.isReturning ? state.stock : null
     if (step === SYNC.step1) {
       if (!isStateVector(payload)) return false
       if (payload.byteLength > MAX_VECTOR_BYTES) state.connection.close(1009, 'too-large')
-      else this.syncs.request(state, payload)
+      else if (returning === null) this.syncs.request(state, payload)
+      else {
+        returning.vector = payload
+        // An empty copy has no backlog.
+        if (isEmptyVector(payload) && !returning.hasSentBacklog) this.endReturn(state)
+      }
     } else if (step === SYNC.step2 || step === SYNC.update) {
       state.received += 1
       const [nth, step2] = [state.received, step === SYNC.step2]
-      this.frames.push({ state, nth, step2, basis, update: payload, refusal: null, isCharged: false })
+      if (returning !== null) returning.hasSentBacklog ||= step2
+      if (returning?.hasSentBacklog === false) return true
+      const missed =
+        returning !== null && step2
+          ? { vector: returning.vector ?? Uint8Array.of(0) }
+          : (state.stock?.unread ?? null)
+      this.frames.push({ state, nth, step2, basis, missed, update: payload, refusal: null, isCharged: false })
     } else return false
     return true
+  }
+
+  /** Lets a returning program have the text. Returns whether it had asked for it, so that a batch is due. */
+  endReturn(state: ConnectionState): boolean {
+    const { stock } = state
+    if (!stock?.isReturning || stock.hasClashed) return false
+    stock.isReturning = false
+    if (stock.vector !== null) this.syncs.request(state, stock.vector)
+    return stock.vector !== null
   }
 
   /** Starts a batch: returns the updates, and makes the requests due after its commit. */

@@ -123,11 +123,6 @@ export class Relay {
     }
   }
 
-  /** Repeats the first frames for a connection that held them back, or whose schema has changed. */
-  greet(room: Room, connection: Connection): void {
-    room.greet(connection, this.deps.epoch)
-  }
-
   /** Shared by all connections of the user. */
   private quotasFor({ user, session }: Person): Quotas {
     return {

@@ -14,7 +14,7 @@ import type { Awareness } from './awareness/awareness.ts'
 import { KEEPALIVE } from './awareness/frames.ts'
 import { Batch } from './batch/batch.ts'
 import { sendReplies } from './batch/replies.ts'
-import { broadcastUpdates, soleWriter } from './batch/rows.ts'
+import { broadcastUpdates, isExclusive, soleWriter } from './batch/rows.ts'
 import { remoteWrite, WriteGuard } from './batch/writeGuard.ts'
 import { BroadcastBatcher, type RecordPush } from './broadcastBatcher.ts'
 import { refusalToWrite } from './connection/ackState.ts'
@@ -26,6 +26,7 @@ import {
   type PlanAccess,
   sendAccess,
 } from './connection/connectionState.ts'
+import type { Sent } from './connection/stockCopy.ts'
 import { Inbox } from './inbox.ts'
 import type { PlanText } from './planText.ts'
 import { mergeTail } from './sync/fullSync.ts'
@@ -80,19 +81,13 @@ export class Room {
   }
 
   join(connection: Connection, access: PlanAccess, quotas: Quotas, epoch: string): void {
-    this.states.set(connection, createConnectionState(connection, access, quotas))
-    this.greet(connection, epoch)
-    if (this.remote.length > 0) this.schedule()
-  }
-
-  /** Sends a connection its access, sync step 1 and the awareness states. */
-  greet(connection: Connection, epoch: string): void {
-    const state = this.states.get(connection)
-    if (state === undefined) return
+    const state = createConnectionState(connection, access, quotas)
+    this.states.set(connection, state)
     sendAccess(state, epoch)
     connection.send(syncFrame(SYNC.step1, this.text.vector()))
     const everyone = this.awareness.snapshot()
     if (everyone !== null) connection.send(everyone)
+    if (this.remote.length > 0) this.schedule()
   }
 
   leave(connection: Connection): void {
@@ -128,6 +123,8 @@ export class Room {
       case MESSAGE.basis:
         state.basis = readBasis(decoder)
         this.guard ??= new WriteGuard()
+        if (this.inbox.endReturn(state)) this.schedule()
+        state.stock = null
         return connection.schema !== null
       default:
         return false
@@ -159,7 +156,7 @@ export class Room {
     text.applyRemote(updates)
     text.committed(seq)
     this.guard?.add(fresh.map(remoteWrite), seq)
-    this.broadcast([...mergeTail(updates)], null, !fresh.some(({ exclusive }) => exclusive))
+    this.broadcast([...mergeTail(updates)], null, !fresh.some(({ exclusive }) => exclusive), () => fresh)
   }
 
   /** Starts or continues a batch (`Batch.validate`). */
@@ -187,11 +184,18 @@ export class Room {
     this.guard?.committed(batch.rows, seq)
     if (batch.rows.length > 0) {
       const isLive = batch.rows.every(({ frames }) => frames.every((frame) => frame.isLive))
-      this.broadcast(broadcastUpdates(batch.rows), soleWriter(batch.rows), isLive)
+      this.broadcast(broadcastUpdates(batch.rows), soleWriter(batch.rows), isLive, (state) =>
+        batch.rows
+          .filter(({ frames }) => frames[0]?.item.state !== state)
+          .map(({ update, frames }) => ({ update, exclusive: frames.some(isExclusive) })),
+      )
       this.onCommit?.()
     }
-    for (const { kind, item } of batch.validated)
-      if (kind === 'deferred' && this.states.has(item.state.connection)) this.deferred.add(item.state)
+    for (const { kind, item } of batch.validated) {
+      if (!this.states.has(item.state.connection)) continue
+      if (kind === 'deferred') this.deferred.add(item.state)
+      else if (item.step2 && kind !== 'gap' && inbox.endReturn(item.state)) this.schedule()
+    }
     sendReplies(batch.validated, this.text, this.metrics)
     // What arrived while the room was suspended needs another batch.
     if (inbox.isBlocked()) this.schedule()
@@ -205,13 +209,21 @@ export class Room {
     await this.inbox.syncs.respond(this.text)
   }
 
-  private broadcast(merged: readonly Uint8Array[], writer: Connection | null, isLive: boolean): void {
+  /** `rowsFor` gives the rows that a connection did not write itself. */
+  private broadcast(
+    merged: readonly Uint8Array[],
+    writer: Connection | null,
+    isLive: boolean,
+    rowsFor: (state: ConnectionState) => readonly Omit<Sent, 'at'>[],
+  ): void {
     const held = this.readers.hold(merged, isLive, this.states.values())
     const updates = merged.map((update) => syncFrame(SYNC.update, update))
     const positioned = this.guard === null ? updates : [...updates, positionFrame(this.text.seq)]
-    for (const [connection, state] of this.states)
-      if (connection !== writer && !held.has(state))
-        for (const frame of state.basis === null ? updates : positioned) connection.send(frame)
+    for (const [connection, state] of this.states) {
+      if (connection === writer || held.has(state) || state.stock?.isReturning) continue
+      state.stock?.willGet(rowsFor(state))
+      for (const frame of state.basis === null ? updates : positioned) connection.send(frame)
+    }
     // The writer may have disconnected during the commit.
     const isHere = writer !== null && this.states.has(writer)
     this.metrics?.sent(updates.length * (this.states.size - (isHere ? 1 : 0)))

@@ -1,8 +1,8 @@
 /**
  * The y-websocket protocol and Gongni's extensions.
  *
- * A frame is a varuint type followed by a body. Types 0, 1 and 3 (sync, awareness, query awareness) are defined in
- * y-protocols' PROTOCOL.md. Types from 100 are sent only to connections that negotiated SUBPROTOCOL, so stock
+ * A frame is a varuint type followed by a body. Types 0 to 3 (sync, awareness, auth, query awareness) are
+ * y-protocols'. Types from 100 are sent only to connections that negotiated SUBPROTOCOL, so stock
  * y-websocket clients work unchanged.
  *
  *   100 ack      varuint count, varuint seq   this connection's first `count` update frames (sync step 2 or update)
@@ -37,6 +37,7 @@ import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 export const MESSAGE = {
   sync: 0,
   awareness: 1,
+  auth: 2,
   queryAwareness: 3,
   ack: 100,
   refused: 101,
@@ -65,6 +66,9 @@ export type AccessMessage = {
   schema: number
   mayWrite: boolean
 }
+
+/** Edits that cross within this time are live typing: Yjs alone merges them and nobody is interrupted. */
+export const LIVE_MS = 2_000
 
 /** The condition under which the relay accepts an update. */
 export type Basis = {
@@ -111,6 +115,13 @@ export const ackFrame = (count: number, seq: number): Uint8Array =>
 export const refusedFrame = (nth: number, code: string): Uint8Array =>
   frame(MESSAGE.refused, (e) => {
     encoding.writeVarUint(e, nth)
+    encoding.writeVarString(e, code)
+  })
+
+/** A refusal for a stock client: "permission denied", which y-websocket prints as a warning. */
+export const deniedFrame = (code: string): Uint8Array =>
+  frame(MESSAGE.auth, (e) => {
+    encoding.writeVarUint(e, 0)
     encoding.writeVarString(e, code)
   })
 

@@ -17,6 +17,8 @@ export const SCHEMA_OF: Record<Kind, number | null> = {
   stock: null,
 }
 
+const CLASHED = 4409
+
 const TASKS = [
   '庆祝教师节座谈会',
   '新发展会员20名',
@@ -56,7 +58,13 @@ export class Replica {
 
   async join(): Promise<void> {
     if (this.isOnline()) return
-    this.client = await this.dial(this.doc)
+    // After a clash, a stock client must start with a new document.
+    if (this.client?.closed === CLASHED) this.forget()
+    this.client = await this.dial(this.doc).catch((cause: unknown) => {
+      if (!String(cause).endsWith(`: ${CLASHED}`)) throw cause
+      this.forget()
+      return this.dial(this.doc)
+    })
     // Offline edits go out in the first frame, sync step 2.
     for (const one of this.written) one.nth = 1
     if (this.client.closed !== null) this.client = null
@@ -147,6 +155,7 @@ export class Replica {
       client.requestAll()
       await client.until(() => client.closed !== null || client.synced)
     }
+    if (client.closed === CLASHED) await this.join()
   }
 
   /** The words that the relay has acknowledged on this connection. */

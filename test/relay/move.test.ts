@@ -74,7 +74,7 @@ test('[O10] every word that was acknowledged while the chair declared the move a
   expect(await textFor(there, plan)).toContain(`第${sentAs.length - 1}句。`)
   arrived.close()
   expect((await openClosed(member, plan)).closed).toBe(1013)
-  expect((await openClosed(member, plan, { subprotocol: null })).closed).toBe(1013)
+  expect((await openClosed(member, plan, { subprotocol: null })).closed).toBe(4410)
 })
 
 test('[O10] a copy that may lack saved words is refused with the remedy', async () => {

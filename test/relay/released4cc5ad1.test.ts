@@ -7,8 +7,6 @@ import { freeze } from '#shared/record/adoption/freeze.ts'
 import { READING } from '#shared/record/progress/baseline.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
-import { FROM_HEADER } from '#shared/wire/api.ts'
-import { basisFrame, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import { TypedPlan } from '#shared/wire/routes/typedPlan.ts'
 import { readText } from '#shared/writing/write.ts'
 import { readReviewedFile } from '#shared/documents/review/reviewedFile.ts'
@@ -16,7 +14,6 @@ import { reviewItems } from '#shared/documents/review/review.ts'
 import { readRecordState } from '../../server/store/record/recordState.ts'
 import { closeBallot, vote } from '../harness/adoption.ts'
 import { gongni } from '../harness/command.ts'
-import { openRaw } from '../harness/rawClient.ts'
 import { RawExchange } from '../harness/rawExchange.ts'
 import { enter, Person, Server } from '../harness/relayProcess.ts'
 import {
@@ -158,7 +155,7 @@ test('[O5] a Word file of 4cc5ad1 comes back with only what its reviewer changed
   expect(JSON.stringify(edited)).toContain('会员')
 })
 
-test('[W13][V5] a page of 0.6 or 0.7 would give a draft another fingerprint, so it must reload; a program syncs on', async () => {
+test('[W13][V5] a page of 0.6 or 0.7 would give a draft another fingerprint, so it must reload', async () => {
   const chair = await releasedChair()
   const [{ body }] = expected.responses[`/plans/${plans.ballot}/events`]
   expect(freeze(await storedDoc(chair.server, plans.ballot), body.fingerprint).fingerprint).not.toBe(
@@ -166,18 +163,7 @@ test('[W13][V5] a page of 0.6 or 0.7 would give a draft another fingerprint, so 
   )
 
   const protocol = 'gongni.2.schema.9'
-  const opening = [
-    basisFrame({ seq: 0, graceMs: 0, exclusive: true, madeAt: 750 }),
-    syncFrame(SYNC.step1, Uint8Array.of(0)),
-  ]
-  const headers = { 'user-agent': 'Mozilla/5.0', [FROM_HEADER]: chair.me.user.id }
-  const { access } = await new RawExchange(chair, plans.drafted).post(opening, { protocol, headers })
+  const { access } = await new RawExchange(chair, plans.drafted).pull({ protocol })
   expect(access).toMatchObject({ schema: SCHEMA_VERSION, mayWrite: false })
   expect(access?.schema).toBeGreaterThan(9)
-
-  const program = await openRaw(chair, plans.drafted, { subprotocol: protocol })
-  onTestFinished(() => program.close())
-  expect(program.access).toMatchObject({ schema: 9, mayWrite: true })
-  program.type('程序写的')
-  await expect.poll(() => textFor(chair, plans.drafted)).toContain('程序写的')
 })

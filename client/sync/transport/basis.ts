@@ -1,9 +1,7 @@
-import type { Basis } from '#shared/wire/messages.ts'
+import { type Basis, LIVE_MS } from '#shared/wire/messages.ts'
 import { backoff } from '../../lib/backoff.ts'
 import { isOnline } from '../../lib/online.ts'
 
-/** Edits that cross within this time are live typing: Yjs alone merges them and nobody is interrupted. */
-export const LIVE_MS = 2_000
 /** Attempts in which a backlog must follow the very head of the log. */
 const STRICT_ATTEMPTS = 3
 const MAX_GRACE_MS = 60_000

@@ -7,10 +7,10 @@
  * ways (RULES L7).
  */
 import * as Y from 'yjs'
-import { type Basis, SYNC, type Synced, syncFrame } from '#shared/wire/messages.ts'
+import { type Basis, SYNC, type Synced, syncFrame, LIVE_MS } from '#shared/wire/messages.ts'
 import { backoff } from '../../lib/backoff.ts'
 import { applyRemote } from '../yjs/applyUpdate.ts'
-import { backlogBasis, LIVE_MS, liveBasis } from './basis.ts'
+import { backlogBasis, liveBasis } from './basis.ts'
 import type { TransportOptions } from './transport.ts'
 
 /** Resync requests, without an acknowledgement between, that are answered at once. */

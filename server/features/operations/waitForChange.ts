@@ -8,6 +8,7 @@ import type { Connection } from '../../relay/connection/connection.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { planScope } from '../../store/record/journal.ts'
 import type { Deps } from '../deps.ts'
+import { requireStaying } from '../move/departure.ts'
 
 const isChange = ([type, step]: Uint8Array): boolean =>
   type === MESSAGE.record || (type === MESSAGE.sync && step === SYNC.update)
@@ -56,6 +57,7 @@ export async function waitForChange(
     if (room !== null) relay.leaveAndLinger(room, connection)
   }
   const refusal = RefusalCode.safeParse(ending.reason).data
+  if (refusal === 'moving') await requireStaying(store, by.committee)
   // A server that stops answers as if the time were up.
   if (refusal === undefined && head !== undefined) return head
   throw new ApiError(refusal === 'signed-out' || refusal === 'not-allowed' ? refusal : 'server-fault')

@@ -8,7 +8,6 @@ import {
   MAX_VECTOR_BYTES,
 } from '#shared/plan/validation/limits.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
-import { FROM_HEADER } from '#shared/wire/api.ts'
 import { type Exchange, readExchange, writeFrames } from '#shared/wire/exchange.ts'
 import { ackFrame, MESSAGE, recordFrame } from '#shared/wire/messages.ts'
 import { BINARY } from '#shared/wire/route.ts'
@@ -19,7 +18,7 @@ import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import { accessFrameFor } from '../../relay/connection/connectionState.ts'
 import { exchange, isSyncStep1 } from '../../relay/transport/httpExchange.ts'
-import { isPageOpening, mayBeOutdatedPage, OUTDATED_PAGE } from '../../relay/transport/outdatedPage.ts'
+import { OUTDATED_PAGE, schemaFor } from '../../relay/transport/outdatedPage.ts'
 import { offeredSchema } from '../../relay/transport/webSocket.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { requireCaller, requirePathPlan } from './auth.ts'
@@ -41,7 +40,7 @@ export function exchangeRoutes(deps: Deps): Hono {
     // Access may have changed while the body was arriving.
     const by = await requireCaller(deps, c)
     const plan = await requirePathPlan(deps, c, by)
-    const schema = schemaOf(c, request)
+    const schema = schemaFor(by.session, offeredSchema([request.protocol]))
     if (schema === null) throw new ApiError('old-schema')
     if (schema === OUTDATED_PAGE && request.epoch !== '') await delay(OUTDATED_PAUSE_MS)
     const asker = {
@@ -86,13 +85,6 @@ export function exchangeRoutes(deps: Deps): Hono {
   })
 
   return routes
-}
-
-/** A page names its user and starts with its opening. A program has no need of either. */
-function schemaOf({ req }: Context, { protocol, frames }: Exchange): number | null {
-  const schema = offeredSchema([protocol])
-  const isPage = req.header(FROM_HEADER) !== undefined && isPageOpening(frames[0])
-  return isPage && mayBeOutdatedPage(schema, req.header('user-agent')) ? OUTDATED_PAGE : schema
 }
 
 function parseExchange(bytes: Uint8Array): Exchange {

@@ -1,8 +1,10 @@
 import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { Append, LogEntry } from '../../store/text/textStore.ts'
+import { missedLive } from '../connection/stockCopy.ts'
 import type { PlanText } from '../planText.ts'
+import type { Missed } from '../validate/clash.ts'
 import { scanUpdate } from '../validate/scanUpdate.ts'
-import { groupIntoRows, type BatchRow, toAppend } from './rows.ts'
+import { groupIntoRows, type BatchRow, isExclusive, toAppend } from './rows.ts'
 import {
   type Admission,
   admit,
@@ -22,8 +24,8 @@ const MAX_JOB_BYTES = 64 * 1024
 const isLiveEdit = ({ item: { step2, basis }, isStale }: Admission): boolean =>
   !step2 && !isStale && (basis === null || (!basis.exclusive && basis.graceMs > 0))
 
-const isUnconditional = ({ item: { step2, basis }, denied }: Admission): boolean =>
-  basis === null || (step2 && denied !== null)
+const isUnconditional = ({ item: { step2, basis, missed }, denied }: Admission): boolean =>
+  (basis === null && missed === null) || (step2 && denied !== null)
 
 /** One plan's frames for one commit, validated in arrival order. */
 export class Batch {
@@ -84,7 +86,10 @@ export class Batch {
     return this.rows
       .flatMap(({ frames }) => frames)
       .every(
-        (frame) => !frame.clients.some((client) => clients.has(client)) && !mustMerge(frame.item, writes),
+        (frame) =>
+          frame.item.missed === null &&
+          !frame.clients.some((client) => clients.has(client)) &&
+          !mustMerge(frame.item, writes),
       )
   }
 
@@ -94,7 +99,17 @@ export class Batch {
   }
 
   private admit(item: PendingFrame): Admission {
-    return admit(item, this.guard?.isStale(item, this.text.seq, this.validated) ?? false)
+    return admit(item, this.guard?.isStale(item, this.text.seq, this.validated) ?? false, this.missedBy(item))
+  }
+
+  private missedBy({ missed, state }: PendingFrame): Missed | null {
+    if (missed === null || 'vector' in missed) return missed
+    const batched = this.validated.flatMap((one) =>
+      one.kind === 'stored' && one.item.state !== state && isExclusive(one)
+        ? { update: one.update, exclusive: true, at: 0 }
+        : [],
+    )
+    return missedLive([...missed, ...batched])
   }
 
   private async validateInWorker(first: Admission): Promise<void> {
@@ -118,6 +133,8 @@ export class Batch {
     for (const item of this.frames.slice(at + 1, at + MAX_JOB_FRAMES)) {
       bytes += item.update.byteLength
       if (bytes > MAX_JOB_BYTES || priorRefusal(item) !== null) break
+      // A clash refuses its sender's later frames too.
+      if (admissions.at(-1)?.candidate.missed !== undefined) break
       const admission = this.admit(item)
       areLiveEdits &&= isLiveEdit(admission)
       if (!areLiveEdits && !isUnconditional(admission)) break

@@ -1,4 +1,4 @@
-import { ackFrame, refusedFrame, staleFrame, SYNC, syncFrame } from '#shared/wire/messages.ts'
+import { ackFrame, deniedFrame, refusedFrame, staleFrame, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import type { RelayMetrics } from '../../ops/relayMetrics.ts'
 import { settle } from '../connection/ackState.ts'
 import type { PlanText } from '../planText.ts'
@@ -19,7 +19,11 @@ export function sendReplies(
     if (reply.kind === 'stale') connection.send(staleFrame())
     if (reply.kind !== 'refused') continue
     metrics?.refused(text.plan, reply.code)
-    if (connection.schema !== null) connection.send(refusedFrame(reply.nth, reply.code))
+    connection.send(
+      connection.schema === null ? deniedFrame(reply.code) : refusedFrame(reply.nth, reply.code),
+    )
+    // y-websocket does not reconnect after this code, and reports it.
+    if (reply.code === 'conflict') connection.close(4409, reply.code)
   }
   for (const { item } of frames) {
     const { state } = item

@@ -3,6 +3,8 @@ import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { Basis } from '#shared/wire/messages.ts'
 import { type Outcome, refusalToWrite } from '../connection/ackState.ts'
 import type { ConnectionState } from '../connection/connectionState.ts'
+import type { Sent } from '../connection/stockCopy.ts'
+import type { Missed } from '../validate/clash.ts'
 import type { Applied, Candidate, Verdict } from '../validate/textIndex.ts'
 
 /** A connection is closed after this many rebuilds. Each delays its plan, and a correct client causes none. */
@@ -15,6 +17,8 @@ export type PendingFrame = {
   step2: boolean
   update: Uint8Array
   basis: Basis | null
+  /** What a sender that cannot merge lacked: all beyond its backlog's state vector, or the broadcasts that it had not read. */
+  missed: { vector: Uint8Array } | readonly Sent[] | null
   /** Set if an earlier attempt refused it. */
   refusal: RefusalCode | null
   /** Revalidating the batch must not charge the disk quota twice. */
@@ -39,7 +43,7 @@ export type Admission = {
 
 /** Why a frame is refused unread, or null. */
 export const priorRefusal = ({ refusal, state }: PendingFrame): RefusalCode | null =>
-  refusal ?? (state.rebuilds >= MAX_REBUILDS ? 'too-many' : null)
+  refusal ?? (state.rebuilds >= MAX_REBUILDS ? 'too-many' : state.stock?.hasClashed ? 'conflict' : null)
 
 /** Refuses a frame that the text has already taken in, which costs a rebuild of the replica. */
 export function refuseApplied(item: PendingFrame, code: RefusalCode): void {
@@ -48,7 +52,7 @@ export function refuseApplied(item: PendingFrame, code: RefusalCode): void {
   if (item.state.rebuilds === MAX_REBUILDS) item.state.connection.close(1013, 'too-many')
 }
 
-export function admit(item: PendingFrame, isStale: boolean): Admission {
+export function admit(item: PendingFrame, isStale: boolean, missed: Missed | null = null): Admission {
   const { state, update, step2, isCharged } = item
   const denied = refusalToWrite(state.access, state.connection.schema)
   const candidate = {
@@ -56,6 +60,7 @@ export function admit(item: PendingFrame, isStale: boolean): Admission {
     maxBytes: step2 ? MAX_FRAME_BYTES : MAX_UPDATE_BYTES,
     dryRun: denied !== null || isStale || !(isCharged || state.disk.hasTokens()),
     barredClients: [...state.rejectedClients.keys()],
+    ...(missed !== null && { missed }),
   }
   return { item, denied, isStale, candidate }
 }
@@ -84,6 +89,7 @@ export function conclude({ item, denied, isStale }: Admission, verdict: Verdict)
       refuseApplied(item, 'malformed')
       return { item, kind: 'refused', code: 'malformed' }
     case 'refused':
+      if (verdict.code === 'conflict' && item.state.stock !== null) item.state.stock.hasClashed = true
       return { item, ...verdict }
     case 'gap':
       return { item, kind: 'gap' }

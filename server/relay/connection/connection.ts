@@ -17,19 +17,16 @@ export type Connection = {
   isOpen: () => boolean
   close: (code: number, reason: string) => void
   ping: () => void
+  /** Only on a program's socket. Calls back once the peer has read all that was sent before. */
+  askReceipt?: (onReceipt: () => void) => void
 }
 
 /**
- * How a connection ends while its committee is moving: "try again later". Clients of every version then keep their
- * edits as unsent, whereas a refused update would be set aside.
+ * How a connection ends while its committee is moving: "try again later". A page then keeps its edits as unsent,
+ * whereas a refused update would be set aside.
  */
 export const MOVING_CLOSE = [1013, 'moving'] as const
 
-/**
- * Closes a connection that has lost access. A stock y-websocket client stops reconnecting only on codes
- * 4400-4499; Gongni's subprotocol specifies 1008.
- */
-export function closeRevoked(connection: Connection, reason: 'signed-out' | 'not-allowed'): void {
-  const stockCode = reason === 'signed-out' ? 4401 : 4403
-  connection.close(connection.schema === null ? stockCode : 1008, reason)
-}
+/** Closes a connection that has lost access. */
+export const closeRevoked = (connection: Connection, reason: 'signed-out' | 'not-allowed'): void =>
+  connection.close(1008, reason)

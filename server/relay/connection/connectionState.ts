@@ -8,6 +8,7 @@ import { type Basis, accessFrame } from '#shared/wire/messages.ts'
 import type { TokenBucket } from '../../ops/limits/tokenBucket.ts'
 import { type AckState, INITIAL_ACK_STATE, refusalToWrite } from './ackState.ts'
 import type { Connection } from './connection.ts'
+import { StockCopy } from './stockCopy.ts'
 
 export type PlanAccess = { role: Role; stage: Stage; guest?: true }
 
@@ -17,6 +18,8 @@ export type ConnectionState = {
   connection: Connection
   /** The condition for its next updates; null for a client that writes unconditionally. */
   basis: Basis | null
+  /** Set for a writer's program, until it sends a basis. */
+  stock: StockCopy | null
   /** The smallest difference between our clock and the client's since its last sync step 1. */
   clockOffset: number
   access: PlanAccess
@@ -43,6 +46,7 @@ export const createConnectionState = (
   id: Symbol('connection'),
   connection,
   basis: null,
+  stock: connection.askReceipt && maySeeHistory(access.role) ? new StockCopy(connection.askReceipt) : null,
   clockOffset: Infinity,
   access,
   received: 0,

@@ -1,9 +1,10 @@
 import type * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { applyAll, docOf } from '../../store/text/apply.ts'
+import { clashes } from '../validate/clash.ts'
 import { areAllDeleted, liveLength, stripKnownDeletions } from '../validate/deleteSet.ts'
 import { type Candidate, type TextIndex, totalLength, type Verdict } from '../validate/textIndex.ts'
-import { applyNew, missingPart } from '../validate/validateUpdate.ts'
+import { applyNew, compareClocks, missingPart } from '../validate/validateUpdate.ts'
 
 /** A plan's Yjs document in a worker. It is disposable: the log can rebuild it. */
 export class Replica {
@@ -32,6 +33,7 @@ export class Replica {
 
   /** Validates an update and applies it to the replica and the index. After 'corrupted' only the index is valid. */
   validate(candidate: Candidate, index: TextIndex): Verdict {
+    if (this.clashes(candidate, index)) return { kind: 'refused', code: 'conflict' }
     const summary = index.validate(candidate)
     if (summary.kind === 'applied') this.add(summary.update)
     if (summary.kind !== 'compared') return summary
@@ -50,5 +52,11 @@ export class Replica {
     index.advanceClocks(summary)
     const isLive = liveLength(doc, structs) === totalLength(structs)
     return { kind: 'applied', update, clients, deletes, isLive }
+  }
+
+  private clashes({ update, maxBytes, missed }: Candidate, { clocks }: TextIndex): boolean {
+    if (missed === undefined) return false
+    const summary = compareClocks(update, (client) => clocks.get(client) ?? 0, maxBytes)
+    return summary.kind === 'compared' && clashes(this.current(), update, summary.deletions, missed)
   }
 }

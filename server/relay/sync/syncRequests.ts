@@ -1,13 +1,12 @@
 import type { View } from '#shared/text/digest.ts'
 import { SYNC, syncedFrame, syncFrame } from '#shared/wire/messages.ts'
 import { type ConnectionState, viewOf } from '../connection/connectionState.ts'
+import { isEmptyVector } from '../connection/stockCopy.ts'
 import type { PlanText } from '../planText.ts'
 import { fullSyncFrames } from './fullSync.ts'
 
 /** Merging a longer log tail would hold up the main thread. */
 const MAX_TAIL_ROWS = 2_000
-
-const isEmpty = (vector: Uint8Array): boolean => vector.byteLength === 1 && vector[0] === 0
 
 /**
  * Pending sync step 1 requests of one plan. A response may hold the whole text, so only the latest request of each
@@ -61,14 +60,14 @@ export class SyncRequests {
       const diff = diffs[index]
       if (diff === undefined) return
       const frame = syncFrame(SYNC.step2, diff)
-      if (view === 'present' && isEmpty(vector)) this.present = { seq: text.seq, frame }
+      if (view === 'present' && isEmptyVector(vector)) this.present = { seq: text.seq, frame }
       this.send(state, [frame], text)
     }
   }
 
   private firstSyncs(view: View): ConnectionState[] {
     return [...this.inBatch].flatMap(([state, vector]) =>
-      isEmpty(vector) && viewOf(state) === view ? state : [],
+      isEmptyVector(vector) && viewOf(state) === view ? state : [],
     )
   }
 

@@ -7,7 +7,7 @@ import type { Person } from '../connection/connection.ts'
 import { offeredSchema } from './webSocket.ts'
 
 /** The user and plan that a route authorised for an upgrade. */
-export type Admitted = { person: Person; plan: PlanId; userAgent?: string | undefined }
+export type Admitted = { person: Person; plan: PlanId }
 
 /** Passed to the routes. A route accepts the upgrade by calling `admit`. */
 export type UpgradeContext = { incoming: IncomingMessage; admit: (as: Admitted) => void }
@@ -64,7 +64,7 @@ export function handleUpgrades({ server, sockets, fetch, onSocket, onFault }: Up
     const upgrading: UpgradeContext = {
       incoming: request,
       admit: (as) => {
-        admitted = { ...as, userAgent: request.headers['user-agent'] }
+        admitted = as
       },
     }
     const { status, headers } = await fetch(asRequest(request), upgrading)

@@ -6,15 +6,17 @@ import {
   MIN_BYTES_PER_SECOND,
   MAX_UNSENT_BYTES,
 } from '#shared/plan/validation/limits.ts'
-import { SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
+import { MESSAGE, SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
 import type { Backpressure } from '../../ops/limits/backpressure.ts'
 import type { ConnectionLimiter, Slot } from '../../ops/limits/connectionLimiter.ts'
+import { isTokenSession } from '../../store/people/tokenSession.ts'
 import type { Connection, Person } from '../connection/connection.ts'
 import type { Relay } from '../relay.ts'
 import type { Room } from '../room.ts'
-import { mayBeOutdatedPage, OUTDATED_PAGE, PeerProbe } from './outdatedPage.ts'
+import { OUTDATED_PAGE, schemaFor } from './outdatedPage.ts'
 
-type Peer = { person: Person; userAgent?: string | undefined }
+/** Close codes by reason. A stock y-websocket client stops reconnecting, and reports it, only on 4400 to 4499. */
+const STOCK_CODES: Record<string, number> = { 'signed-out': 4401, 'not-allowed': 4403, moving: 4410 }
 
 /** The schema number in a client's offered subprotocols, or null for a stock y-websocket client. */
 export function offeredSchema(protocols: Iterable<string>): number | null {
@@ -43,13 +45,7 @@ function closeAndPause(socket: WebSocket, code: number, reason: string): void {
 }
 
 /** Adapts a WebSocket to a Connection. `onClose` runs when the relay closes it. */
-function wrapSocket(
-  socket: WebSocket,
-  stream: Duplex,
-  { person, userAgent }: Peer,
-  slot: Slot,
-  onClose: () => void,
-) {
+function wrapSocket(socket: WebSocket, stream: Duplex, person: Person, slot: Slot, onClose: () => void) {
   let isAlive = true
   let maxFrameBytes = MAX_READER_FRAME_BYTES
   let buffered = 0
@@ -57,12 +53,11 @@ function wrapSocket(
   let syncBytes = 0
   /** Worst-case estimate of undelivered sync bytes; kernel buffers hide the real progress. */
   let inFlightBytes = 0
-  const schema = offeredSchema([socket.protocol])
-  const probe = mayBeOutdatedPage(schema, userAgent) ? new PeerProbe() : null
+  const schema = schemaFor(person.session, offeredSchema([socket.protocol]))
 
   const send = (frame: Uint8Array): void => {
     if (socket.readyState !== WebSocket.OPEN) return
-    if (probe?.maySend(frame) === false) return
+    if (schema === OUTDATED_PAGE && frame[0] !== MESSAGE.access) return
     const unsent = stream.writableLength
     if (unsent <= MAX_UNSENT_BYTES) syncBytes = 0
     // Disconnect a slow reader to bound memory. It resyncs on reconnect (RULES W14).
@@ -71,7 +66,7 @@ function wrapSocket(
   }
   const connection: Connection = {
     person,
-    schema: probe === null ? schema : OUTDATED_PAGE,
+    schema,
     send,
     sendBatch: (frames) => {
       stream.cork()
@@ -93,7 +88,7 @@ function wrapSocket(
     },
     isOpen: () => socket.readyState === WebSocket.OPEN,
     close: (code, reason) => {
-      socket.close(code, reason)
+      socket.close(schema === null ? (STOCK_CODES[reason] ?? code) : code, reason)
       onClose()
     },
     ping: () => {
@@ -104,9 +99,12 @@ function wrapSocket(
       if (socket.readyState === WebSocket.OPEN) socket.ping()
     },
   }
+  if (schema === null || isTokenSession(person.session))
+    connection.askReceipt = (onReceipt) => {
+      if (socket.readyState === WebSocket.OPEN) socket.once('pong', onReceipt).ping()
+    }
   return {
     connection,
-    probe,
     onData: (bytes: number) => {
       // A pong may be queued behind a large frame, so any data counts as a heartbeat.
       isAlive = true
@@ -126,12 +124,11 @@ function wrapSocket(
 export async function connect(
   socket: WebSocket,
   stream: Duplex,
-  admitted: Peer & { plan: PlanId },
-  relay: Pick<Relay, 'join' | 'greet' | 'leave' | 'backpressureFor'> & {
+  { person, plan }: { person: Person; plan: PlanId },
+  relay: Pick<Relay, 'join' | 'leave' | 'backpressureFor'> & {
     connectionLimiter: Pick<ConnectionLimiter, 'acquire'>
   },
 ): Promise<void> {
-  const { person, plan } = admitted
   // ws has sent the close code (1009 for an oversized frame) or has no peer left; 'close' follows either way.
   socket.on('error', () => undefined)
   const slot = relay.connectionLimiter.acquire(person.user.id, person.session, plan)
@@ -140,7 +137,7 @@ export async function connect(
   const leave = (): void => {
     if (room !== null) relay.leave(room, wrapped.connection)
   }
-  const wrapped = wrapSocket(socket, stream, admitted, slot, leave)
+  const wrapped = wrapSocket(socket, stream, person, slot, leave)
   socket.on('close', () => {
     slot.release()
     leave()
@@ -151,28 +148,8 @@ export async function connect(
   stream.prependListener('data', (chunk: Buffer) => wrapped.onData(chunk.byteLength))
   room = await relay.join(plan, wrapped.connection)
   if (socket.readyState !== WebSocket.OPEN) leave()
-  if (room !== null) {
-    identifyPeer(socket, wrapped, room, relay)
-    listen(socket, wrapped, room, relay.backpressureFor(person))
-  }
+  if (room !== null) listen(socket, wrapped, room, relay.backpressureFor(person))
   socket.resume()
-}
-
-/** Lets a peer that might be an outdated page sync once its first frame shows that it is a program. */
-function identifyPeer(
-  socket: WebSocket,
-  { connection, probe }: ReturnType<typeof wrapSocket>,
-  room: Room,
-  relay: Pick<Relay, 'greet'>,
-): void {
-  if (probe === null) return
-  probe.start(() => relay.greet(room, connection))
-  socket.once('close', () => probe.stop())
-  socket.once('message', (frame) => {
-    if (!(frame instanceof Buffer) || probe.identify(frame) === 'page') return
-    connection.schema = offeredSchema([socket.protocol])
-    relay.greet(room, connection)
-  })
 }
 
 function listen(

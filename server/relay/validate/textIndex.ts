@@ -1,5 +1,6 @@
 import * as Y from 'yjs'
 import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
+import type { Missed } from './clash.ts'
 import { type CacheData, FastPathCache } from './fastPathCache.ts'
 import { scanUpdate } from './scanUpdate.ts'
 import { compareClocks, type UpdateSummary } from './validateUpdate.ts'
@@ -11,6 +12,8 @@ export type Candidate = {
   dryRun: boolean
   /** An update that writes under one of these client ids is not applied either. */
   barredClients: readonly number[]
+  /** It is refused if it clashes with these edits, which only a replica can tell. */
+  missed?: Missed
 }
 
 export type Applied = {

@@ -36,7 +36,6 @@ test('[P7] a partial frame counts against its sender’s buffer until it is comp
   const relay = {
     connectionLimiter: { acquire: () => slot },
     join: () => Promise.resolve(roomOf()),
-    greet: () => undefined,
     leave: () => undefined,
     backpressureFor: () => new Backpressure(() => undefined, MAX_PENDING_FRAMES),
   }
@@ -64,7 +63,6 @@ test('[P7] backpressure limits frames per batch across a user’s sockets, and k
     const relay = {
       connectionLimiter: { acquire: () => slot },
       join: () => Promise.resolve(room),
-      greet: () => undefined,
       leave: () => undefined,
       backpressureFor: () => backpressure,
     }
@@ -95,7 +93,6 @@ async function busyConnection() {
       joined.resolve(connection)
       return Promise.resolve(roomOf())
     },
-    greet: () => undefined,
     leave: () => undefined,
     backpressureFor: () => new Backpressure(() => undefined, MAX_PENDING_FRAMES),
   }
@@ -137,7 +134,6 @@ test('[P7] a socket pauses while its plan waits for a worker, without using the 
     {
       connectionLimiter: { acquire: () => slot },
       join: () => Promise.resolve(room),
-      greet: () => undefined,
       leave: () => undefined,
       backpressureFor: () => shared,
     },
