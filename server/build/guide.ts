@@ -87,7 +87,8 @@ export function renderPage(page: GuidePage, site: Site): string {
       const id = ids.shift()
       if (tag === 'h1') return whole
       if (tag === 'h2') links += `<a href="#${id}">${heading}</a>`
-      const more = (page.anchors?.[heading] ?? []).map((other) => `<span id="${other}"></span>`).join('')
+      const topic = page.anchors?.[heading]
+      const more = topic === undefined ? '' : `<span id="${topic}"></span>`
       return `<${tag} id="${id}">${more}${heading}</${tag}>`
     })
     // What scrolls sideways must be reachable by keyboard.

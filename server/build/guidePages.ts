@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { CHINESE_ANCHORS, ENGLISH_ANCHORS } from './guideAnchors.ts'
+import { ENGLISH_ANCHORS } from './guideAnchors.ts'
 
 export const ROOT = join(import.meta.dirname, '../..')
 
@@ -11,17 +11,12 @@ export type GuidePage = {
   address: string
   /** Traditional Chinese is converted from the file's Simplified Chinese. */
   language: 'zh-Hans' | 'zh-Hant' | 'en'
-  /** More ids, by heading. */
-  anchors?: Record<string, string[]>
+  /** A second id, by heading. */
+  anchors?: Record<string, string>
 }
 
 export const MANUALS = {
-  'zh-Hans': {
-    file: 'docs/use/guide.zh-CN.md',
-    address: '/guide/',
-    language: 'zh-Hans',
-    anchors: CHINESE_ANCHORS,
-  },
+  'zh-Hans': { file: 'docs/use/guide.zh-CN.md', address: '/guide/', language: 'zh-Hans' },
   en: { file: 'docs/use/guide.en.md', address: '/guide/en/', language: 'en', anchors: ENGLISH_ANCHORS },
 } satisfies Record<string, GuidePage>
 

@@ -216,7 +216,7 @@ export const wordsAfter = (passages: readonly Passage[], heading: number): strin
 
 /**
  * Cutting a section leaves its heading's block behind, emptied or with the text that followed; pasting makes a new one.
- * An anchor from an earlier release has no `after` and stays with its block, so the papers of adopted plans do not change.
+ * An anchor without `after`, such as one on the last heading, stays with its block.
  */
 function resolveSection(
   passages: readonly Passage[],

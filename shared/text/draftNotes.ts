@@ -28,7 +28,7 @@ export function writeNotes(doc: Y.Doc, notes: readonly DraftNote[]): void {
     doc.getMap(FRONT).set(`${PREFIX}${index}`, JSON.stringify(note))
 }
 
-/** The note stays stored, so that the check does not report its year as stale. Released clients skip it as unreadable. */
+/** The note stays stored, so that the check does not report its year as stale. */
 export function dismissNote(doc: Y.Doc, key: string): void {
   const note = readNotes(doc).find((one) => one.key === key)
   if (note) doc.getMap(FRONT).set(key, JSON.stringify(DraftNote.parse({ ...note, kind: 'reviewed' })))

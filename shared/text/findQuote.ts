@@ -75,7 +75,7 @@ export function hitsOf({ flat, starts, twins }: SearchText, quote: string): Hit[
 }
 
 /**
- * The place of a quote whose anchor has no `others`, as one from Word, a script or a release up to 0.8. A quote that
+ * The place of a quote whose anchor has no `others`, as one from Word or a script. A quote that
  * occurs once is found, if it is long or in its own block. Otherwise its surroundings must point it out clearly.
  */
 export function findQuote(text: SearchText, anchor: Anchor, quote: string): Hit | null {

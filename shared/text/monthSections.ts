@@ -1,6 +1,6 @@
 /**
  * Comments on a month of the schedule. A month's heading is drawn and has no block, so its anchor names the month and
- * its items. In all else it is an anchor on the first item, which is where earlier releases show it.
+ * its items. In all else it is an anchor on the first item.
  */
 import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/blocks/block.ts'

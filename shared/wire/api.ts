@@ -33,12 +33,7 @@ export const Me = Account.extend({
   epoch: z
     .string()
     .describe('Changes when a backup is restored: local copies of another epoch are set aside.'),
-  installation: z
-    .string()
-    .optional()
-    .describe(
-      'The installation’s id, which a restore keeps. A user that an earlier version stored on a device has none.',
-    ),
+  installation: z.string().optional().describe('The installation’s id, which a restore keeps.'),
   /** GONGNI_URL, or where the server listens; `shareable` is false on a loopback address. */
   url: z.string(),
   shareable: z.boolean(),

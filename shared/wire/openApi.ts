@@ -71,9 +71,7 @@ function parameters(location: 'path' | 'query', object: z.ZodObject | undefined)
 }
 
 function operation(schemas: Schemas, operationId: string, route: Route): object {
-  const { summary, role, body, otherBody, statuses = [200] } = route
-  // The released schema keeps its shape for generated clients, so a second form is a schema beside it.
-  if (otherBody) content(schemas, `${operationId}.otherBody`, otherBody, 'input')
+  const { summary, role, body, statuses = [200] } = route
   const success = content(schemas, `${operationId}.response`, route.response, 'output')
   return {
     operationId,
@@ -83,7 +81,6 @@ function operation(schemas: Schemas, operationId: string, route: Route): object 
     parameters: [...parameters('path', route.params), ...parameters('query', route.query)],
     requestBody: body && {
       required: true,
-      description: otherBody && `It may also have the form of ${COMPONENTS}/${operationId}.otherBody.`,
       content: content(schemas, `${operationId}.body`, body, 'input'),
     },
     responses: {

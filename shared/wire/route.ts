@@ -18,8 +18,6 @@ export type Route = {
   params?: z.ZodObject
   query?: z.ZodObject
   body?: z.ZodType | RawBody
-  /** A second form of the body. The handler picks the schema, because a union would blur the errors of both. */
-  otherBody?: z.ZodType
   /** For a JSON body; JSON_BYTES by default. */
   maxBodyBytes?: number
   response: z.ZodType | RawBody

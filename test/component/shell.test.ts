@@ -47,10 +47,8 @@ test('the addresses of 登记会议结果 and of the former goals and months pan
   await plan.remount(`/plan/${plan.id}?step=record`)
   await plan.adoption.form.shows('表决名单（3 人）')
   await expect.poll(() => plan.adoption.form.radio('已开会，登记结果').isChecked()).toBe(true)
-  for (const panel of ['goals', 'months']) {
-    await plan.remount(`/plan/${plan.id}?panel=${panel}`)
-    await plan.table.row('教工书画展').root.waitFor()
-  }
+  await plan.remount(`/plan/${plan.id}?panel=table`)
+  await plan.table.row('教工书画展').root.waitFor()
 })
 
 test('[soak] an empty plan leads with import, and then with consultation', async () => {

@@ -73,7 +73,7 @@ describeEngines((databaseUrl) => {
     expect(await page()).toContain('通过无效')
     expect(await page()).not.toContain('现予公示')
     expect(await standing(chair, plan)).toMatchObject({ status: { kind: 'void' }, next: 'redraft' })
-    expect(await bundleOf(app, plan)).toMatchObject({ header: { version: 2 }, round: { status: 'void' } })
+    expect(await bundleOf(app, plan)).toMatchObject({ round: { status: 'void' } })
 
     const draft = await nextVersion(chair, plan)
     expect(await standing(chair, draft)).toMatchObject({ status: { kind: 'drafting' } })
@@ -185,7 +185,7 @@ describeEngines((databaseUrl) => {
     await replace({ ...next, name: '别人' })
     expect(await roundOf(plan)).toMatchObject({ status: 'open', tellers: [stays, next] })
     await confirm(reader)
-    expect(await bundleOf(app, plan)).toMatchObject({ header: { version: 2 }, round: { status: 'adopted' } })
+    expect(await bundleOf(app, plan)).toMatchObject({ round: { status: 'adopted' } })
     await expectSound()
   })
 })

@@ -87,9 +87,9 @@ const anonymise = async (by: Visitor, id: string) => (await by.send('POST', `/me
 const bundleOf = async (user: Visitor, plan: PlanId): Promise<Buffer> =>
   Buffer.from(await (await fetchAs(user, `${plan}/bundle`)).bytes())
 
-async function versionOf(user: Visitor, plan: PlanId): Promise<number | string> {
+async function verdictOf(user: Visitor, plan: PlanId): Promise<string> {
   const verdict = await verifyBundle(await bundleOf(user, plan))
-  return verdict.ok ? verdict.bundle.header.version : verdict.fault
+  return verdict.ok ? 'ok' : verdict.fault
 }
 
 const holds = (bytes: Buffer, words: string): boolean => {
@@ -145,13 +145,13 @@ describeEngines((databaseUrl) => {
     expect(await placesWith(SECRET)).toEqual([])
     const { meeting, rounds } = await state()
     expect([meeting, rounds[0]?.tally?.yes]).toEqual([{ place: '二楼', date: null }, 2])
-    expect(await versionOf(chair, plan)).toBe(2)
+    expect(await verdictOf(chair, plan)).toBe('ok')
     expect(await app.store.verify()).toMatchObject({ plans: 2 })
 
     const body = { ...signed.body, changes: { yes: 3, no: 2 } }
     const rewritten = { kind: 'remainder', events: [{ id: signed.id, body }] }
     await app.store.journal.append(planScope(plan), { ...signed, id: eventId(1), body: rewritten })
-    expect(await versionOf(chair, plan)).toBe('correction')
+    expect(await verdictOf(chair, plan)).toBe('correction')
   })
 
   test('[J5] a comment is erased in the trash, and emptying the trash leaves no byte of the plan', async () => {
@@ -241,7 +241,7 @@ describeEngines((databaseUrl) => {
       { by, at: app.clock, of: 'progress-reported', parts: { hasText: true } },
     ])
 
-    expect(await versionOf(reader, plan)).toBe(1)
+    expect(await verdictOf(reader, plan)).toBe('ok')
     expect(await app.store.verify()).not.toHaveProperty('corruption')
     await importInto(tempFolder(), await archive())
 
@@ -293,7 +293,7 @@ describeEngines((databaseUrl) => {
     const events = await app.store.journal.all(planScope(plan))
     expect(replay(knownEvents(events)).progress).toEqual((await state()).progress)
     // The bundle withholds the report that names a private file.
-    expect(await versionOf(chair, plan)).toBe(3)
+    expect(await verdictOf(chair, plan)).toBe('ok')
     expect(await verify(planScope(plan), events, sha256, true)).not.toBeNull()
   })
 
@@ -325,7 +325,7 @@ describeEngines((databaseUrl) => {
     expect(erasures.log).toMatchObject([{ by: (await identify(chair)).id, of: 'comment' }])
     const former = (await chair.send('GET', '/former-members')).as(erasureApi.former.response)
     expect(former).toEqual({ people: [], anonymised: [1, 2].map(() => ({ by: '王敏', at: app.clock })) })
-    expect(await versionOf(chair, plan)).toBe(2)
+    expect(await verdictOf(chair, plan)).toBe('ok')
     expect(await app.store.verify()).not.toHaveProperty('corruption')
     await importInto(tempFolder(), await archive())
 

@@ -18,7 +18,6 @@ const chinese = {
   messages: /'zh-Hans': (\{.*?)\b(?:zh-Hant'|en): /gsu,
   label: '提交表决',
   topics: Object.values(HELP_TOPICS),
-  released: '导入计划 邀请同事 写正文 征求意见 开会表决 公示和材料 执行和总结 上级工会 其他 评论 修订',
 }
 const english = {
   language: 'English',
@@ -26,10 +25,9 @@ const english = {
   messages: /\ben: (\{.*?)^\}\)/gmsu,
   label: 'Put to vote',
   topics: Object.keys(HELP_TOPICS),
-  released: 'contents home editing import-export adoption year browsers privacy glossary backup deployment',
 }
 
-describe.each([chinese, english])('the $language manual', ({ page, messages, label, topics, released }) => {
+describe.each([chinese, english])('the $language manual', ({ page, messages, label, topics }) => {
   test('sets in bold only whole messages of the client, or their part before a count', () => {
     const texts = sources.flatMap((source) => all(source, messages))
     const labels = new Set([
@@ -42,9 +40,9 @@ describe.each([chinese, english])('the $language manual', ({ page, messages, lab
     expect(page.slice(page.indexOf('<main>'))).not.toContain('**')
   })
 
-  test('has one anchor for every link from a screen, from itself or to a released heading', () => {
+  test('has one anchor for every link from a screen or from itself', () => {
     const ids = all(page, / id="(.*?)"/gu)
-    const links = [...topics, ...all(page, / href="#?(.*?)"/gu).map(decodeURI), ...released.split(' ')]
+    const links = [...topics, ...all(page, / href="#?(.*?)"/gu).map(decodeURI)]
     expect(links.filter((link) => ids.filter((id) => id === link).length !== 1)).toEqual([])
   })
 })

@@ -22,11 +22,9 @@ export const isBlankPlan = (doc: Node): boolean =>
     (node, index) => (index === 0 && isTitle(node)) || (node.isTextblock && node.content.size === 0),
   )
 
-/** The last is the English title of earlier versions. */
-const PLACEHOLDERS = [
-  ...Object.values(commonWords).map(({ blankTitle }) => new RegExp(`^${blankTitle('\\d{4}')}$`, 'u')),
-  /^Union work plan \d{4}$/u,
-]
+const PLACEHOLDERS = Object.values(commonWords).map(
+  ({ blankTitle }) => new RegExp(`^${blankTitle('\\d{4}')}$`, 'u'),
+)
 
 /** Whether this is the default title of a blank plan. */
 export const isPlaceholderTitle = (text: string): boolean =>

@@ -4,7 +4,7 @@ import type { Anchor } from '#shared/text/anchorSchema.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import type { Draft } from '../../sync/record/recordStore.ts'
 
-/** A draft's key, which also stands beside the ids of threads. Up to 0.8, the only one was `new`. */
+/** A draft's key, which also stands beside the ids of threads. */
 export type NewKey = 'new' | `new ${string}`
 export type NewDraft = Draft & { key: NewKey; anchor: Anchor }
 

@@ -16,7 +16,7 @@ export type Visit = {
   vector: Uint8Array
   front: Front
   blocks: readonly Block[]
-  /** The whole Yjs state, to restore from. Earlier releases stored none. */
+  /** The whole Yjs state. Without it, the changes are shown but cannot be restored. */
   state?: Uint8Array
 }
 

@@ -28,8 +28,7 @@ export function useAddressRequest(
     one === asked || (asked !== undefined && STEPS[asked] === publicity && STEPS[one] === publicity)
   // A link must not declare anything in its reader's name.
   const step = standing === null || asked === 'agree' ? undefined : stepsOf(standing).find(isAsked)
-  // Released addresses name the two panels that the table replaced.
-  const panel = panels.find((one) => one === query.get('panel')?.replace(/^(goals|months)$/u, 'table'))
+  const panel = panels.find((one) => one === query.get('panel'))
   const follow = useEffectEvent((): void => {
     // A reload or 后退 must not start it again.
     navigate(location.pathname + location.hash, { replace: true })

@@ -262,7 +262,7 @@ export class Replica {
   private readonly onTabChange = (change: TabChange): void => {
     const { events } = this.options
     if (change.kind === 'settingAside') events.settingAside(change.reason)
-    else if (change.kind === 'rejectedChanged') events.setAsideChanged()
+    else if (change.kind === 'setAsideChanged') events.setAsideChanged()
     else if (change.kind === 'acknowledged') this.acknowledge(change.keys)
     else {
       if (change.report) this.saveReport(joinReports(change.report, this.copy.report))

@@ -165,7 +165,7 @@ export class SetAsideStore {
     this.onChange()
   }
 
-  private readonly tellTabs = (): void => this.replica()?.tabs?.tell({ kind: 'rejectedChanged' })
+  private readonly tellTabs = (): void => this.replica()?.tabs?.tell({ kind: 'setAsideChanged' })
 
   /** A finished block must not be offered again when it is edited later. */
   private markDone(id: string, done: readonly string[], replica: Replica): Promise<void> {

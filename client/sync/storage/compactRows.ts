@@ -67,7 +67,7 @@ export function mergePendingRows(tx: IDBTransaction, rows: UpdateRow[]): UpdateR
  * what they delete stays for the base of their merge. Set-aside edits and drafts of 建议模式 have their own copies.
  */
 function collect(settled: readonly UpdateRow[]): Uint8Array {
-  // Earlier releases kept no snapshot, but the whole history in one row.
+  // Before the first snapshot, the largest row stands for it.
   const candidates = settled.some(isSnapshot) ? settled.filter(isSnapshot) : settled
   const oldest = candidates.reduce((a, b) => (b.update.length > a.update.length ? b : a))
   const doc = docOf(oldest.update)

@@ -2,7 +2,7 @@ import type { EventId } from '#shared/plan/ids.ts'
 import type { ProposedEvent } from '#shared/record/events.ts'
 import { resultOf } from './idb.ts'
 
-/** The conflicts that a merge opened. `merged` is above 0 if it applied any of this person's edits; 0.7 stored a count there. */
+/** The conflicts that a merge opened. `merged` is above 0 if it applied any of this person's edits. */
 export type MergeSummary = { merged: number; conflicts: readonly EventId[] }
 
 /** What merges leave to be done. It is stored in the transaction that stores the merged text. */

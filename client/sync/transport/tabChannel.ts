@@ -26,8 +26,7 @@ export type TabChange =
   | { kind: 'acknowledged'; keys: readonly string[] }
   /** The sender has begun to set the copy aside. */
   | { kind: 'settingAside'; reason: SetAsideReason }
-  /** The set-aside work has changed. Tabs of earlier releases know the message by this name. */
-  | { kind: 'rejectedChanged' }
+  | { kind: 'setAsideChanged' }
 
 /** Asks for the rows that a document with this state vector lacks, and which of the `pending` ones are acknowledged. */
 type Hello = { kind: 'hello'; vector: Uint8Array; pending: readonly UpdateRow[]; isReply: boolean }
@@ -129,7 +128,7 @@ export class TabChannel {
       case 'rows':
       case 'acknowledged':
       case 'settingAside':
-      case 'rejectedChanged':
+      case 'setAsideChanged':
         this.events.changed(message)
     }
   }

@@ -1,4 +1,9 @@
-import { BUNDLE_FORMAT, type BundleHeader, versionFor, writeBundle } from '#shared/documents/bundle/format.ts'
+import {
+  BUNDLE_FORMAT,
+  type BundleHeader,
+  LATEST_VERSION,
+  writeBundle,
+} from '#shared/documents/bundle/format.ts'
 import { exportFileName } from '#shared/documents/export/formats.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
@@ -40,7 +45,7 @@ export async function createBundle(
   const authors = [...new Set(events.map(({ author }) => author))]
   const header: BundleHeader = {
     format: BUNDLE_FORMAT,
-    version: versionFor(events),
+    version: LATEST_VERSION,
     plan: plan.id,
     fingerprint: seal.fingerprint,
     committee: await committeeNameDuring(store, plan.committee, frozen.round),

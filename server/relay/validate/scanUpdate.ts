@@ -23,7 +23,7 @@ export class TooLarge extends Error {
 /** Limits on marks and attributes: the length of one in JSON, and the parts of all arrays and objects together. */
 export type ValueLimits = { jsonLength: number; parts: number }
 
-/** For stored updates, which earlier releases accepted without limits. */
+/** The limits apply only to new updates: a stored one must always load. */
 const NO_LIMITS: ValueLimits = { jsonLength: Infinity, parts: Infinity }
 
 /** Called in encoding order. */

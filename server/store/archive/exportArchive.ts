@@ -1,9 +1,7 @@
 import type { Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGzip } from 'node:zlib'
-import { z } from 'zod'
 import type { CommitteeId } from '#shared/plan/ids.ts'
-import { hasLaterTerms } from '#shared/record/adoption/laterTerms.ts'
 import { Seal, transferText } from '#shared/record/adoption/seal.ts'
 import { publicKeyOf, signText } from '../adoption/ed25519.ts'
 import type { SqlRow } from '../backup/readPages.ts'
@@ -35,19 +33,6 @@ async function* exportedPages(db: Database, committee: CommitteeId): AsyncGenera
     }
 }
 
-const KINDS_WITH_TERMS = ['meeting-planned', 'meeting-recorded', 'round-opened']
-const Planned = z.object({ details: z.object({}).loose() })
-
-/** The lowest version that can hold the committee's votes, so that earlier releases import all that they can. */
-async function versionFor(db: Database, committee: CommitteeId): Promise<1 | 2> {
-  const plans = await db.query.selectFrom('plans').select('id').where('committee', '=', committee).execute()
-  for (const { id } of plans) {
-    const events = await new Journal(db).all(planScope(id), KINDS_WITH_TERMS)
-    if (events.some(({ body }) => hasLaterTerms(Planned.safeParse(body).data?.details ?? body))) return 2
-  }
-  return 1
-}
-
 /** Streams one consistent view of a committee. It has its own connection, so writers need not wait. */
 export async function exportArchive(
   { location, ...header }: ExportRequest,
@@ -59,11 +44,7 @@ export async function exportArchive(
     const stampSecret = await new Meta(db).stampSecret(header.committee)
     await db.readTransaction(async () =>
       pipeline(
-        encodeArchive(
-          { schema, ...header, stampSecret },
-          await versionFor(db, header.committee),
-          exportedPages(db, header.committee),
-        ),
+        encodeArchive({ schema, ...header, stampSecret }, exportedPages(db, header.committee)),
         createGzip(),
         openOutput(),
       ),

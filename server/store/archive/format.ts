@@ -34,12 +34,8 @@ const encodeRow = (row: SqlRow): SqlRow =>
     ]),
   )
 
-export async function* encodeArchive(
-  header: Header,
-  version: 1 | 2,
-  pages: AsyncIterable<Page>,
-): AsyncGenerator<string> {
-  yield encodeLine({ format: FORMAT, version, ...header })
+export async function* encodeArchive(header: Header, pages: AsyncIterable<Page>): AsyncGenerator<string> {
+  yield encodeLine({ format: FORMAT, version: VERSION, ...header })
   let count = 0
   for await (const { table, rows } of pages) {
     count += rows.length

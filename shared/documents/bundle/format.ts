@@ -6,10 +6,7 @@ import type { FileContents } from '#shared/plan/files/file.ts'
 import { PlanId, UserId } from '#shared/plan/ids.ts'
 import { Fingerprint } from '#shared/record/adoption/events.ts'
 import { fingerprintOf, type FrozenPlan } from '#shared/record/adoption/frozen.ts'
-import { hasLaterTerms } from '#shared/record/adoption/laterTerms.ts'
 import type { Seal } from '#shared/record/adoption/seal.ts'
-import { CORRECTION_KINDS } from '#shared/record/adoption/verifyCorrections.ts'
-import { erasureIn, hasKind } from '#shared/record/entries.ts'
 import type { RawEvent } from '#shared/record/events.ts'
 import { canonical } from '#shared/record/journal.ts'
 
@@ -34,17 +31,6 @@ export const BundleHeader = z.object({
   people: z.array(z.object({ id: UserId, name: z.string() })),
 })
 export type BundleHeader = z.infer<typeof BundleHeader>
-
-/** Version 1 allows only an author's own erasure, and its readers would skip events that change the result. */
-const needsVersion2 = (event: RawEvent): boolean =>
-  erasureIn(event)?.author !== undefined ||
-  [...CORRECTION_KINDS, 'teller-replaced'].some((kind) => hasKind(event.body, kind))
-
-/** The lowest version that can hold these events, so that earlier releases verify all that they can. */
-export function versionFor(events: readonly RawEvent[]): number {
-  if (events.some(({ body }) => hasLaterTerms(body))) return 4
-  return events.some(({ withheld }) => withheld) ? 3 : events.some(needsVersion2) ? 2 : 1
-}
 
 export type BundleContent = {
   header: BundleHeader

@@ -109,7 +109,7 @@ function* editItems(
   const used = new Set<EventId>()
   for (const { change, suggestions } of suggestChanges(current, base.body, body)) {
     const edits = editsOf(change)
-    // Released versions made one suggestion of each edit, with these ids.
+    // A suggestion of one edit has that edit's id, so the edit is known even if it is grouped differently next time.
     const ids = edits.map(({ path, from, to, nodes }) => eventId(version, path, from, to, nodes.map(textOf)))
     const [first] = ids
     const id =

@@ -43,7 +43,7 @@ const Tasks = z.object({
 
 /**
  * Blocks as they were and as they are wanted. A three-way merge applies it to a later text (change.ts).
- * Releases up to 0.4 wrote none of `before`, `preceding`, `sections` and `places`. A new field needs a new SCHEMA_VERSION.
+ * Changes are stored in hashed events, so a new field must be optional, and needs a new SCHEMA_VERSION.
  */
 export const Change = z.object({
   version: z.literal(1),

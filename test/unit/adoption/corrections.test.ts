@@ -76,7 +76,6 @@ test('[V12] verify catches a forged or dropped correction, also after a change o
   const { app, chair, plan } = await committee()
   const ballot = await adopt(chair, plan)
   const [before, backup] = [await bundleOf(app, plan), join(tempFolder(), 'backup.sqlite')]
-  expect(before.header.version).toBe(1)
   await writeBackup(app.folder, backup)
   await correct(chair, ballot, FAILS)
   expect(compareWithCurrent(backup, databaseFile(app.folder)).undone).toMatchObject([

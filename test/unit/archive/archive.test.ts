@@ -99,7 +99,7 @@ test('a bad archive is refused and changes nothing', async () => {
   const cases: [Uint8Array, problem: string, detail: string][] = [
     [new Uint8Array(), 'not-an-archive', ''],
     [Buffer.from('工作计划'), 'not-an-archive', ''],
-    [pack(rows, header.replace('"version":1', '"version":3')), 'newer', 'format 3'],
+    [pack(rows, header.replace('"version":2', '"version":3')), 'newer', 'format 3'],
     [pack(rows, header.replace(/"schema":\d+/, '"schema":999')), 'newer', 'schema 999'],
     [good.subarray(0, -1), 'damaged', 'end of file'],
     [pack(rows.slice(1), header, rows.length), 'damaged', 'missing'],

@@ -62,7 +62,7 @@ test('[J11][J12] internal comments neither hold up a vote nor count, and a guest
   expect(Buffer.concat(unpack(minutes)).toString()).toContain('共收到意见1条')
   const [round] = (await recordOf(guest, plan)).rounds
   expect(round && resultOf(round)).toMatchObject({ outcome: 'adopted', yes: 3, no: 1, present: 4 })
-  expect((await bundleOf(app, plan)).header.version).toBe(3)
+  expect((await bundleOf(app, plan)).events.some(({ withheld }) => withheld)).toBe(true)
 })
 
 test('[J11] only writers act on an internal thread, and only its author opens it, before the vote', async () => {
@@ -165,7 +165,7 @@ test('[J11] a device gets what was withheld once a thread is opened or its user�
   expect(device.sent.filter((request) => request.endsWith('after=0'))).toEqual([])
 })
 
-test('[V8] only version 3 of a bundle may withhold a body, and a stand-in counts for nothing', async () => {
+test('[V8] a bundle may withhold a body only from version 3, and a stand-in counts for nothing', async () => {
   const app = new TestApp()
   const { chair, plan } = await app.committee()
   const opened = await chair.plan()
@@ -173,7 +173,7 @@ test('[V8] only version 3 of a bundle may withhold a body, and a stand-in counts
   await post(chair, opened, { kind: 'thread-opened', thread })
   await post(chair, opened, { kind: 'resolve', thread })
   await adopt(chair, opened)
-  expect((await bundleOf(app, opened)).header.version).toBe(1)
+  expect((await bundleOf(app, opened)).events.filter(({ withheld }) => withheld)).toEqual([])
 
   await internal(chair, plan, SECRET)
   await adopt(chair, plan)

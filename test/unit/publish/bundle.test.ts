@@ -107,7 +107,7 @@ test('[V8] recomputing the line checks hides no change', async () => {
   expect(await replaced('2026-01-08', '2026-01-07')).toMatchObject({ fault: 'altered', line: 5 })
   expect(await replaced(key, 'f'.repeat(64))).toMatchObject({ fault: 'signature', line: 8 })
   expect(await replaced('赵强', '钱强')).toMatchObject({ fault: 'signature', line: 9 })
-  expect(await replaced('"version":1', '"version":5')).toMatchObject({ fault: 'newer', line: 1 })
+  expect(await replaced('"version":4', '"version":5')).toMatchObject({ fault: 'newer', line: 1 })
   expect(await check(rechain(lines.toSpliced(6, 1)))).toMatchObject({ fault: 'signature', line: 8 })
 })
 

@@ -32,7 +32,7 @@ type Deductions = Record<string, number | undefined>
 
 const cellKey = (row: ScoreRow, column: Column): string => `${column} ${row.key}`
 
-/** Holds a deduction back until it has a reason. The record accepts one without, as released programs send it. */
+/** Holds a deduction back until it has a reason. The two are separate events. */
 export function useScoring({ journal, progress, stage, isVoid }: ViewProps['view']): Scoring {
   const { role } = useMe()
   const terms = useMessages(PROGRESS_WORDS)

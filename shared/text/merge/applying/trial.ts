@@ -28,7 +28,7 @@ export type Trial = Situation & {
   result: Body
 }
 
-/** A conflict's patch, or a suggestion of an earlier release, names only the blocks above it. */
+/** A change without `places`, such as a conflict's patch, names only the blocks above it. */
 function placesOf({ change, kind, body, blocks }: Situation): readonly Place[] {
   if (change.places !== undefined) return change.places
   const isAbsent = blocks.length === 0 && (kind === 'insertion' || rewritesBlocks(kind))

@@ -3,7 +3,7 @@ import { messages } from '../../../../i18n/messages.ts'
 /** The tracking list and its dialogs. */
 export const listWords = messages({
   'zh-Hans': {
-    /** In the task table's words. Files keep their released names. */
+    /** In the task table's words. */
     kinds: { monthly: '各月工作', standing: '全年或定期', measure: '其余工作' },
     filter: '筛选',
     mine: '我的',
