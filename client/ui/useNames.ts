@@ -15,7 +15,7 @@ import { useServerData } from './useServerData.ts'
 /** Stores the names of members and programs in the journal, where they stay available offline. */
 async function fetchNames(journal: Journal): Promise<void> {
   try {
-    const rows = await call(memberApi.names, { params: { plan: journal.plan }, query: { programs: '1' } })
+    const rows = await call(memberApi.names, { params: { plan: journal.plan } })
     journal.keepMembers(rows.map(({ id, name, circle, program }) => [id, name, circle, program]))
   } catch (error) {
     if (!(error instanceof NetworkError) && !(error instanceof ApiError)) console.error('names:', error)

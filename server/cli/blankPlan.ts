@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import { DEFAULT_NUMBERING, type Front } from '#shared/plan/blocks/block.ts'
+import { DEFAULT_NUMBERING, type Front, NEW_ANNEX } from '#shared/plan/blocks/block.ts'
 import { BlockId, type CommitteeId, PlanId, type UserId } from '#shared/plan/ids.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { insertPlan } from '../features/plans/lifecycle.ts'
@@ -21,6 +21,8 @@ export async function blankPlan(
     period: null,
     kind: null,
     numbering: DEFAULT_NUMBERING,
+    fields: 'annex',
+    ...NEW_ANNEX,
   }
   // A line to write on.
   writeBlocks(doc, front, [{ id: BlockId.parse(randomId()), kind: 'paragraph', text: '' }])

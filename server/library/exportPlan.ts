@@ -15,7 +15,7 @@ type ExportOptions = {
   fields?: 'annex' | 'inline' | undefined
   /** Word, Excel and HTML: the task table instead of the plan. */
   report?: 'tasks' | undefined
-  /** How the task table's rows are grouped; by month by default. */
+  /** How the task table's rows are grouped. The default, `none`, keeps the order of the text. */
   group?: 'month' | 'owner' | 'section' | 'none' | undefined
   /** An English plan: the region of the dates that the file adds, such as en-US. The default is en-GB. */
   locale?: string | undefined
@@ -44,8 +44,7 @@ function requestOf(format: Format, options: ExportOptions): DownloadRequest {
   // The other reports need a plan's record, which a file does not have.
   if ((options.report ?? 'tasks') !== 'tasks')
     throw new GongniError('invalid-argument', '`report`: Expected "tasks"')
-  // Spreadsheets list the costs and keep deadlines as written, as they do from the screen.
-  const input = { ...options, format, total: true, asWritten: true }
+  const input = { ...options, format }
   const parsed = DownloadRequest.safeParse(input)
   if (parsed.success) return parsed.data
   const { field, reason } = firstFault(parsed.error.issues, input)

@@ -19,7 +19,9 @@ export type Decision = z.infer<typeof Decision>
 export const OmitsReplies = z
   .literal(true)
   .optional()
-  .describe('Papers print only this answer’s own reason. Without it, they add the thread’s replies.')
+  .describe(
+    'Set by the server. Papers print only this answer’s own reason; for a stored answer without it, they add the thread’s replies.',
+  )
 
 /** The last day as it is shown, and when it ends in the chair's time zone. */
 const Deadline = z.object({ date: z.iso.date(), closesAt: z.int() })
@@ -53,7 +55,7 @@ export type Answer = {
   text: string
   author: UserId
   at: number | null
-  omitsReplies?: true
+  omitsReplies?: true | undefined
 }
 
 /** What the papers say was decided about a thread; null if nothing. */
@@ -107,7 +109,9 @@ function dayOf(at: number, deadline: Deadline | null): string {
   return isoDate(dayAt(at + daysToClose * DAY_MS - deadline.closesAt))
 }
 
-const omitted = ({ omitsReplies }: { omitsReplies?: true | undefined }) => omitsReplies && { omitsReplies }
+/** An answer in the outbox gets `omitsReplies` when it reaches the server. */
+const omitted = (body: Pick<Answer, 'omitsReplies'>, at: number | null): Pick<Answer, 'omitsReplies'> =>
+  body.omitsReplies || at === null ? { omitsReplies: true } : {}
 
 const restarted = (at: number | null, deadline: Deadline | null, rounds: number) => ({
   deadline: null,
@@ -218,12 +222,12 @@ export const consultation: Subject<Consultation, typeof ConsultationEvent> = {
               text: body.text,
               author,
               at,
-              ...omitted(body),
+              ...omitted(body, at),
             })
         break
       case 'suggestion-accepted':
         if (own.answers.get(body.thread)?.decision !== 'accepted')
-          own.answers.set(body.thread, { decision: 'accepted', text: '', author, at, ...omitted(body) })
+          own.answers.set(body.thread, { decision: 'accepted', text: '', author, at, ...omitted(body, at) })
         break
       case 'reopen':
         own.answers.delete(body.thread)

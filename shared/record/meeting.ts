@@ -87,9 +87,8 @@ export const detailsOfTerms = (
 /** The state with `body` as its planned meeting, unless the record names one or has a round. */
 export const withBody = <State extends Pick<PlanState, 'meeting' | 'rounds'>>(
   state: State,
-  body: MeetingBody | undefined,
-): State =>
-  body === undefined || state.rounds.length > 0 ? state : { ...state, meeting: { body, ...state.meeting } }
+  body: MeetingBody,
+): State => (state.rounds.length > 0 ? state : { ...state, meeting: { body, ...state.meeting } })
 
 /** The meeting of a round, by default the open or adopted one. Without a round, the meeting that is planned. */
 export function meetingOf(

@@ -77,8 +77,12 @@ export const CommentFields = z.object({
   patch: Change.optional(),
   word,
   fromDraft: FromDraft.optional(),
-  /** Keeps the thread among the chair and members. */
-  internal: z.boolean().optional(),
+  internal: z
+    .boolean()
+    .optional()
+    .describe(
+      'Keeps the thread among the chair and members. For a `chair` or `member` token, it is the default outside a consultation.',
+    ),
   /** Whether guests get it. If absent, that depends on the stage at which it arrives. */
   guests: z.boolean().optional(),
 })

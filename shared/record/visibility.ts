@@ -1,7 +1,8 @@
 import type { EventId, UserId } from '#shared/plan/ids.ts'
 import { mayWrite } from './permissions.ts'
+import { defaultAudience } from './permissions.ts'
 import { Circle, type Role, type Stage, type ThreadAudience } from './roles.ts'
-import type { PlanState } from './subject.ts'
+import type { BodyOf, PlanState } from './subject.ts'
 
 export const ACCESS_REASONS = ['role', 'adopted', 'all-plans', 'shared'] as const
 
@@ -47,6 +48,12 @@ export const audienceOfThread = ({ threads, threadAudiences }: ThreadState, id: 
 /** The fields that give a comment this audience, at whatever stage it arrives. */
 export const audienceFields = (audience: ThreadAudience): { internal: true } | { guests: boolean } =>
   audience === 'writers' ? { internal: true } : { guests: audience === 'everyone' }
+
+/** Gives a comment that chooses no audience the one that the screen offers first. */
+export function withDefaultAudience(comment: BodyOf<'comment'>, role: Role, stage: Stage): BodyOf<'comment'> {
+  const hasChosen = comment.internal !== undefined || comment.guests === true
+  return hasChosen ? comment : { ...audienceFields(defaultAudience(role, stage)), ...comment }
+}
 
 /** Whether a reader of the plan gets this thread, with its replies, edits and answers (RULES J11). */
 export function seesThread(state: ThreadState, reader: Reader, id: EventId): boolean {

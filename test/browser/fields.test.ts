@@ -151,7 +151,7 @@ test.each(LANGUAGES)(
     expect(events.find((event) => event.includes(what))).toMatch(/20270615.*李老师.*500/su)
     expect(events.find((event) => event.includes(tasks[2]))).toMatch(/20270402.*FREQ=WEEKLY/su)
 
-    const [itemSheet, goalSheet] = await readExcelFile(await exported('xlsx?total=true'))
+    const [itemSheet, goalSheet] = await readExcelFile(await exported('xlsx'))
     expect(itemSheet?.data.slice(1).flatMap((row) => row[1] ?? [])).toEqual(
       tasks.map((task) => expect.stringContaining(task)),
     )

@@ -2,11 +2,12 @@ import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
 import { writeHtml } from '#shared/documents/export/html.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
+import { COSTED_PLAN } from '../fixtures/costedPlan.ts'
 import { docOfNodes, node } from '../fixtures/formattedPlan.ts'
 import { violations } from '../harness/axe.ts'
 import { zipEntry } from '../harness/exporting.ts'
 import { mount, mountPath, PHONE } from './harness/mount.ts'
-import { storedText } from './harness/setup.ts'
+import { serverFile, storedText } from './harness/setup.ts'
 
 test('an edit can be undone after a download, but not while the text is out of sight', async () => {
   const plan = await mount('工作计划\n现将全年工作安排如下')
@@ -21,6 +22,17 @@ test('an edit can be undone after a download, but not while the text is out of s
   await editor.clickEnd('请审议')
   await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(() => storedText(plan.id)).not.toContain('请审议')
+})
+
+test('a program that names no option gets the screen’s files', async () => {
+  const { id, materials } = await mount(COSTED_PLAN)
+  const served = (file: string): Promise<Buffer> => serverFile(`/plans/${id}/export/${file}`)
+  const tasks = await materials.downloadTasks('Excel')
+  expect(await readExcelFile(await served('xlsx?report=tasks'))).toEqual(await readExcelFile(tasks))
+  const workbook = await materials.downloadFormat('xlsx')
+  expect(await readExcelFile(await served('xlsx'))).toEqual(await readExcelFile(workbook))
+  for (const format of ['csv', 'json'])
+    expect(String(await served(format))).toBe(String(await materials.downloadFormat(format)))
 })
 
 test('a large sheet exports under the content security policy', async () => {

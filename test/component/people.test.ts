@@ -28,7 +28,7 @@ test('an invitation link shows its role, is cleared when the role changes, and i
 
 test('[H5] revoking a link removes those whom the chair ticks, and the others stay listed', async () => {
   const { token } = InviteMade.parse(
-    await asChair('POST', '/invites', { role: 'reader', days: 7, plan: null, allPlans: true }),
+    await asChair('POST', '/invites', { role: 'reader', days: 7, plan: null }),
   )
   for (const name of ['孙悦', '陌生人'])
     await new Visitor(backend().app).send('POST', '/join', { token, name })

@@ -53,7 +53,7 @@ export function concurrencyContract(connect: (count: number) => Promise<[Databas
       const { store, chair, race } = await open()
       const link = await createDeviceLink({ store, now: () => NOW }, chair)
       expect(await race((relay) => redeemLoginLink(relay, link.token, null))).toHaveLength(1)
-      const terms = { role: 'member', plan: null, allPlans: true, days: 1, maxUses: 2 } as const
+      const terms = { role: 'member', plan: null, days: 1, maxUses: 2 } as const
       const { token } = await store.invites.create(chair, terms, NOW)
       const joined = await race((relay, n) => acceptInvite(relay, token, { name: `新人${n}`, former: null }))
       expect(joined).toHaveLength(2)

@@ -95,13 +95,13 @@ export function repositoryContract(open: OpenWorld): void {
       const { invites } = store
       const { invite, token } = await invites.create(
         chair,
-        { role: 'member', plan: null, allPlans: true, days: 1, maxUses: 1 },
+        { role: 'member', plan: null, days: 1, maxUses: 1 },
         NOW,
       )
       expect(await invites.list(committee)).toEqual([invite])
       expect(await invites.find(token, NOW)).toEqual({
         id: invite.id,
-        allPlans: true,
+        allPlans: false,
         consultation: false,
         isFull: false,
         maxUses: 1,

@@ -167,15 +167,18 @@ export class Person {
     })
   }
 
-  /** A link for a group. Without a plan it opens all plans. */
+  /** A link for a group. */
   async invite(role: string, plan: PlanId | null = null): Promise<InviteMade> {
-    const body = { role, days: 7, plan, maxUses: 30, allPlans: plan === null }
+    const body = { role, days: 7, plan, maxUses: 30 }
     return InviteMade.parse(await (await this.request('POST', '/invites', body)).json())
   }
 
-  /** Invites a new person with this role and lets them join. */
+  /** Invites a new person with this role, lets them join and shares all plans with them. */
   async bring(role: string, name: string): Promise<Person> {
-    return this.join((await this.invite(role)).token, name)
+    const person = await this.join((await this.invite(role)).token, name)
+    if (role !== 'member')
+      await this.request('PATCH', '/access', { users: [person.me.user.id], allPlans: true })
+    return person
   }
 
   /** Joins by an invitation. */

@@ -199,23 +199,25 @@ export class TestApp {
     return chair
   }
 
-  /** A link for a group. Without a plan it opens all plans. */
+  /** A link for a group. */
   async invite(
     chair: Visitor,
     role: 'member' | 'delegate' | 'reader',
     plan: PlanId | null = null,
     days = 7,
   ): Promise<InviteMade> {
-    const body = { role, days, plan, maxUses: 30, allPlans: plan === null }
+    const body = { role, days, plan, maxUses: 30 }
     return (await chair.send('POST', '/invites', body)).as(InviteMade)
   }
 
-  /** Invites a new person and lets them join. */
+  /** Invites a new person, lets them join and shares all plans with them. */
   async join(chair: Visitor, role: 'member' | 'delegate' | 'reader', name: string): Promise<Visitor> {
     const { token } = await this.invite(chair, role)
     const visitor = new Visitor(this)
     const answer = await visitor.send('POST', '/join', { token, name })
     if (answer.status !== 201) throw new Error(`${name} was not let in: ${answer.said}`)
+    const { committee, user } = answer.as(Me)
+    await this.store.transaction(() => this.store.shares.setAllPlans(committee.id, user.id, true))
     return visitor
   }
 

@@ -124,7 +124,7 @@ export async function play(browser: Browser, story: Story, take: Take): Promise<
     const eligible = members.length + 1
     const details = { place: story.place, presider: story.chair, recorder: story.comments[0].by }
     const tally = { ...UNANIMOUS, ...details, date: DAYS.meeting, present: eligible, yes: eligible }
-    await adopt(chair, plan, { meeting, eligible, tally, tracksTable: true, omitsMeasures: true })
+    await adopt(chair, plan, { meeting, eligible, tally })
 
     await server.restartOn(DAYS.report)
     await visit(report)

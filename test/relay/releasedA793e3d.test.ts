@@ -66,10 +66,11 @@ describe('a793e3d', () => {
     const request = { materials: { today: '2026-12-26' } }
     const link = await chair.request('POST', `/plans/${plans.adopted}/downloads`, request)
     const zip = await fetch(server.url + DownloadLink.parse(await link.json()).path)
+    const unnumbered = (name: string): string => name.replace(/^\d+ /u, '')
     const papers = Object.entries(unzipSync(await zip.bytes())).filter(([name]) => name.endsWith('.docx'))
     // That release's papers stated what nobody had entered: a request, an enclosure, a sign-in sheet and a discussion.
     const entered = Object.entries<string[]>(expected.papers).map(([name, lines]) => [
-      name,
+      unnumbered(name),
       lines
         .filter((line) => !/^会议要求，|^附件：.*草案|^与会人员对草案进行了审议/u.test(line))
         .map((line) =>
@@ -79,9 +80,9 @@ describe('a793e3d', () => {
             .replace('审议通过，现予公示', '表决通过，现予公示'),
         ),
     ])
-    expect(Object.fromEntries(papers.map(([name, docx]) => [name, paragraphsOf(docx)]))).toMatchObject(
-      Object.fromEntries(entered),
-    )
+    expect(
+      Object.fromEntries(papers.map(([name, docx]) => [unnumbered(name), paragraphsOf(docx)])),
+    ).toMatchObject(Object.fromEntries(entered))
   })
 
   test.each(['backup.sqlite', 'daily-2026-12-25.sqlite'])(

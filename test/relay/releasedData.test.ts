@@ -121,7 +121,7 @@ describe('14b10f7', () => {
     writeBlocks(doc, front, blocks, nodes)
     const { text } = writeJson(doc)
     expect(JSON.parse(text).plan).toMatchObject(JSON.parse(json).plan)
-    expect(text).toContain(`"file":"${files.image}"`)
+    expect(text).toContain(`"file": "${files.image}"`)
     expect(images?.get(files.image)?.bytes).toEqual(new Uint8Array(imageFile('png')))
   })
 })

@@ -26,7 +26,7 @@ export async function acceptSuggestion(
   if (thread === null) return false
   if (thread.accepted && consultation.answers.get(id)?.decision === 'accepted') return true
   const record = {
-    redo: () => journal.propose({ kind: 'suggestion-accepted', thread: id, omitsReplies: true }),
+    redo: () => journal.propose({ kind: 'suggestion-accepted', thread: id }),
     undo: () => journal.propose({ kind: 'reopen', thread: id, tookBack: true }),
   }
   const result = asChoice(doc, () => applySuggestion(doc, thread, confirmed), record)

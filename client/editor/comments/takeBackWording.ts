@@ -20,7 +20,7 @@ export async function takeBackWording(
   const reopening = { kind: 'reopen', thread: id, tookBack: true } as const
   const record = {
     redo: () => [reopening, refusal].map((body) => journal.propose(body)),
-    undo: () => journal.propose({ kind: 'suggestion-accepted', thread: id, omitsReplies: true }),
+    undo: () => journal.propose({ kind: 'suggestion-accepted', thread: id }),
   }
   const isOut = asChoice(doc, () => takeBackSuggestion(doc, thread), record)
   if (isOut) journal.propose(reopening)

@@ -27,8 +27,7 @@ export async function sendAnswer(
 ): Promise<Thread[]> {
   const stale: Thread[] = []
   const answered: EventId[] = []
-  const answerTo = (threads: EventId[]) =>
-    ({ kind: 'comments-answered', threads, decision, text, omitsReplies: true }) as const
+  const answerTo = (threads: EventId[]) => ({ kind: 'comments-answered', threads, decision, text }) as const
   if (decision === 'rejected')
     await takeBackAll(selected, ({ id }) => takeBackWording(target, id, answerTo([id])))
   for (const thread of selected) {

@@ -172,7 +172,7 @@ function JoinForm({ token, onEntered, onAsk }: JoinFormProps) {
   const [name, setName] = useState('')
   const { submit, busy, error } = useSending(async () => {
     try {
-      await onEntered(await call(joinApi.accept, { body: { token, name, claimAsGuest: true } }))
+      await onEntered(await call(joinApi.accept, { body: { token, name } }))
     } catch (cause) {
       if (!needsApproval(cause)) throw cause
       onAsk(name)

@@ -147,8 +147,7 @@ function TaskTableRow({ onExport }: Pick<Props, 'onExport'>) {
   const { formats } = useMessages(materialWords)
   const names = useMessages(MATERIAL_NAMES)
   const [group, setGroup] = useState<SheetGrouping>('none')
-  const download = (format: ReportFormat): void =>
-    onExport({ format, report: 'tasks', group, annexNumbers: true, annexTitles: true })
+  const download = (format: ReportFormat): void => onExport({ format, report: 'tasks', group })
   const menu = (['docx', 'html'] as const).map((format) => (
     <MenuItem key={format} onClick={() => download(format)}>
       {formats[format]}
@@ -191,7 +190,7 @@ export function MainFiles(props: Props) {
               icon={icon}
               name={`${words.formats[format]} (.${format})`}
               hint={words.hints[format]}
-              onDownload={() => onExport({ format, indent: true, total: true, asWritten: true })}
+              onDownload={() => onExport({ format })}
             />
           ))}
         </ul>

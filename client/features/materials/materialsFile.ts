@@ -88,9 +88,7 @@ export async function materialsFile(
   }
   const [frozen, members = [], original, address, bundle, kept] = await Promise.all([
     loadFrozenSource(session),
-    fetchFor(['notice', 'attendance', 'minutes', 'resolution'], () =>
-      call(memberApi.list, { query: { guests: '1' } }),
-    ),
+    fetchFor(['notice', 'attendance', 'minutes', 'resolution'], () => call(memberApi.list)),
     amends && fetchFor(['comparison'], () => call(adoptionApi.frozen, { params: { plan: amends } })),
     fetchFor(['publicNotice'], () => call(publishingApi.address, { params: { plan } })),
     fetchFor(['bundle'], () => fetchBundle(plan)),

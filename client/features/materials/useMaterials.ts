@@ -6,12 +6,11 @@ import {
   chooseMaterials,
   listMaterials,
   type Material,
-  type MaterialKind,
   type MaterialsRequest,
   type MaterialsState,
 } from '#shared/documents/papers/materials.ts'
 import { usualBody } from '#shared/record/adoption/bodies.ts'
-import { meetingOf, withBody } from '#shared/record/meeting.ts'
+import { withBody } from '#shared/record/meeting.ts'
 import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { exportApi } from '#shared/wire/routes/exports.ts'
 import { call } from '../../api/call.ts'
@@ -71,14 +70,13 @@ export function useMaterials(session: PlanSession, reading: DocReading): Materia
   const loadInfo = () => call(adoptionApi.info, { params: { plan } })
   const info = useServerData('adoption', loadInfo)
   const recorded = state.rounds.at(-1)?.amends?.plan ?? null
-  const without: MaterialKind[] = meetingOf(state).method === 'named' ? ['ballots'] : []
-  // The key that could sign a recovered plan's bundle is lost.
-  if (info.data?.seal?.recovered) without.push('bundle')
   const showsTasks = hasTasks(session.doc, reading.plan)
   const listFor = (isAmendment: boolean): Material[] =>
     listMaterials(state, me, isAmendment).filter(
-      ({ kind }) =>
-        !without.includes(kind) &&
+      ({ kind, isSpare }) =>
+        !isSpare &&
+        // The key that could sign a recovered plan's bundle is lost.
+        (kind !== 'bundle' || !info.data?.seal?.recovered) &&
         (kind !== 'comparison' || !info.data?.isOriginalHidden) &&
         (kind !== 'tasks' || showsTasks) &&
         (kind !== 'binder' || loadBinder),
@@ -109,7 +107,7 @@ export function useMaterials(session: PlanSession, reading: DocReading): Materia
     if (choice.kind === 'binder' && loadBinder) {
       const writer = await loadNow(loadBinder)
       if (writer === null) throw new NetworkError()
-      const materials = { ...choice, today: today(), onlineMinutes: true }
+      const materials = { ...choice, today: today() }
       const saved = { file: await writer.describeBinder(session), request: { materials } }
       if (isInAppBrowser()) return withLink(saved)
       const { blob, losses } = await writer
@@ -126,13 +124,6 @@ export function useMaterials(session: PlanSession, reading: DocReading): Materia
     const { letterhead, documentNumber } = lastOptions.get(plan) ?? {}
     const request: MaterialsRequest = {
       ...choice,
-      body,
-      without,
-      with: showsTasks ? ['tasks'] : [],
-      group: 'none',
-      annexNumbers: true,
-      annexTitles: true,
-      onlineMinutes: true,
       letterhead,
       documentNumber,
       today: today(),

@@ -46,7 +46,7 @@ export function InviteForm({ plan, title, change, onError }: InviteFormProps) {
     setChoice({ ...choice, ...chosen })
   }
   const make = (): void => {
-    change(call(inviteApi.create, { body: { ...choice, plan, allPlans: false } })).then(setMade, onError)
+    change(call(inviteApi.create, { body: { ...choice, plan } })).then(setMade, onError)
   }
   const limitedScope = plan === null ? access.opensAdopted : access.opensPlan
   const action = { member: access.toEdit, delegate: access.toComment, reader: access.toRead }[choice.role]

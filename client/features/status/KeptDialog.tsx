@@ -37,7 +37,7 @@ export function KeptDialog({ me, newer, onClose }: { me: Me; newer: Newer; onClo
   })
   // The device has only the names that a screen has needed.
   const { data: people = [] } = useServerData(`people ${newer.plan}`, () =>
-    call(memberApi.names, { params: { plan: newer.plan }, query: { programs: '1' } }),
+    call(memberApi.names, { params: { plan: newer.plan } }),
   )
   const nameOf = (user?: UserId): string | null =>
     [me.user, ...people].find(({ id }) => id === user)?.name ?? (user && names?.get(user)) ?? null

@@ -41,7 +41,6 @@ type GridState = {
 }
 
 export function nameOfGroup(group: ShownGroup, table: TaskTable): string {
-  if (group.kind === 'recurring') return TABLE_WORDS[currentLanguage()].allYear
   const { groups } = messagesNow(tableWords)
   const hasOwnName = (one: ShownGroup): one is ShownGroup & { kind: LowerGroupKind } => one.kind in groups
   return hasOwnName(group) ? groups[group.kind] : groupName(group, table, currentLanguage())

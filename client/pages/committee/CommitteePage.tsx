@@ -31,7 +31,7 @@ export default function CommitteePage() {
   const common = useMessages(commonWords)
   useTabTitle(loaded.committee.name)
   const people = useServerData('people', async () => {
-    const members = await call(memberApi.list, { query: { guests: '1' } })
+    const members = await call(memberApi.list)
     // The chair may have changed since the app loaded.
     const role = members.find(({ id }) => id === loaded.user.id)?.role ?? loaded.role
     return { members, role, withAllPlans: mayInvite(role) ? await call(accessApi.listAllPlans) : [] }

@@ -50,7 +50,7 @@ const isUpToDate = (row: PlanRow, known: KnownPlan | undefined): boolean =>
 
 /** Also keeps the member list and the plans' ids for a recovery. */
 async function memberNames(from: UserId, plans: PlanId[]): Promise<StoredName[]> {
-  const rows = await call(memberApi.list, { query: { guests: '1' }, from })
+  const rows = await call(memberApi.list, { from })
   await saveMembers(from, { at: Date.now(), rows, plans })
   return rows.map((row) => [row.id, row.name, circleOf(row)])
 }

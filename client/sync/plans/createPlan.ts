@@ -3,7 +3,7 @@
  * idempotent by id, so retries are safe.
  */
 import * as Y from 'yjs'
-import { type Block, type Front, NEW_ANNEX } from '#shared/plan/blocks/block.ts'
+import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { planName } from '#shared/plan/blocks/planName.ts'
@@ -12,7 +12,7 @@ import { markDraftedFrom, type Stamps } from '#shared/text/draftedFrom.ts'
 import { type DraftNote, writeNotes } from '#shared/text/draftNotes.ts'
 import { type NodeJson, writeBlocks } from '#shared/text/toDoc.ts'
 import type { PlanRow } from '#shared/wire/api.ts'
-import { withPeriod } from '#shared/writing/period.ts'
+import { newFront } from '#shared/writing/import/newFront.ts'
 import { ApiError } from '../../api/errors.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
 import { fileCache } from '../files/fileCache.ts'
@@ -46,7 +46,7 @@ export async function createPlan(
 ): Promise<Created> {
   const plan = PlanId.parse(newId())
   const doc = new Y.Doc()
-  const stored = front.summary ? front : { ...withPeriod(front, blocks), ...NEW_ANNEX }
+  const stored = newFront(front, blocks)
   writeBlocks(doc, stored, blocks, nodes)
   writeNotes(doc, notes)
   if (draftedFrom) markDraftedFrom(doc, draftedFrom)

@@ -56,7 +56,8 @@ async function freezeText<Body extends OpeningEvent>(body: Body, context: HookCo
   const record = await store.plans.find(plan)
   const previous = record?.amends ? await store.frozenTexts.sealOf(record.amends) : null
   const amends = versionOf(await amendedSeal(store, record))
-  return { ...body, roster, amends, redrafts: versionOf(isVoided(previous) ? previous : null) }
+  const redrafts = versionOf(isVoided(previous) ? previous : null)
+  return { ...body, roster, amends, redrafts, tracksTable: true, omitsMeasures: true }
 }
 
 async function sealIfAdopted(_body: unknown, context: EffectContext): Promise<void> {

@@ -1,6 +1,6 @@
 /** Turns an imported file into a plan's update. The route runs this in a worker. */
 import * as Y from 'yjs'
-import { hasNoText } from '#shared/plan/blocks/block.ts'
+import { hasNoText, NEW_ANNEX } from '#shared/plan/blocks/block.ts'
 import { firstPlacement } from '#shared/plan/fields/fieldPlacement.ts'
 import type { FileContents } from '#shared/plan/files/file.ts'
 import { BlockId } from '#shared/plan/ids.ts'
@@ -43,7 +43,7 @@ function writeImport(doc: Y.Doc, { front, blocks, nodes = nodesOfBlocks(blocks) 
   body.delete(0, body.length)
   doc.getMap(FRONT).delete('fields')
   if (isReadPeriod(frontOf(doc).period)) writePeriod(doc, null)
-  writeBlocks(doc, { ...front, fields }, blocks, [...title, ...nodes])
+  writeBlocks(doc, { ...front, fields, ...(!front.summary && NEW_ANNEX) }, blocks, [...title, ...nodes])
   const text = blocksOfDoc(doc)
   writePeriod(doc, withPeriod(text.front, text.blocks).period)
 }

@@ -19,9 +19,7 @@ import { findByName, isSameName } from './names.ts'
  * Either claims a roster entry by id or types a name, which may also match an unclaimed entry. `former` is the
  * removed member whose cookie this browser holds: under the same name they get their old user id back.
  */
-export type Newcomer =
-  | { name: string; former: UserId | null; claimAsGuest?: boolean | undefined }
-  | { claim: UserId }
+export type Newcomer = { name: string; former: UserId | null } | { claim: UserId }
 
 type Author = Pick<Session, 'committee' | 'user'>
 
@@ -34,8 +32,8 @@ export function createInvite(
   return actAs(services, by, mayInvite, async (caller, at) => {
     if (body.plan !== null && (await plans.find(body.plan))?.committee !== caller.committee)
       throw new ApiError('not-found')
-    const { allPlans = false, maxUses = defaultMaxUses(body.role) } = body
-    const created = await invites.create(caller, { ...body, allPlans, maxUses }, at)
+    const { maxUses = defaultMaxUses(body.role) } = body
+    const created = await invites.create(caller, { ...body, maxUses }, at)
     const { id, expires } = created.invite
     await journal.audit(caller, at, { kind: 'invited', invite: id, role: body.role, expires })
     return created
@@ -62,7 +60,7 @@ export function inviteFirstChair(store: Store, committee: CommitteeId, at: numbe
   return store.transaction(async () => {
     const by = { committee, ...(await store.invites.createAuthor('Gongni', at)) }
     await revokeOpenInvites(store, by, at)
-    const terms = { role: 'chair', plan: null, allPlans: false, days: FIRST_CHAIR_DAYS, maxUses: 1 } as const
+    const terms = { role: 'chair', plan: null, days: FIRST_CHAIR_DAYS, maxUses: 1 } as const
     const { invite, token } = await store.invites.create(by, terms, at)
     await store.journal.audit(by, at, {
       kind: 'invited',
@@ -81,8 +79,8 @@ async function identify(store: Store, link: Invite, who: Newcomer): Promise<Memb
   const people = await members.listWithGuests(committee)
   const match = 'claim' in who ? people.find(({ id }) => id === who.claim) : findByName(people, who.name)
   if (match?.joinedAt === null) {
-    const takesTerms = !consultation || ('name' in who && who.claimAsGuest === true)
-    if (takesTerms && (await mayClaim(store, link, match.id))) return match
+    // A consultation's link shows no roster, so by it a name can only be typed.
+    if ((!consultation || 'name' in who) && (await mayClaim(store, link, match.id))) return match
     throw new ApiError('approval-required')
   }
   if (match !== undefined || 'claim' in who) throw new ApiError('name-taken')

@@ -21,6 +21,8 @@ export const eventHooks: EventHooks = {
       return body
     },
   },
+  'comments-answered': { prepare: async (body) => ({ ...body, omitsReplies: true }) },
+  'suggestion-accepted': { prepare: async (body) => ({ ...body, omitsReplies: true }) },
   resolve: {
     async prepare({ kind, thread: id }, { state, caller }) {
       const thread = state.threads.byId.get(id)

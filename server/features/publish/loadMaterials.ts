@@ -57,7 +57,7 @@ export async function loadPapers(
     isAmendment,
     committee: await store.committees.nameOf(plan.committee),
     formerNames: await formerNames(store, plan.committee),
-    members: await store.members.list(plan.committee),
+    members: await store.members.listWithGuests(plan.committee),
     original: original ? parseFrozen(original.canonical) : undefined,
     publicUrl: path ? url() + path : undefined,
     bundle: hasBundle ? (await createBundle(store, plan))?.file : undefined,

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { isErasure } from '#shared/record/erasable.ts'
 import type { RawEvent } from '#shared/record/events.ts'
-import { isInCircle } from '#shared/record/visibility.ts'
+import { isInCircle, withDefaultAudience } from '#shared/record/visibility.ts'
 import { eventFor } from '#shared/record/withholding.ts'
 import { eventApi } from '#shared/wire/routes/events.ts'
 import { QuotedComment } from '#shared/wire/routes/operations.ts'
@@ -14,6 +14,7 @@ import { submitEvent } from '../../features/plans/events.ts'
 import { toStream } from '../../lib/toStream.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import type { Session } from '../../store/people/sessions.ts'
+import { isTokenSession } from '../../store/people/tokenSession.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
@@ -62,6 +63,9 @@ export function eventRoutes(deps: Deps): Hono {
     const proposed = await (isQuoted(sent)
       ? placeComment(store, by, plan.id, validate(QuotedComment, sent, 'body'))
       : requirePlace(store, by, plan.id, validate(eventApi.append.body, sent, 'body')))
+    // A page always says who gets a comment.
+    if (proposed.body.kind === 'comment' && isTokenSession(by.session))
+      proposed.body = withDefaultAudience(proposed.body, by.role, plan.stage)
     const erases = isErasure(proposed.body.kind)
     // A used-up quota must not keep private words on the server.
     const storage = erases ? null : requireDiskQuota(deps, by)

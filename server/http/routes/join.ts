@@ -42,7 +42,7 @@ export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
   })
 
   handle(joinApi.accept, async ({ c, body }) => {
-    const { token, name, user: claim, claimAsGuest } = await body()
+    const { token, name, user: claim } = await body()
     const { committee } = await inviteOf(c, token)
     const here = await sessionIn(deps, c, committee)
     // An invitation never changes the role of someone who is signed in, unless they are a guest.
@@ -56,7 +56,7 @@ export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
       sessionSecrets(deps, c).map((secret) => store.sessions.findRemoved(secret, now())),
     )
     const former = removed.find((session) => session?.committee === committee)?.user ?? null
-    const who = claim === undefined ? { name: requireName(name ?? ''), former, claimAsGuest } : { claim }
+    const who = claim === undefined ? { name: requireName(name ?? ''), former } : { claim }
     return signIn(deps, c, await unlessMoving(store, committee, () => acceptInvite(deps, token, who)))
   })
 

@@ -26,16 +26,16 @@ export function memberRoutes(deps: Deps): Hono {
     relay.refresh()
   }
 
-  handle(memberApi.list, async ({ by, query }) => {
-    const rows = await store.members[query().guests ? 'listWithGuests' : 'list'](by.committee)
+  handle(memberApi.list, async ({ by }) => {
+    const rows = await store.members.listWithGuests(by.committee)
     return withFormerNames(store, by.committee, by.guest ? rows.filter(({ id }) => id === by.user) : rows)
   })
 
-  handle(memberApi.names, async ({ by, plan, query }) => {
+  handle(memberApi.names, async ({ by, plan }) => {
     const state = await readRecordState(store, plan.id)
     const named = by.guest ? peopleNamedTo(state, by) : null
     const people = await store.members.listWithGuests(by.committee)
-    const programs = query().programs ? await programsIn(store, state, people) : []
+    const programs = await programsIn(store, state, people)
     return [
       ...people.map((row) => ({ id: row.id, name: row.name, circle: by.guest ? undefined : circleOf(row) })),
       ...programs.map((row) => ({ ...row, program: true as const })),

@@ -7,7 +7,7 @@ import { Repository } from '../repository.ts'
 import { hashSecret, randomId } from '../secrets.ts'
 import type { Session } from './sessions.ts'
 
-type NewInvite = Pick<InviteRow, 'role' | 'plan' | 'allPlans' | 'maxUses'> & { days: number }
+type NewInvite = Pick<InviteRow, 'role' | 'plan' | 'maxUses'> & { days: number }
 
 /** A consultation's link. Its secret is derived from its id, so that it can be shown again. */
 type ConsultationLink = { id: InviteId; token: string; plan: PlanId; expires: number; maxUses: number }
@@ -32,7 +32,7 @@ export function linkEndReason(link: LinkTerms, at: number): LinkEndReason | null
 export class Invites extends Repository {
   async create(
     by: Pick<Session, 'committee' | 'user' | 'name'>,
-    { role, plan, allPlans, days, maxUses }: NewInvite,
+    { role, plan, days, maxUses }: NewInvite,
     at: number,
   ): Promise<{ invite: InviteRow; token: string }> {
     const token = randomId()
@@ -46,10 +46,13 @@ export class Invites extends Repository {
         created_by: by.user,
         created_at: at,
         max_uses: maxUses,
-        all_plans: Number(allPlans),
+        all_plans: 0,
       })
       .execute()
-    return { invite: { ...terms, allPlans, createdBy: by.name, createdAt: at, uses: 0, maxUses }, token }
+    return {
+      invite: { ...terms, allPlans: false, createdBy: by.name, createdAt: at, uses: 0, maxUses },
+      token,
+    }
   }
 
   async createForConsultation(

@@ -4,7 +4,6 @@ import { CORRECTION_WORDS } from '#shared/record/adoption/explainCorrections.ts'
 import { asSheetText } from './formulas.ts'
 import { type Adoption, ADOPTION_LABELS } from './adoption.ts'
 import { printable } from './characters.ts'
-import type { ExportOptions } from './formats.ts'
 import { LABELS } from './labels.ts'
 import { type Column, costRow, goalRow, itemRow, type SheetRow, withNumericAmount } from './rows.ts'
 
@@ -27,14 +26,14 @@ function field(value: string | number = ''): string {
 }
 
 /**
- * Goals and monthly items as RFC 4180 CSV. Excel needs the BOM to detect UTF-8. With `total`, the costs follow, and the
+ * Goals and monthly items as RFC 4180 CSV. Excel needs the BOM to detect UTF-8. The costs follow, and the
  * column of amounts adds up to the plan's total.
  */
-export function writeCsv(plan: Plan, adoption?: Adoption, { total }: ExportOptions = {}): string {
+export function writeCsv(plan: Plan, adoption?: Adoption): string {
   const { lang, goals, monthly } = plan
   const { costs: own, combination } = totalBudget(plan)
-  const costs: Costs = total && combination === 'included' ? new Map() : own
-  const others = total ? (plan.costs ?? []) : []
+  const costs: Costs = combination === 'included' ? new Map() : own
+  const others = plan.costs ?? []
   const rows: SheetRow[] = [
     LABELS[lang].columns,
     ...goals.map((goal) => withNumericAmount(goalRow(goal, plan, costs), lang)),
@@ -44,7 +43,7 @@ export function writeCsv(plan: Plan, adoption?: Adoption, { total }: ExportOptio
   const adopted = adoption?.isVoid ? { ...adoption, date: CORRECTION_WORDS[lang].void } : adoption
   const lines = rows.map((row, index) => {
     const extra = adopted && (index === 0 ? ADOPTION_LABELS[lang] : adopted)
-    // New columns go last, so that the released ones keep their places.
+    // New columns go last, because formulas and scripts refer to a column by its place.
     const values = [
       ...COLUMNS.map((column) => row[column]),
       ...(extra ? [extra.date, extra.code] : []),

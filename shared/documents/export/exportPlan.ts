@@ -117,8 +117,8 @@ const FORMATS: Record<ExportFormat, Format> = {
     omits: prose,
     load: async () => {
       const { writeXlsx } = await import('./xlsx.ts')
-      return async ({ plan, adoption, sheets }, options) => ({
-        bytes: await writeXlsx(plan, adoption, sheets, options),
+      return async ({ plan, adoption, sheets }, { locale }) => ({
+        bytes: await writeXlsx(plan, adoption, sheets, locale),
       })
     },
   },
@@ -135,7 +135,7 @@ const FORMATS: Record<ExportFormat, Format> = {
   },
   csv: {
     omits: prose,
-    load: () => (input, options) => ({ text: writeCsv(input.plan, input.adoption, options) }),
+    load: () => (input) => ({ text: writeCsv(input.plan, input.adoption) }),
   },
   md: { omits: unprintedCorrections, load: () => (input) => writeMarkdown(input.document, input.files) },
   html: {
@@ -144,10 +144,7 @@ const FORMATS: Record<ExportFormat, Format> = {
   },
   json: {
     omits: () => [],
-    load:
-      () =>
-      (input, { indent }) =>
-        writeJson(input.doc, input.frozen?.plan, input.adoption, input.files, indent),
+    load: () => (input) => writeJson(input.doc, input.frozen?.plan, input.adoption, input.files),
   },
 }
 

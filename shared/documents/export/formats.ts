@@ -83,20 +83,6 @@ export const ExportOptions = z.object({
     .describe(
       'An English plan: the region of the dates that the file adds, and Word’s proofing language. en-GB by default.',
     ),
-  indent: z
-    .union([z.boolean(), z.stringbool()])
-    .optional()
-    .describe('JSON: whether to indent it for reading.'),
-  total: z
-    .union([z.boolean(), z.stringbool()])
-    .optional()
-    .describe(
-      'Excel and CSV: whether to list the plan’s `costs`. Excel also gives the total below the rows.',
-    ),
-  asWritten: z
-    .union([z.boolean(), z.stringbool()])
-    .optional()
-    .describe('Excel: whether a deadline has the text’s words (6月底) instead of their reading (6月下旬).'),
   report: z
     .enum(['consultation', 'scores', 'tasks'])
     .optional()
@@ -105,19 +91,7 @@ export const ExportOptions = z.object({
     .enum(SHEET_GROUPINGS)
     .optional()
     .describe(
-      'The task table: how its rows are grouped. `none` keeps the order of the text and its annex. By month by default.',
-    ),
-  annexNumbers: z
-    .union([z.boolean(), z.stringbool()])
-    .optional()
-    .describe(
-      'The task table: whether its rows keep their numbers in the plan’s annex, if it has one; the groups are then named as on the screen. By default rows are counted from the top.',
-    ),
-  annexTitles: z
-    .union([z.boolean(), z.stringbool()])
-    .optional()
-    .describe(
-      'The task table: whether its rows have their titles in the plan’s annex, if that is compact. By default they have the text’s words in full.',
+      'The task table: how its rows are grouped. The default, `none`, keeps the order of the text and its annex.',
     ),
 })
 export type ExportOptions = z.infer<typeof ExportOptions>

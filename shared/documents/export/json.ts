@@ -14,14 +14,13 @@ import type { WrittenText } from './formatLoss.ts'
 
 /**
  * Writes the stored text, not the rendered one, so that automatic numbers and corrections are still editable after
- * an import. A long plan is never indented, to stay within the import limit.
+ * an import. A long plan is not indented, to stay within the import limit.
  */
 export function writeJson(
   doc: Y.Doc,
   frozen?: Plan,
   adoption?: Adoption,
   images?: FileContents,
-  indent = false,
 ): WrittenText {
   const { front: stored, blocks } = blocksOfDoc(doc)
   const front = exportedFront(doc, stored)
@@ -29,8 +28,8 @@ export function writeJson(
   const plan = frozen ?? withSourceOffsets(readPlan(front, blocks), front, blocks)
   const files = images?.size ? embedFiles(images) : undefined
   // People who read the file come for the typed plan.
-  const readable = indent && JSON.stringify({ ...JSON_HEADER, adoption, plan, front, body, files }, null, 2)
-  const fits = readable !== false && encodeUtf8(readable).length <= MAX_IMPORT_BYTES
+  const readable = JSON.stringify({ ...JSON_HEADER, adoption, plan, front, body, files }, null, 2)
+  const fits = encodeUtf8(readable).length <= MAX_IMPORT_BYTES
   const text = fits ? readable : JSON.stringify({ ...JSON_HEADER, adoption, front, body, plan, files })
   return { text: `${text}\n`, losses: [] }
 }

@@ -13,7 +13,7 @@ import { type TaskRow, type TaskTable, taskTableOf } from '#shared/reading/table
 import { groupName, TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { MATERIAL_NAMES } from '../papers/materials.ts'
 import { columnWidth } from './characters.ts'
-import type { ExportOptions, SheetGrouping } from './formats.ts'
+import type { SheetGrouping } from './formats.ts'
 import { LABELS } from './labels.ts'
 import { remarksOf } from './rows.ts'
 import type { Formula, SheetTable } from './sheetTable.ts'
@@ -57,7 +57,7 @@ function inAnnexOrder(rows: readonly TaskRow[], annex: AnnexIndex): TaskRow[] {
   return rows.toSorted((a, b) => placeOf(a) - placeOf(b))
 }
 
-/** The titles are taken from the paper, because an adopted plan keeps those that its release printed. */
+/** The titles are taken from the paper, because an adopted plan keeps those that it was frozen with. */
 function withAnnexTitles(table: TaskTable, { document, annex }: RenderedPlan): TaskTable {
   const printed = document.blocks.findLast((block) => block.type === 'table')
   if (!annex || !printed || !isCompactAnnex(printed)) return table
@@ -86,12 +86,7 @@ function groupLines(table: TaskTable, grouping: SheetGrouping, annex?: AnnexInde
     if (counted.size + joined.length === 0) return []
     const lines = group.counted.flatMap((row) => lineOf.get(row) ?? [])
     const numbers = joined.map((row) => Number(lineOf.get(row)?.number)).sort((a, b) => a - b)
-    const isAllYear = annex !== undefined && group.kind === 'recurring'
-    const name = withCount(
-      isAllYear ? TABLE_WORDS[lang].allYear : groupName(group, table, lang),
-      counted.size,
-      lang,
-    )
+    const name = withCount(groupName(group, table, lang), counted.size, lang)
     const heading = numbers.length > 0 ? TASK_WORDS[lang].joins(name, numbers) : name
     return [...sumLines(heading, group.sums, lines, table), ...lines]
   })
@@ -134,20 +129,13 @@ export type TaskSheet = Required<Omit<SheetTable, 'title' | 'summary'>> & {
   portraitWidths: number[]
 }
 
-export function taskSheet(
-  rendered: RenderedPlan,
-  {
-    group = 'month',
-    annexNumbers,
-    annexTitles,
-  }: Pick<ExportOptions, 'group' | 'annexNumbers' | 'annexTitles'>,
-): TaskSheet {
+export function taskSheet(rendered: RenderedPlan, group: SheetGrouping = 'none'): TaskSheet {
   const { plan, annex } = rendered
   const { lang } = plan
   const words = PRINTED_WORDS[lang]
   const read = taskTableOf(plan, tableBlocksOf(asTyped(rendered), plan))
-  const table = annexTitles ? withAnnexTitles(read, rendered) : read
-  const grouped = groupLines(table, group, annexNumbers ? annex : undefined)
+  const table = withAnnexTitles(read, rendered)
+  const grouped = groupLines(table, group, annex)
   const parts = group === 'none' ? grouped : grouped.filter(({ isSum }) => isSum)
   const lines = [...grouped, ...closingLines(table, plan, parts)]
   const amounts = [...table.totals, ...table.costs.map(({ amount }) => amount), table.stated ?? []].flat()

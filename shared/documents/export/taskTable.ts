@@ -38,11 +38,11 @@ export async function writeTaskTable(
   rendered: RenderedPlan,
   edition: Edition,
   format: ReportFormat,
-  { locale, ...options }: ExportOptions = {},
+  { locale, group }: ExportOptions = {},
 ): Promise<Written> {
   const { document } = rendered
   const { lang, version } = document
-  const sheet = taskSheet(rendered, options)
+  const sheet = taskSheet(rendered, group)
   // The groups' headings count too.
   checkRowCount(format, () => sheet.rows.length)
   const isPortrait = sheet.rows.length <= MAX_PORTRAIT_ROWS

@@ -12,7 +12,6 @@ import { budgetLines, keptLines, PRINTED_SUMS } from '#shared/reading/budget/wor
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { type Adoption, adoptionLines } from './adoption.ts'
 import { columnWidth, printable, textWidth } from './characters.ts'
-import type { ExportOptions } from './formats.ts'
 import { LABELS } from './labels.ts'
 import {
   type Column,
@@ -92,12 +91,12 @@ function rowCells(values: readonly (string | number | undefined)[], widths: read
 const asHeader = (cells: CellObject[]): CellObject[] =>
   cells.map((header) => ({ ...header, ...HEADER_STYLE }))
 
-/** A workbook with one sheet of monthly items and one of goals, then with `total` one of any costs, then any further `tables`. */
+/** A workbook with one sheet of monthly items and one of goals, then one of any costs, then any further `tables`. */
 export async function writeXlsx(
   plan: Plan,
   adoption?: Adoption,
   tables: readonly SheetTable[] = [],
-  { total: hasTotal, asWritten, locale }: ExportOptions = {},
+  locale?: string,
 ): Promise<Uint8Array> {
   const { lang, goals, monthly } = plan
   const labels = LABELS[lang]
@@ -107,7 +106,7 @@ export async function writeXlsx(
   const totalLines = budgetLines(budget, lang).slice(0, 1 + budget.notes.length - unnamed)
   // An empty row keeps the notes out of sorting and filtering.
   const note = [
-    [...(hasTotal ? totalLines : []), ...keptLines(plan)],
+    [...totalLines, ...keptLines(plan)],
     adoption ? adoptionLines(adoption, lang, locale) : [],
   ].flatMap((lines) =>
     lines.length > 0 ? [[], ...lines.map((line) => [line.slice(0, MAX_CELL_LENGTH)])] : [],
@@ -134,13 +133,13 @@ export async function writeXlsx(
   }
   const rowOf = (entry: Entry): SheetRow => {
     const row = 'task' in entry ? itemRow(entry, plan, budget.costs) : goalRow(entry, plan, budget.costs)
-    return withNumericAmount(asWritten ? withWrittenDeadline(row, entry, lang) : row, lang)
+    return withNumericAmount(withWrittenDeadline(row, entry, lang), lang)
   }
   const [itemRows, goalRows] = [monthly.map(rowOf), goals.map(rowOf)]
   const sheets = [sheet(labels.monthly, ITEM_COLUMNS, itemRows), sheet(labels.goals, GOAL_COLUMNS, goalRows)]
   // Open on a sheet that has rows.
   if (itemRows.length === 0) sheets.reverse()
-  if (hasTotal && plan.costs) {
+  if (plan.costs) {
     const rows = plan.costs.map((cost) => costRow(cost, lang))
     const place = itemRows.length + goalRows.length === 0 ? 0 : sheets.length
     sheets.splice(place, 0, sheet(TABLE_WORDS[lang].costs, COST_COLUMNS, rows))

@@ -9,7 +9,7 @@ import { explainMajority, explainQuorum, explainUncounted } from '#shared/record
 import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
 import { countOf } from '#shared/record/adoption/rounds.ts'
 import { hasOnlyShares } from '#shared/record/adoption/rule.ts'
-import { type Meeting, wasOnline } from '#shared/record/meeting.ts'
+import { type Meeting } from '#shared/record/meeting.ts'
 import { codeLine } from '../export/adoption.ts'
 import type { Report } from '../export/discussion.ts'
 import { BLANK, type Figures, SHORT_BLANK, WORDS } from './words.ts'
@@ -33,8 +33,6 @@ export type PaperSource = Pick<RenderedDocument, 'lang' | 'title'> & {
 
 /** The same as it is printed, with a blank for each unknown. */
 export type Facts = PaperSource & {
-  /** As in `MaterialsRequest`. */
-  onlineMinutes?: boolean | undefined
   words: (typeof WORDS)['en']
   /** The plan's title in quotation marks, as adopted and as put to the meeting. */
   plan: string
@@ -127,6 +125,3 @@ export function factsOf(source: PaperSource): Facts {
     corrections: correctionLines(meeting.round ?? {}, lang, locale),
   }
 }
-
-export const isOnline = ({ onlineMinutes, meeting }: Facts): boolean =>
-  onlineMinutes !== false && wasOnline(meeting)

@@ -37,6 +37,8 @@ export type Material = {
   group: (typeof MATERIAL_GROUPS)[number]
   /** The round that adopted nothing, if the paper is one of its meeting. */
   past?: Round
+  /** The meeting has no use for it, so it is written only when it is asked for by its kind. */
+  isSpare?: true
 }
 
 export const MaterialsRequest = ExportOptions.pick({
@@ -44,26 +46,13 @@ export const MaterialsRequest = ExportOptions.pick({
   documentNumber: true,
   locale: true,
   group: true,
-  annexNumbers: true,
-  annexTitles: true,
 }).extend({
   kind: MaterialKind.optional().describe(
     'One paper, or the binder. Without it, a zip of every file but the bundle and the binder.',
   ),
   without: z.array(MaterialKind).max(MaterialKind.options.length).optional().describe('Left out of the zip.'),
-  with: z
-    .array(MaterialKind.extract(['tasks']))
-    .max(MaterialKind.options.length)
-    .optional()
-    .describe('Added to the zip, which has the task table only on request.'),
   round: EventId.optional(),
   body: MeetingBody.optional().describe('The kind of meeting, while the plan’s record names none.'),
-  onlineMinutes: z
-    .boolean()
-    .optional()
-    .describe(
-      'Words the minutes and the resolution of a named vote without a place as those of an online vote. True by default; with false they describe a meeting.',
-    ),
   /** Of the report and the task table; Word by default. */
   format: ReportFormat.optional(),
   /** Of the binder: only its outline, for a client that puts in the images itself. */
@@ -103,7 +92,11 @@ export function listMaterials(
     hasReport && { kind: 'report', group: 'before' },
     isAmendment && { kind: 'comparison', group: 'before' },
     hasRoom && { kind: 'attendance', group: 'before' },
-    hasRoom && { kind: 'ballots', group: 'before' },
+    hasRoom && {
+      kind: 'ballots',
+      group: 'before',
+      ...(meetingOf(state).method === 'named' && { isSpare: true }),
+    },
     { kind: 'minutes', group: 'after' },
     { kind: 'resolution', group: 'after' },
     Boolean(state.publicity.page) && { kind: 'publicNotice', group: 'after' },
@@ -128,11 +121,9 @@ export function listMaterials(
 
 /** The files that a request asks for. */
 export const chooseMaterials = (materials: readonly Material[], request: MaterialsRequest): Material[] =>
-  materials.filter(({ kind, past }) =>
+  materials.filter(({ kind, past, isSpare }) =>
     request.kind === undefined
-      ? !FOR_THE_ARCHIVE.has(kind) &&
-        !request.without?.includes(kind) &&
-        (kind !== 'tasks' || request.with?.includes(kind))
+      ? !FOR_THE_ARCHIVE.has(kind) && !isSpare && !request.without?.includes(kind)
       : kind === request.kind && past?.id === request.round,
   )
 

@@ -5,6 +5,7 @@ import { VoteChoice } from '#shared/record/adoption/events.ts'
 import { CORRECTION_WORDS, reopeningLine } from '#shared/record/adoption/explainCorrections.ts'
 import { resultOf } from '#shared/record/adoption/rounds.ts'
 import { hasNamedVotes } from '#shared/record/meeting.ts'
+import { wasOnline } from '#shared/record/meeting.ts'
 import { closingNotes } from '../export/adoption.ts'
 import {
   cell,
@@ -20,7 +21,7 @@ import {
   sections,
   title,
 } from './blocks.ts'
-import { type Facts, isOnline } from './facts.ts'
+import type { Facts } from './facts.ts'
 import { MINUTES_WORDS, type MinutesWords, ONLINE_WORDS } from './minutesWords.ts'
 import { BLANK } from './words.ts'
 
@@ -42,13 +43,13 @@ function namesBy(
 
 const wordsFor = (facts: Facts): MinutesWords => ({
   ...MINUTES_WORDS[facts.lang],
-  ...(isOnline(facts) && ONLINE_WORDS[facts.lang]),
+  ...(wasOnline(facts.meeting) && ONLINE_WORDS[facts.lang]),
 })
 
 /** The presider and the recorder were in the room, whether or not they voted. */
 function withOfficers(facts: Facts, names: readonly string[]): string[] {
   const { meeting, words, lang } = facts
-  if (isOnline(facts)) return [...names]
+  if (wasOnline(facts.meeting)) return [...names]
   const officers = (['presider', 'recorder'] as const).flatMap((role) => {
     const name = meeting[role]
     const isListed = name === '' || names.includes(name) || meeting.observers.includes(name)
@@ -87,7 +88,7 @@ function details(facts: Facts): Table {
   return grid(
     [
       wide(words.time, facts.time),
-      isOnline(facts) ? wide(own.method, words.methods.named) : wide(words.place, meeting.place),
+      wasOnline(facts.meeting) ? wide(own.method, words.methods.named) : wide(words.place, meeting.place),
       [
         label(own.presider),
         cell(meeting.presider, 'left'),
@@ -101,7 +102,7 @@ function details(facts: Facts): Table {
             wide(own.present, present),
             wide(meeting.round?.method === 'named' ? own.notVoted : own.absent, absent),
           ]),
-      ...(isOnline(facts) && meeting.observers.length === 0
+      ...(wasOnline(facts.meeting) && meeting.observers.length === 0
         ? []
         : [wide(words.observers, meeting.observers.join(words.separator))]),
     ],
@@ -114,11 +115,11 @@ function discussion(facts: Facts): RenderedBlock[] {
   const own = wordsFor(facts)
   const end = meeting.round?.end
   const said = end?.date ? [end.reason] : Array<string>(end ? 0 : DISCUSSION_LINES).fill(RULED_LINE)
-  if (report === null && !said.some(Boolean)) return isOnline(facts) ? [] : prose(RULED_LINE)
+  if (report === null && !said.some(Boolean)) return wasOnline(facts.meeting) ? [] : prose(RULED_LINE)
   return [
     ...prose(report !== null && (facts.isConsulted ? own.consulted : '') + report.total),
     ...numbered(facts, report?.entries.map(own.entry) ?? []),
-    ...prose(!end && !isOnline(facts) && own.remarks, ...said),
+    ...prose(!end && !wasOnline(facts.meeting) && own.remarks, ...said),
   ]
 }
 

@@ -2,9 +2,10 @@
 import { paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
 import { theMeeting } from '#shared/record/adoption/bodies.ts'
+import { wasOnline } from '#shared/record/meeting.ts'
 import { closingNotes } from '../export/adoption.ts'
 import { type Paper, POINTS, prose, signed, title } from './blocks.ts'
-import { type Facts, isOnline } from './facts.ts'
+import type { Facts } from './facts.ts'
 import { breakTitle } from './title.ts'
 import { inLanguages } from './words.ts'
 
@@ -57,7 +58,7 @@ export function resolution(facts: Facts): Paper {
       laidOut(title(own.title(facts)), { after: 0.3 }),
       laidOut(paragraph(note, 'center'), { points: POINTS.small, after: 1 }),
       ...prose(
-        (isOnline(facts) ? own.metOnline : own.met)(facts, words.headcount(figures, facts.voters)),
+        (wasOnline(facts.meeting) ? own.metOnline : own.met)(facts, words.headcount(figures, facts.voters)),
         own.voted(facts, words.votes(figures)),
         facts.ownRule,
         own.decided(facts),

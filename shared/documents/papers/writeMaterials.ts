@@ -2,6 +2,7 @@
 import { zipSync } from 'fflate'
 import { encodeUtf8 } from 'lib0/string'
 import { paperLang } from '#shared/plan/blocks/lang.ts'
+import { usualBody } from '#shared/record/adoption/bodies.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { Version } from '#shared/record/adoption/redline.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
@@ -72,7 +73,7 @@ export async function writeMaterials(
   const { locale } = request
   const lang = paperLang(document.lang, source.committee)
   const names = MATERIAL_NAMES[lang]
-  const record = { ...source, locale, state: withBody(source.state, request.body) }
+  const record = { ...source, locale, state: withBody(source.state, request.body ?? usualBody(lang)) }
   // Read before the first await, so that every paper has the same text and code.
   const meetings = new Map<Round | undefined, Facts>()
   const factsFor = (past: Round | undefined): Facts => {
@@ -99,14 +100,8 @@ export async function writeMaterials(
     }
     if (material.kind === 'tasks') {
       if (source.lacksBudgets || !hasTasks(source.doc, text.plan)) return null
-      const { format = 'docx', group, annexNumbers, annexTitles } = request
-      const file = await exportPlan(source, format, {
-        report: 'tasks',
-        locale,
-        group,
-        annexNumbers,
-        annexTitles,
-      })
+      const { format = 'docx', group } = request
+      const file = await exportPlan(source, format, { report: 'tasks', locale, group })
       return { ...file, short: exportFileName(label, format) }
     }
     if (material.kind === 'bundle')
@@ -125,13 +120,7 @@ export async function writeMaterials(
         )
       )
     }
-    const paper = paperOf(
-      material,
-      { ...facts, onlineMinutes: request.onlineMinutes },
-      source,
-      text,
-      request.today,
-    )
+    const paper = paperOf(material, facts, source, text, request.today)
     if (paper === undefined) return null
     const { blocks, ...options } = paper
     return entry(

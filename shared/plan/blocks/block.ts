@@ -97,9 +97,9 @@ export type Front = Masthead & {
   numbering: readonly string[]
   /** Without this setting, fields are printed exactly as they were typed. */
   fields?: FieldPlacement | undefined
-  /** Set when the page creates a plan. Without it, the annex has every column and whole sentences, as in 0.7. */
+  /** Set when a plan is created. Without it, the annex has every column and whole sentences. */
   annexForm?: 'compact' | undefined
-  /** Set with `annexForm`. Without it, a compact annex has the titles of 0.8, and does not add up the text's costs. */
+  /** Set with `annexForm`. Without it, a compact annex shortens fewer titles, and does not add up the text's costs. */
   annexVersion?: 2 | undefined
   /** Absent in a plan. Set only when the document is created. */
   summary?: SummaryRef | undefined
@@ -107,7 +107,7 @@ export type Front = Masthead & {
   verdicts?: Verdicts | undefined
 }
 
-/** The annex that the page gives a new plan. */
+/** The annex of a new plan. */
 export const NEW_ANNEX = { annexForm: 'compact', annexVersion: 2 } as const satisfies Partial<Front>
 
 /** The templates' kinds: what sort of committee plan this is. */

@@ -9,9 +9,7 @@ type Lang = Plan['lang']
 const SIMPLIFIED = {
   columns: { title: '内容', target: '目标值', time: '时间', owners: '负责人', budget: '经费' },
   goals: '目标',
-  /** Programs keep this released name of `allYear`. */
-  recurring: '常规工作',
-  allYear: '全年或定期',
+  recurring: '全年或定期',
   undated: '未定月份',
   unowned: '没有负责人',
   noSection: '正文开头',
@@ -28,7 +26,6 @@ export const TABLE_WORDS: Record<Lang, typeof SIMPLIFIED> = {
     ...SIMPLIFIED,
     columns: { title: '內容', target: '目標值', time: '時間', owners: '負責人', budget: '經費' },
     goals: '目標',
-    recurring: '例行工作',
     undated: '月份未定',
     unowned: '沒有負責人',
     noSection: '內文開頭',
@@ -40,8 +37,7 @@ export const TABLE_WORDS: Record<Lang, typeof SIMPLIFIED> = {
   en: {
     columns: { title: 'What', target: 'Target', time: 'When', owners: 'Owner', budget: 'Budget' },
     goals: 'Goals',
-    recurring: 'Recurring',
-    allYear: 'All year or recurring',
+    recurring: 'All year or recurring',
     undated: 'No month yet',
     unowned: 'No owner',
     noSection: 'Before the first heading',

@@ -111,9 +111,9 @@ const Motion = z.object({
   redrafts: Version.optional(),
   /** The baseline reading of the server that froze the text. Set by the server, after release 0.6. */
   reading: z.int().optional(),
-  /** Asks for a year that counts the rows of the task table. An amendment follows the plan's first version. */
+  /** The year counts the rows of the task table. Set by the server. An amendment follows the plan's first version. */
   tracksTable: z.boolean().optional(),
-  /** Asks for a year in which no prose is proposed as a row. An amendment follows the plan's first version. */
+  /** The year proposes no prose as a row. Set by the server. An amendment follows the plan's first version. */
   omitsMeasures: z.boolean().optional(),
 })
 

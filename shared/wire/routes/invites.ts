@@ -25,10 +25,6 @@ export const InviteBody = z.object({
     ),
   /** Shares this plan and opens it after joining; null opens home. */
   plan: PlanId.nullable(),
-  allPlans: z
-    .boolean()
-    .optional()
-    .describe('Shares all plans with the delegates or readers who join. Members always see all plans.'),
 })
 export type InviteBody = z.infer<typeof InviteBody>
 

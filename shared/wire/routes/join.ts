@@ -11,8 +11,6 @@ const JoinBody = z.object({
   token: LinkToken,
   name: Name.optional(),
   user: UserId.optional(),
-  /** By a consultation's link, a roster name enters as a guest until the chair confirms it, instead of being refused. */
-  claimAsGuest: z.boolean().optional(),
 })
 
 export const InvitePreview = InvitePeek.extend({

@@ -23,10 +23,8 @@ export const memberApi = {
   list: {
     method: 'GET',
     path: '/members',
-    summary: 'List members and unclaimed roster entries; a guest gets only their own row',
+    summary: 'List members, guests and unclaimed roster entries; a guest gets only their own row',
     auth: 'session',
-    // `guests=1` adds those who came in by a consultation's link.
-    query: z.object({ guests: z.literal('1').optional() }),
     response: z.array(KnownMember),
   },
   names: {
@@ -35,9 +33,7 @@ export const memberApi = {
     summary: "List the names to show with a plan's record; for a guest, only those in what they can read",
     auth: 'session',
     params: PlanParams,
-    // `programs=1` adds the API tokens that the record names, each with `program`.
-    query: z.object({ programs: z.literal('1').optional() }),
-    // `circle` is the narrowest that the person is in. Guests are in none, and are not told.
+    // `circle` is the narrowest that the person is in. Guests are in none, and are not told. `program` marks an API token.
     response: z.array(
       MemberRow.pick({ id: true, name: true }).extend({
         circle: Circle.optional(),

@@ -1,4 +1,5 @@
 /** Imports for commands, routes and programs, where nobody sees a preview and chooses. */
+import { firstPlacement } from '#shared/plan/fields/fieldPlacement.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { clutterIn } from '#shared/reading/inputs/clutter.ts'
 import { plansIn } from '#shared/reading/inputs/collection.ts'
@@ -6,6 +7,7 @@ import { type Omission, OMISSION_NAMES } from '#shared/reading/inputs/omissions.
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
 import type { Source } from '#shared/reading/inputs/textToBlocks.ts'
 import { importPlan } from './importPlan.ts'
+import { newFront } from './newFront.ts'
 import { isSelectedByDefault, type ReadPart, readParts } from './readParts.ts'
 
 /** The preview shows the last two kinds as choices. */
@@ -57,13 +59,19 @@ export function plansToImport(
 /** `unused` has the annex's words that the text could not take. */
 type OnePlan = { content: PlanContent; planCount: number; unused: Omission[] }
 
-/** A whole file as one plan, whose blocks are b1, b2 and so on. A web page's lines stay, and are not read. */
+/**
+ * A whole file as one plan, whose blocks are b1, b2 and so on. A web page's lines stay, and are not read. A file that
+ * holds a stored plan keeps that plan's settings, and any other gets those of an import.
+ */
 export function readAsOnePlan(source: Source): OnePlan {
   let count = 0
   const document = { ...source, passed: clutterIn(source.text) }
   const { unused, ...content } = importPlan(document, () => BlockId.parse(`b${(count += 1)}`))
+  const { front, blocks } = content
   return {
-    content,
+    content: source.content
+      ? content
+      : { ...content, front: newFront({ ...front, fields: firstPlacement(front, blocks) }, blocks) },
     planCount: plansIn(source).length,
     unused: unused.map((text) => ({ kind: 'annex', text })),
   }

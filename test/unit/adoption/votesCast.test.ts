@@ -211,13 +211,12 @@ test('[O9] a committee that is recovered from a device keeps its rule and its ad
 })
 
 describe('the papers', () => {
-  test('leave a gap for a quorum that nobody has stated, and keep the default of a caller that names no meeting', async () => {
+  test('leave a gap for a quorum that nobody has stated', async () => {
     const { chair } = await committee()
     const plan = await chair.plan(ENGLISH)
     const minutes = async (choice: Partial<MaterialsRequest>): Promise<string> =>
       wordText(await paper(chair, plan, { kind: 'minutes', ...choice }))
-    expect(await minutes({ body: 'committee-meeting' })).toContain('A quorum is ____ committee members.')
-    expect(await minutes({})).toContain('Passing takes more than half of those eligible.')
+    expect(await minutes({})).toContain('A quorum is ____ committee members.')
     await post(chair, plan, {
       kind: 'meeting-planned',
       details: { body: 'general-meeting', rule: withQuorum(8) },

@@ -1,6 +1,7 @@
 import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
 import { readRecordState } from '../../../server/store/record/recordState.ts'
+import { planScope } from '../../../server/store/record/journal.ts'
 import { BlockId, EventId } from '#shared/plan/ids.ts'
 import { closingDate, type Decision } from '#shared/record/consultation.ts'
 import { withoutMentions } from '#shared/record/consultation/mentions.ts'
@@ -152,12 +153,12 @@ test('the report lists every outcome in text order, and comments stay text', asy
 
 test.each([
   ['comments-answered', true, '下学期落实'],
-  ['comments-answered', undefined, '下学期落实\n好的，辛苦王老师\n陈静回复：谢谢'],
+  ['comments-answered', false, '下学期落实\n好的，辛苦王老师\n陈静回复：谢谢'],
   ['suggestion-accepted', true, null],
-  ['suggestion-accepted', undefined, '好的，辛苦王老师\n陈静回复：谢谢'],
+  ['suggestion-accepted', false, '好的，辛苦王老师\n陈静回复：谢谢'],
 ] as const)(
-  'after %s with omitsReplies: %s, the printed reason is %j',
-  async (kind, omitsReplies, reason) => {
+  'after %s (posted, and not stored without omitsReplies: %s), the printed reason is %j',
+  async (kind, isPosted, reason) => {
     const { app, chair, delegate } = await committee()
     const plan = await chair.plan('工会工作计划\n一、主要措施\n组织春游。\n')
     await post(chair, plan, until('2026-01-10'))
@@ -172,7 +173,9 @@ test.each([
     await post(delegate, plan, { kind: 'reply', thread, text: '谢谢' })
     const body =
       kind === 'suggestion-accepted' ? { kind, thread } : answer([thread], 'accepted', '下学期落实')
-    await post(chair, plan, { ...body, omitsReplies })
+    const stored = { id: EventId.parse(newId()), author: (await identify(chair)).id, at: app.clock, body }
+    if (isPosted) await post(chair, plan, body)
+    else await app.store.transaction(() => app.store.journal.append(planScope(plan), stored))
     const path = `/api/plans/${plan}/export/xlsx?report=consultation`
     const response = await app.hono.request(path, { headers: { cookie: chair.cookie } }, {})
     const [sheet] = await readExcelFile(Buffer.from(await response.bytes()))

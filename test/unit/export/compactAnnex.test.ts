@@ -175,13 +175,12 @@ test('[V7] a compact plan of 0.8 keeps its annex, as a draft too, and the titles
   doc.getMap(FRONT).delete('annexVersion')
   const rows = rowsOf(doc)
   expect([rows[1], rows.at(-1)]).toEqual(['1|跳绳比赛，周敏负责，1200元|9月|周敏|1,200', '合计|5,200'])
-  const { bytes } = await exportDoc(doc, 'xlsx', { report: 'tasks', annexTitles: true })
+  const { bytes } = await exportDoc(doc, 'xlsx', { report: 'tasks' })
   expect((await readExcelFile(Buffer.from(bytes)))[0]?.data.flat()).toContain('跳绳比赛，周敏负责，1200元')
 })
 
 test('without groups, the task table has the annex’s order, numbers and titles, and formulas that add its rows', async () => {
-  const options = { report: 'tasks', group: 'none', annexNumbers: true, annexTitles: true } as const
-  const { bytes } = await exportDoc(withAddedCosts(), 'xlsx', options)
+  const { bytes } = await exportDoc(withAddedCosts(), 'xlsx', { report: 'tasks' })
   const [sheet] = await readExcelFile(Buffer.from(bytes))
   expect(sheet?.data.slice(2).map((row) => row.filter(Boolean).join('|'))).toEqual([
     '1|跳绳比赛|9月|周敏|1200',
@@ -249,24 +248,16 @@ test('a reviewer edits a short title and an owner', async () => {
   expect(storedText(plan.doc)).toBe(storedText(annexDoc(PLAN)).replace('2个', '3个').replace('孙莉', '赵强'))
 })
 
-test.each([
-  [undefined, 2],
-  [true, 3],
-])(
-  'with annexNumbers %s, the annex’s third row is no. %i in the task table',
-  async (annexNumbers, number) => {
-    const { bytes } = await exportDoc(annexDoc(PLAN), 'xlsx', { report: 'tasks', annexNumbers })
-    const [sheet] = await readExcelFile(Buffer.from(bytes))
-    expect(sheet?.data.find((row) => row.includes('孙莉'))?.[0]).toBe(number)
-  },
-)
+test('the annex’s third row is no. 3 in a task table by month', async () => {
+  const { bytes } = await exportDoc(annexDoc(PLAN), 'xlsx', { report: 'tasks', group: 'month' })
+  const [sheet] = await readExcelFile(Buffer.from(bytes))
+  expect(sheet?.data.find((row) => row.includes('孙莉'))?.[0]).toBe(3)
+})
 
-test.for([
-  [undefined, '常规工作'],
-  [true, '全年或定期'],
-] as const)('with annexNumbers %s, repeated work is under %s', async ([annexNumbers, name]) => {
+test('repeated work is under the screen’s heading, which an import takes for no task', async () => {
+  const name = '全年或定期'
   const doc = annexDoc(`${PLAN}\n三、制度\n每月召开一次委员例会。`)
-  const { bytes } = await exportDoc(doc, 'xlsx', { report: 'tasks', annexNumbers })
+  const { bytes } = await exportDoc(doc, 'xlsx', { report: 'tasks', group: 'month' })
   const [sheet] = await readExcelFile(Buffer.from(bytes))
   expect(sheet?.data.flat()).toContain(`${name}（1项）`)
   const { items } = await importOf(bytes, '任务分解表.xlsx')

@@ -31,7 +31,8 @@ async function sheetsIn(bytes: Uint8Array): Promise<unknown[][][]> {
   )
 }
 
-const taskBytes = async (doc: Y.Doc) => (await exportDoc(doc, 'xlsx', { report: 'tasks' })).bytes
+const taskBytes = async (doc: Y.Doc) =>
+  (await exportDoc(doc, 'xlsx', { report: 'tasks', group: 'month' })).bytes
 const taskRows = async (doc: Y.Doc) => (await sheetsIn(await taskBytes(doc)))[0]?.slice(2) ?? []
 
 describe('[R14] the 任务分解表', () => {
@@ -188,8 +189,8 @@ describe('[R14] the annex', () => {
   })
 })
 
-async function csvAmounts(doc: Y.Doc, total?: boolean): Promise<(string | undefined)[]> {
-  const lines = decodeUtf8((await exportDoc(doc, 'csv', { total })).bytes)
+async function csvAmounts(doc: Y.Doc): Promise<(string | undefined)[]> {
+  const lines = decodeUtf8((await exportDoc(doc, 'csv')).bytes)
     .trim()
     .split('\r\n')
   return lines.slice(1).map((line) => line.split(',')[7])
@@ -200,26 +201,21 @@ describe('[R14] the spreadsheets', () => {
     ['added', ['3000', '12000', '3000'], '18000元（目标和工作3000元，其他经费15000元）'],
     ['included', ['', '12000', '3000'], '15000元（已包括目标和工作的3000元）'],
     ['undecided', ['3000', '', ''], '暂无法合计（目标和工作3000元，其他经费15000元，是否重复尚未确定）'],
-  ] as const)(
-    'list costs that are %s on request, and count nothing twice',
-    async (combination, amounts, total) => {
-      const doc = costedDoc(combination)
-      expect(await csvAmounts(doc)).toEqual(['3000'])
-      expect(await csvAmounts(doc, true)).toEqual(amounts)
-      expect(await sheetsIn((await exportDoc(doc, 'xlsx')).bytes)).toHaveLength(2)
-      const sheets = await sheetsIn((await exportDoc(doc, 'xlsx', { total: true })).bytes)
-      expect(sheets[2]?.slice(1)).toEqual([
-        ['节日慰问品', 12_000, '元', '300元×40人'],
-        ['活动室器材', 3000, '元'],
-        [`所列经费合计：${total}`],
-      ])
-    },
-  )
+  ] as const)('list costs that are %s, and count nothing twice', async (combination, amounts, total) => {
+    const doc = costedDoc(combination)
+    expect(await csvAmounts(doc)).toEqual(amounts)
+    const sheets = await sheetsIn((await exportDoc(doc, 'xlsx')).bytes)
+    expect(sheets[2]?.slice(1)).toEqual([
+      ['节日慰问品', 12_000, '元', '300元×40人'],
+      ['活动室器材', 3000, '元'],
+      [`所列经费合计：${total}`],
+    ])
+  })
 })
 
 test('[R14] a workbook says what its total is of, below items that have no budgets', async () => {
   const doc = importDoc(COSTED_PLAN.replace('；经费：3000元', ''))
-  const [items] = await sheetsIn((await exportDoc(doc, 'xlsx', { total: true })).bytes)
+  const [items] = await sheetsIn((await exportDoc(doc, 'xlsx')).bytes)
   expect(items?.at(-1)).toEqual(['所列经费合计：15000元（均为其他经费）'])
 })
 

@@ -15,7 +15,8 @@ const { plan } = renderPlan(
 )
 
 test('Excel has a sheet of monthly items and one of goals, with amounts as numbers', async () => {
-  const [monthly, goals] = await readExcelFile(Buffer.from(await writeXlsx(plan)))
+  const sheets = await readExcelFile(Buffer.from(await writeXlsx(plan)))
+  const [monthly, goals] = sheets.map(({ sheet, data }) => ({ sheet, data: data.slice(0, 2) }))
   expect(monthly).toEqual({
     sheet: '月度工作',
     data: [
@@ -33,7 +34,7 @@ test('Excel has a sheet of monthly items and one of goals, with amounts as numbe
       ],
     ],
   })
-  expect(goals?.data[1]?.slice(2, 6)).toEqual(['不少于6', '个', '6月下旬', '李红'])
+  expect(goals?.data[1]?.slice(2, 6)).toEqual(['不少于6', '个', '6月底前', '李红'])
 })
 
 test('CSV starts with a BOM and lists goals, then monthly items', async () => {
@@ -84,7 +85,7 @@ test('an English name has room for a long title, and a longer one is cut at a wo
   expect(exportFileName(`${'会'.repeat(59)}2027年计划`, 'docx')).toBe(`${'会'.repeat(59)}.docx`)
 })
 
-test('Excel names a goal without its bracket, prints a budget’s working, and can give deadlines as written', async () => {
+test('Excel names a goal without its bracket, prints a budget’s working, and gives deadlines as written', async () => {
   const doc = importDoc(`2027年工作计划
 一、主要措施
 开展职工培训，全年200人次（本项负责人：王芳）。组织体检，覆盖率100%（本项负责人：李明）。
@@ -92,17 +93,13 @@ test('Excel names a goal without its bracket, prints a budget’s working, and c
 六月份：
 1、总结（时间：6月底；经费：=400*20）
 2、慰问（时间：6月1日；经费：—）`)
-  const read = async (asWritten: boolean) =>
-    (await readExcelFile(Buffer.from((await exportDoc(doc, 'xlsx', { asWritten })).bytes))).map(({ data }) =>
-      data.slice(1),
-    )
-  const [items, goals] = await read(true)
+  const sheets = await readExcelFile(Buffer.from((await exportDoc(doc, 'xlsx')).bytes))
+  const [items, goals] = sheets.map(({ data }) => data.slice(1, 3))
   expect(goals?.map((row) => row[1])).toEqual(['全年200人次', '覆盖率'])
   expect(items?.map((row) => row.slice(0, 7).filter(Boolean))).toEqual([
     ['6月底', '总结', 8000, '元', '400元×20'],
     ['6月', '慰问', '6月1日'],
   ])
-  expect((await read(false))[0]?.[0]?.[0]).toBe('6月下旬')
 })
 
 const WORDED = `2027年工作计划
@@ -116,7 +113,7 @@ const WORDED = `2027年工作计划
 
 test('[R14] Excel gives words and rates as notes, and says what its total leaves out', async () => {
   const [monthly, goals] = await readExcelFile(
-    Buffer.from((await exportDoc(importDoc(WORDED), 'xlsx', { total: true })).bytes),
+    Buffer.from((await exportDoc(importDoc(WORDED), 'xlsx')).bytes),
   )
   expect(monthly?.data.slice(1).map((row) => row.filter(Boolean))).toEqual([
     ['3月', '春游', 4000, '元', '100元×40人、地点：西山', '春游', '元'],
@@ -150,7 +147,7 @@ Goals
 test('a goal’s budget has its currency in the last column, apart from the target’s unit', async () => {
   const doc = importDoc(BRANCH)
   const [goals] = await readExcelFile(Buffer.from((await exportDoc(doc, 'xlsx')).bytes))
-  expect(goals?.data.map((row) => [row[3], row[7], ...row.slice(9)])).toEqual([
+  expect(goals?.data.slice(0, 2).map((row) => [row[3], row[7], ...row.slice(9)])).toEqual([
     ['Unit', 'Amount', 'Title', 'Currency'],
     ['representatives', 300, 'Recruit more members', '£'],
   ])

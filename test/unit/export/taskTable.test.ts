@@ -38,7 +38,7 @@ const formulasIn = (bytes: Uint8Array): string[] =>
   )
 
 const write = async (source: string, format: 'xlsx' | 'docx', group?: ExportOptions['group']) =>
-  (await exportDoc(importDoc(source), format, { report: 'tasks', group })).bytes
+  (await exportDoc(importDoc(source), format, { report: 'tasks', group: group ?? 'month' })).bytes
 
 test('[R14] the workbook has the months with their sums, the total and the excess as numbers', async () => {
   expect(await rowsIn(await write(PLAN, 'xlsx'))).toEqual([

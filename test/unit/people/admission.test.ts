@@ -13,7 +13,7 @@ const linkFor = async (chair: Visitor, terms: object): Promise<string> =>
   (await chair.send('POST', '/invites', { days: 7, plan: null, ...terms })).as(InviteMade).token
 
 const join = async (visitor: Visitor, token: string, name?: string): Promise<string> =>
-  (await visitor.send('POST', '/join', { token, name, claimAsGuest: true })).said
+  (await visitor.send('POST', '/join', { token, name })).said
 
 describe('a link with the default terms', () => {
   test('[H5] admits one member; the next person sees no title or name, and waits for the chair', async () => {

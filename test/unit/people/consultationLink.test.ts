@@ -94,12 +94,14 @@ test('[H10] a guest is on no roll until the chair gives them a role or an invita
   const { app, chair, plan } = await committee()
   const adopted = await chair.plan()
   await adopt(chair, adopted)
-  const names = async (query = '') =>
-    (await chair.send('GET', `/members${query}`)).as(MemberRow.array()).map(({ name }) => name)
+  const names = async () =>
+    (await chair.send('GET', '/members'))
+      .as(MemberRow.array())
+      .flatMap(({ name, guest }) => (guest ? [] : name))
   const before = await names()
   const [sun, qian] = [await guestOf(chair, plan), await guestOf(chair, plan, '钱来宾')]
   expect(await names()).toEqual(before)
-  expect(await names('?guests=1')).toHaveLength(before.length + 2)
+  expect((await chair.send('GET', '/members')).body).toHaveLength(before.length + 2)
 
   await chair.send('PATCH', `/members/${(await identify(sun)).id}`, { role: 'delegate' })
   await qian.send('POST', '/join', { token: (await app.invite(chair, 'reader', plan)).token })
@@ -107,25 +109,24 @@ test('[H10] a guest is on no roll until the chair gives them a role or an invita
   for (const visitor of [sun, qian]) expect(await plansOf(visitor)).toContain(adopted)
 })
 
-test('[H10] the link claims no roster name, however it is spelt, and changes no member’s role', async () => {
+test('[H10] the link claims no roster entry by its id, and changes no member’s role', async () => {
   const { app, chair, reader, plan } = await committee()
   const [listed] = (await chair.send('POST', '/roster', { names: ['王芳'] })).as(MemberRow.array())
   const token = await consult(chair, plan)
-  for (const who of [{ name: '王芳' }, { name: '王 芳' }, { name: '王芳。' }, { user: listed?.id }])
-    expect((await new Visitor(app).send('POST', '/join', { token, ...who })).said).toBe(
-      '403 approval-required',
-    )
+  expect((await new Visitor(app).send('POST', '/join', { token, user: listed?.id })).said).toBe(
+    '403 approval-required',
+  )
   expect((await reader.send('POST', '/join', { token })).body).toMatchObject({ role: 'reader' })
   expect((await reader.send('GET', `/plans/${plan}`)).said).toBe('200')
 })
 
-test('[H10] asked to, the link admits a roster name as a guest, who gets the roster’s role only from the chair', async () => {
+test('[H10] the link admits a roster name as a guest, who gets the roster’s role only from the chair', async () => {
   const { app, chair, plan } = await committee()
   await chair.send('POST', '/roster', { names: ['王芳'], role: 'member' })
   const token = await consult(chair, plan)
   const [wang, stranger] = [new Visitor(app), new Visitor(app)]
-  await wang.send('POST', '/join', { token, name: '王 芳', claimAsGuest: true })
-  await stranger.send('POST', '/join', { token, name: '孙来宾', claimAsGuest: true })
+  await wang.send('POST', '/join', { token, name: '王 芳' })
+  await stranger.send('POST', '/join', { token, name: '孙来宾' })
   expect(await wang.me()).toMatchObject({ user: { name: '王芳' }, role: 'delegate', guest: true })
   expect((await wang.send('GET', `/plans/${plan}`)).said).toBe('200')
 

@@ -24,7 +24,7 @@ test('[H11] a request grants nothing until the chair approves, and then signs on
   expect(await decide(chair, row)).toBe('200')
   expect(await poll()).toBe('approved')
   expect(await plansOf(visitor)).toEqual([plan])
-  expect(JSON.stringify((await chair.send('GET', '/members')).body)).not.toContain('孙新')
+  expect(await visitor.me()).toMatchObject({ guest: true })
   expect(await poll(new Visitor(app))).toBe('waiting')
 })
 

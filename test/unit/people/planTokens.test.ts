@@ -17,8 +17,8 @@ async function makeToken(chair: Visitor, plan: PlanId, name: string, role: Token
   return { ...made, send }
 }
 
-const programsFor = async (person: Visitor, plan: PlanId, query = '?programs=1'): Promise<string[]> =>
-  (await person.send('GET', `/plans/${plan}/names${query}`))
+const programsFor = async (person: Visitor, plan: PlanId): Promise<string[]> =>
+  (await person.send('GET', `/plans/${plan}/names`))
     .as(memberApi.names.response)
     .flatMap(({ name, program }) => (program ? name : []))
 
@@ -138,10 +138,9 @@ test('[H8] comments, papers and history keep a revoked token’s name, and no ro
   await chair.send('DELETE', `/members/${(await member.me()).user.id}`)
 
   expect(await programsFor(delegate, plan)).toEqual([name])
-  expect(await programsFor(chair, plan, '')).toEqual([])
   expect([...(await loadText(app.store, plan, OPERATOR)).names.values()]).toContain(name)
   expect((await chair.send('GET', `/plans/${plan}/versions`)).body).toMatchObject([{ author: name }])
-  expect(JSON.stringify((await chair.send('GET', '/members?guests=1')).body)).not.toContain('Helper')
+  expect(JSON.stringify((await chair.send('GET', '/members')).body)).not.toContain('Helper')
 })
 
 test.each([

@@ -78,7 +78,7 @@ test('the chair shares, unshares and sets all-plans access; a list with an unkno
 test('an existing member gains a link’s plan for one use, but not its role or all-plans access', async () => {
   const { chair, guest, shared, hidden } = await setup()
   await chair.plan()
-  const terms = { role: 'member', days: 1, plan: hidden, allPlans: true }
+  const terms = { role: 'member', days: 1, plan: hidden }
   const { token, invite } = (await chair.send('POST', '/invites', terms)).as(InviteMade)
   for (const person of [guest, guest, chair])
     expect((await person.send('POST', '/join', { token })).said).toBe('200')

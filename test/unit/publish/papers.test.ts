@@ -66,7 +66,15 @@ test('before the meeting, the papers have its details, and blanks for the rest',
     details: { ...details, observers: [...details.observers] },
   })
   const { names, text } = await pack(chair, plan)
-  expect(names).toEqual(['2026年工会工作计划（草案）', '会议通知', '签到表', '表决票', '会议记录', '决议'])
+  expect(names).toEqual([
+    '2026年工会工作计划（草案）',
+    '任务分解表',
+    '会议通知',
+    '签到表',
+    '表决票',
+    '会议记录',
+    '决议',
+  ])
   expect(await text('会议通知')).toMatch(
     /各位代表：.*青杨路小学教职工代表大会.*2026年1月12日（星期一）下午3:00.*会议地点：____.*共____人.*孙校长.*审议《2026年工会工作计划（草案）》.*青杨路小学工会2026年1月5日$/u,
   )
@@ -96,11 +104,16 @@ test('after a named vote, the papers tell the discussion and the result, with th
   await closeBallot(chair, ballot)
   await post(chair, plan, { ...PUBLISH, contact: '李文 5550123' })
 
-  const asMeeting = await pack(chair, plan, { onlineMinutes: false })
-  expect(await asMeeting.text('会议记录')).toMatch(/地点.*出席.*应到代表4人，实到3人.*会议通过《/u)
   const { names, text, bytes } = await pack(chair, plan)
   expect(await text('决议')).toContain('在线表决，应参加的代表4人，实际参加3人')
-  expect(names).toEqual(['采纳情况表', '2026年工会工作计划（2026年1月8日通过）', '会议记录', '决议', '公示'])
+  expect(names).toEqual([
+    '采纳情况表',
+    '2026年工会工作计划（2026年1月8日通过）',
+    '任务分解表',
+    '会议记录',
+    '决议',
+    '公示',
+  ])
   expect(await text('会议记录')).toMatch(
     /2026年1月8日.*方式在线记名投票.*参加人员.*未投票赵强.*李文就.*提出：6个太少。处理情况：不采纳。场地有限。.*应参加表决的代表4人，实际参加3人.*同意：王敏、李文、陈静（电话表决.*表决通过《/u,
   )
@@ -120,7 +133,7 @@ test('after a named vote, the papers tell the discussion and the result, with th
     expect(await text(name)).not.toMatch(/校验码|公钥|[0-9a-f]{16}/u)
   }
 
-  expect((await pack(delegate, plan)).names).toEqual(['采纳情况表', names[1]])
+  expect((await pack(delegate, plan)).names).toEqual(['采纳情况表', names[1], '任务分解表'])
   expect((await download(delegate, plan, { kind: 'minutes' })).status).toBe(404)
 })
 
@@ -224,12 +237,9 @@ test('a time falls on the day that the calendar gives it', () => {
   )
 })
 
-test('the task table is a paper of a plan with rows, and in the zip only on request', async () => {
+test('the task table is a paper of a plan with rows', async () => {
   const { chair, reader, plan } = await committee()
-  expect((await pack(chair, plan)).names).not.toContain('任务分解表')
-  expect(await (await pack(chair, plan, { with: ['tasks'] })).text('任务分解表')).toContain(
-    '任务分解表（草案）',
-  )
+  expect(await (await pack(chair, plan)).text('任务分解表')).toContain('任务分解表（草案）')
   await adopt(chair, plan)
   const adopted = await bodyText(await (await download(reader, plan, { kind: 'tasks' })).bytes())
   expect(adopted).toMatch(/任务分解表（.+通过）.*全年新建兴趣小组6个/u)

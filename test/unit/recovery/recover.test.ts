@@ -72,7 +72,7 @@ test('[O9][H8] a program keeps its name as an author, and becomes no member', as
   later.header = { ...held.header, names: [...held.header.names, [author, name]] }
   const { chair: back } = await recovered(later)
   expect((await back.send('GET', '/members')).body).toEqual((await chair.send('GET', '/members')).body)
-  expect((await back.send('GET', `/plans/${plan}/names?programs=1`)).body).toContainEqual({
+  expect((await back.send('GET', `/plans/${plan}/names`)).body).toContainEqual({
     id: author,
     name,
     program: true,

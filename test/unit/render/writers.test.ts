@@ -110,6 +110,8 @@ describe('JSON', () => {
     expect(plainText(renderDocument(docOfFile(text)))).toBe('正文\n')
   })
 
+  const compact = JSON.stringify(JSON.parse(exported))
+
   test.each([
     ['"version":1', '"version":2', 'newer-json'],
     [/"schema":\d+/u, '"schema":999', 'newer-json'],
@@ -120,17 +122,17 @@ describe('JSON', () => {
     ['"level":0', '"onclick":"x"', 'body[0].attrs'],
     ['"center"', '"middle"', 'body[1].attrs.textAlign'],
     ['"goal"', '"tableRow"', 'body[3]'],
-    ['owners', 'owner', 'body[3].attrs.fixOwners'],
+    [/(?<="fixOwners":"[^,]*)owners/u, 'owner', 'body[3].attrs.fixOwners'],
     ['https://', 'javascript:', 'body[4].content[3]'],
     ['"months":"3"', '"months":"13"', 'body[7].attrs.months'],
     ['"colspan":2', '"colspan":1e9', 'attrs.colspan'],
   ])('refuses %s changed to %j', (from, to, error) => {
-    expect(() => docOfFile(exported.replace(from, to))).toThrow(error)
+    expect(() => docOfFile(compact.replace(from, to))).toThrow(error)
   })
 
   test('refuses deep nesting without overflowing the stack', () => {
     const deep =
       '{"type":"bulletList","content":[{"type":"listItem","content":['.repeat(5000) + ']}]}'.repeat(5000)
-    expect(() => docOfFile(exported.replace('"body":[', `"body":[${deep},`))).toThrow('invalid-json')
+    expect(() => docOfFile(compact.replace('"body":[', `"body":[${deep},`))).toThrow('invalid-json')
   })
 })

@@ -107,7 +107,7 @@ describe('by month', () => {
       '二、工作目标',
       '1、发展会员30人',
     )
-    expect(grouped(table, 'month')).toEqual(['目标 发展会员30人', '常规工作 做操', '未定月份 整理档案'])
+    expect(grouped(table, 'month')).toEqual(['目标 发展会员30人', '全年或定期 做操', '未定月份 整理档案'])
   })
 })
 

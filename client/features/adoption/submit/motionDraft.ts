@@ -114,16 +114,7 @@ export function eventOfDraft(
   const eligible = eligibleOf(draft, members)
   const roster = voters.length === eligible ? voters : []
   const rule = ruleFor(draft, method)
-  const motion = {
-    fingerprint,
-    meeting,
-    body,
-    rule,
-    eligible,
-    roster,
-    tracksTable: true,
-    omitsMeasures: true,
-  }
+  const motion = { fingerprint, meeting, body, rule, eligible, roster }
   if (method === 'held')
     return { kind: 'meeting-recorded', ...motion, tally: tallyOfDraft(draft.tally, draft) }
   const isNamed = method === 'named'

@@ -16,7 +16,7 @@ export type Prefill = {
 /** Fetched before the form opens, so that it is prefilled in a meeting room without a network. */
 export function usePrefill(isNeeded: boolean, isOpen: boolean, original: PlanId | undefined): Prefill {
   const { data: members = [], mutate } = useServerData(isNeeded ? 'members' : null, () =>
-    call(memberApi.list, { query: { guests: '1' } }),
+    call(memberApi.list),
   )
   useEffect(() => {
     if (isOpen) void mutate()

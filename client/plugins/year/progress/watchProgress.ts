@@ -66,7 +66,7 @@ export async function fetchBaseline(
       },
       from: user,
     }),
-    call(memberApi.list),
+    call(memberApi.list).then((people) => people.filter(({ guest }) => !guest)),
   ])
   const baseline = changed ?? cached?.baseline
   if (baseline === undefined || (changed === null && equalityDeep(roster, cached?.roster))) return cached

@@ -54,7 +54,10 @@ function useRoster(journal: Journal): RosterEntry[] {
   const members = useSyncExternalStore(journal.members.subscribe, journal.members.get)
   return useMemo(() => {
     const known = [...new Map([...names].filter(([id]) => members?.includes(id))).set(user.id, user.name)]
-    return data ?? known.map(([id, name]) => ({ id, name, role: id === user.id ? role : 'member' }))
+    return (
+      data?.filter(({ guest }) => !guest) ??
+      known.map(([id, name]) => ({ id, name, role: id === user.id ? role : 'member' }))
+    )
   }, [data, names, members, user, role])
 }
 

@@ -13,7 +13,7 @@ import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { InviteBody } from '#shared/wire/routes/invites.ts'
-import { withPeriod } from '#shared/writing/period.ts'
+import { newFront } from '#shared/writing/import/newFront.ts'
 import { localDate } from '../../../lib/localDate.ts'
 import type { Session } from '../../../store/people/sessions.ts'
 import { randomId } from '../../../store/secrets.ts'
@@ -58,7 +58,7 @@ const post = async (sample: Sample, by: Session, body: PlanEventBody): Promise<E
 
 function docOf({ front, blocks, nodes }: PlanContent): Y.Doc {
   const doc = new Y.Doc()
-  writeBlocks(doc, withPeriod(front, blocks), blocks, nodes)
+  writeBlocks(doc, newFront(front, blocks), blocks, nodes)
   return doc
 }
 

@@ -77,7 +77,7 @@ export async function loadBinder(
   server: Server,
   id: PlanId,
   viewer: Viewer,
-  { today, locale, onlineMinutes, outline = false }: MaterialsRequest,
+  { today, locale, outline = false }: MaterialsRequest,
 ): Promise<BinderJob> {
   const { store } = server
   const versions = await adoptedVersions(store, (await store.plans.find(id))?.summarises ?? id)
@@ -101,7 +101,7 @@ export async function loadBinder(
   const wanted = new Map(documents.map(({ plan }) => [plan.id, plan.updates.flatMap(filesInUpdate)]))
   wanted.get(root.id)?.push(...attached.map(({ hash }) => hash))
   const images = await findImages(store, wanted, outline)
-  return { documents, progress, images, role, today, locale, onlineMinutes, now: server.now() }
+  return { documents, progress, images, role, today, locale, now: server.now() }
 }
 
 /** The file with its photos as they were uploaded. */

@@ -49,7 +49,6 @@ export type BinderSource = {
   role: Role
   today: string
   locale?: string | undefined
-  onlineMinutes?: boolean | undefined
 }
 
 type Part = DocxPart & { name: string }
@@ -57,7 +56,7 @@ type Part = DocxPart & { name: string }
 /** The text first, then its papers in the order of events. */
 function documentParts(
   { source, materials }: BinderDocument,
-  { images, today, locale, onlineMinutes }: BinderSource,
+  { images, today, locale }: BinderSource,
 ): Part[] {
   const text = source.frozen ?? frozenPlanOf(source.doc)
   const { document, footer } = printEdition(text.document, editionOf(source), locale)
@@ -68,7 +67,7 @@ function documentParts(
     const paper =
       material.kind === 'report' && facts.report
         ? { ...reportPaper(withAuthor(facts.report, facts)), footer: facts.codeLine }
-        : paperOf(material, { ...facts, onlineMinutes }, source, text, today)
+        : paperOf(material, facts, source, text, today)
     return paper ? [{ ...paper, name: materialName(material, source.state, names) }] : []
   })
   const name = document.title ?? names.plan

@@ -90,24 +90,19 @@ test('[G2] a task that two people reported as done is asked about, and added twi
   await progress.form.shows('不重复计入')
 })
 
-test('a year that tracks its table has one count, and folded work joins it once reported on', async () => {
+test('a year that tracks its table has one count, and lists no prose', async () => {
   const text = YEAR_PLAN.replace('2026', '2024').replace(
     '每季度',
     '1、加强理论学习。\n2、做好困难职工帮扶工作。\n3、每季度',
   )
   const plan = await backend().createPlan(text)
-  await adopt(await backend().user('chair'), plan, { tracksTable: true })
+  await adopt(await backend().user('chair'), plan)
   const { home, progress } = await mountPath('/')
   await home.hyperlink('已完成0项，还有7项未填报').click()
   await progress.card('0 / 7 项').waitFor()
   await progress.button('未填报 7').waitFor()
   expect(await progress.row('理论学习').isVisible()).toBe(false)
-  await progress.text('正文里的其他工作').click()
   await expectAccessible(progress)
-  await progress.write('理论学习', '集中学习四次')
-  await progress.page.keyboard.press('Enter')
-  await progress.card('1 / 8 项').waitFor()
-  await progress.button('未填报 7').waitFor()
 })
 
 test('[R14] a year with an undecided sum has no remainder until the chair sets its budget', async () => {

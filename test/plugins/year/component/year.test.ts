@@ -47,9 +47,7 @@ test('the chair reports a figure, corrects it and scores a goal, and the Excel e
   const rows = sheets.flatMap(({ data }) => data)
   expect(rows).toContainEqual(['新建兴趣小组6个', 6, 4, '个', '尚未达标', null])
   expect(rows).toContainEqual([null, '合计（自评：仅 1/8 项，非总分）', 100, 8.5, null, null, null])
-  expect(await readExcelFile(await serverFile(`/plans/${id}/export/xlsx?total=true&asWritten=true`))).toEqual(
-    sheets,
-  )
+  expect(await readExcelFile(await serverFile(`/plans/${id}/export/xlsx`))).toEqual(sheets)
 
   await intercept(page, /\/api\//u, (route) => route.abort())
   expect(await readExcelFile(await materials.download('执行情况'))).toEqual(workbook)

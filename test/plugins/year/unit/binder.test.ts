@@ -10,7 +10,7 @@ import { doneAsPlanned } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import { PlanCreated } from '#shared/wire/api.ts'
 import { adopt, post } from '../../../harness/adoption.ts'
 import { geotagged, imageFile, PDF } from '../../../harness/images.ts'
-import { reported } from '../../../harness/progress.ts'
+import { progressOf, reported } from '../../../harness/progress.ts'
 import { TestApp, type Visitor } from '../../../harness/testApp.ts'
 
 const SOURCE =
@@ -101,7 +101,9 @@ test('undated ticks are a list without a time, and a report is printed as its se
   )
   await adopt(chair, plan)
   const progress = (await loadProgress(app.store, plan)) ?? expect.fail('no progress')
-  const [told, ...ticks] = progress.rows.map((row) => ({ row }))
+  // A measure is a row only once it has a report, so these are listed here to be ticked.
+  const measures = progress.baseline.measures.map((measure) => ({ ...measure, proposed: true }))
+  const [told, ...ticks] = progressOf({ ...progress.baseline, measures }, []).rows.map((row) => ({ row }))
   const sentence = '全体职工参加了体检。'
   for (const body of [
     ...doneAsPlanned(progress, ticks, '2026-01-08'),

@@ -82,14 +82,14 @@ test('[O5] a year that is closed now is stored with its rows, whatever its text 
     return (await loadProgress(app.store, plan)) ?? expect.unreachable()
   }
   const first = await close()
-  expect(first.counts).toMatchObject({ done: 0, total: 4 })
+  expect(first.counts).toMatchObject({ done: 0, total: 7 })
 
   await post(chair, plan, { kind: 'year-reopened', reason: '漏报了体检', on: '2026-12-28' })
   await post(chair, plan, reported({ work: workKeys(first.baseline, '体检')[0], status: 'done' }))
   const reopened = (await loadProgress(app.store, plan)) ?? expect.unreachable()
   expect(rollUp(first.baseline, reopened.state, []).counts.done).toBe(1)
   const second = await close()
-  expect(second.counts).toMatchObject({ done: 1, total: 4 })
+  expect(second.counts).toMatchObject({ done: 1, total: 7 })
 
   // As if a later version read another text from the same plan: the stored baseline is all that counts.
   const later = new TestApp(undefined, app.snapshot())

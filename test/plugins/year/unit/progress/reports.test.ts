@@ -45,7 +45,7 @@ test('a report sent twice counts once, and puts the plan in force', async () => 
   const answers = await Promise.all([1, 1].map((index) => member.event(plan, body, eventId(index))))
   expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200, 201]))
   expect(await progress()).toMatchObject({
-    counts: { done: 1, total: 4 },
+    counts: { done: 1, total: 7 },
     budget: { planned: 5000, spent: 1800 },
   })
   expect((await progress())?.goals[0]).toMatchObject({ actual: 2, verdict: 'short', sources: [eventId(1)] })

@@ -77,10 +77,10 @@ test('the first version decides whether a year omits measures', () => {
   expect(measuresOf(plain, onlyTable)).toHaveLength(3)
 })
 
-test('a round that omits measures holds through an amendment, and a program can still report on one', async () => {
+test('the server’s round omits measures, also after an amendment, and a program can still report on one', async () => {
   const { chair, app } = await committee()
   const plan = await chair.plan(TEXT)
-  await adopt(chair, plan, { tracksTable: true, omitsMeasures: true })
+  await adopt(chair, plan)
   const amendment = (await chair.send('POST', `/plans/${plan}/amendment`)).as(PlanCreated).plan.id
   await adopt(chair, amendment)
   const progress = await loadProgress(app.store, amendment)
