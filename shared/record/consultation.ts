@@ -19,9 +19,11 @@ export type Decision = z.infer<typeof Decision>
 export const OmitsReplies = z
   .literal(true)
   .optional()
-  .describe(
-    'Set by the server. Papers print only this answer’s own reason; for a stored answer without it, they add the thread’s replies.',
-  )
+  .meta({
+    readOnly: true,
+    description:
+      'Set by the server. Papers print only this answer’s own reason; for a stored answer without it, they add the thread’s replies.',
+  })
 
 /** The last day as it is shown, and when it ends in the chair's time zone. */
 const Deadline = z.object({ date: z.iso.date(), closesAt: z.int() })

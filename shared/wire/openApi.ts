@@ -40,6 +40,9 @@ function content(schemas: Schemas, name: string, body: z.ZodType | RawBody, io: 
     override: ({ jsonSchema }) => {
       // Later versions may add fields to a response.
       if (io === 'output' && jsonSchema.additionalProperties === false) delete jsonSchema.additionalProperties
+      // The server sets these, whatever a request says.
+      for (const [key, field] of Object.entries(jsonSchema.properties ?? {}))
+        if (io === 'input' && typeof field === 'object' && field.readOnly) delete jsonSchema.properties?.[key]
     },
   })
   // A schema with a capitalised `id` becomes a component. Not in a request, where it could have another shape.

@@ -112,9 +112,9 @@ const Motion = z.object({
   /** The baseline reading of the server that froze the text. Set by the server, after release 0.6. */
   reading: z.int().optional(),
   /** The year counts the rows of the task table. Set by the server. An amendment follows the plan's first version. */
-  tracksTable: z.boolean().optional(),
+  tracksTable: z.boolean().optional().meta({ readOnly: true }),
   /** The year proposes no prose as a row. Set by the server. An amendment follows the plan's first version. */
-  omitsMeasures: z.boolean().optional(),
+  omitsMeasures: z.boolean().optional().meta({ readOnly: true }),
 })
 
 const RoundTerms = Motion.extend({
