@@ -2,7 +2,8 @@ import { existsSync } from 'node:fs'
 import { BlockId, PlanId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { readParts } from '#shared/writing/import/readParts.ts'
-import { checkDoc, checkReport, type ReportEntry } from '#shared/reading/proofreading/report.ts'
+import { checkDoc, checkReport, type ReportEntry } from '#shared/questions/report.ts'
+import { loadPlanFacts } from '../features/plans/findings.ts'
 import type { Config } from '../lib/config.ts'
 import { terminalLanguage, tr } from '../lib/locale.ts'
 import { docOf } from '../store/text/apply.ts'
@@ -46,12 +47,7 @@ function checkStored(config: Config, id: PlanId, lang: Plan['lang']): Promise<Re
     const stored = await store.plans.find(id)
     if (stored === null) throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
     const doc = docOf(id, updatesOf(await store.texts.stored(id)))
-    const members = await store.members.listWithGuests(stored.committee)
-    return checkDoc(
-      doc,
-      lang,
-      members.map(({ name }) => name),
-    )
+    return checkDoc(doc, await loadPlanFacts(store, stored), lang)
   })
 }
 

@@ -42,7 +42,7 @@ const COMMANDS: Record<string, Command> = {
     usage: ['PLAN|FILE [--json] [--data DIR]'],
     summary: tr(
       '校对计划，列出建议核对之处和待确认的问题',
-      'Proofread a plan, and list its findings and the reader’s questions',
+      'Proofread a plan, and list what the screen’s Check lists',
     ),
     load: async () => (await import('./check.ts')).checkCommand,
   },

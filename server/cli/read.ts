@@ -17,7 +17,7 @@ import {
   type PlansToImport,
   readAsOnePlan,
 } from '#shared/writing/import/withoutPreview.ts'
-import { gapsOf, summarise, type Summary } from '#shared/reading/reader/gaps.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { withSourceOffsets } from '#shared/reading/reader/lines.ts'
 import { targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
@@ -92,16 +92,15 @@ export async function openPlans(file: string, keepsAll = false): Promise<PlansTo
   return read
 }
 
-type Reading = { plan: Plan; summary: Summary; unread: string[] }
+type Reading = { plan: Plan; questionCount: number }
 
 async function readingOf(file: string): Promise<Reading> {
   const { front, blocks } = await importFile(file)
   const plan = readPlan(front, blocks)
-  const unread = gapsOf(plan, blocks, front)
-    // A table whose columns are only to be confirmed has been read.
-    .filter(({ kind, block }) => kind !== 'column' || !plan.monthly.some((item) => item.block === block))
-    .flatMap(({ passages }) => passages.map(({ words }) => words))
-  return { unread, plan: withSourceOffsets(plan, front, blocks), summary: summarise(plan, blocks, front) }
+  return {
+    plan: withSourceOffsets(plan, front, blocks),
+    questionCount: openQuestions({ plan, blocks, front }).length,
+  }
 }
 
 const monthsOf = ({ months, words }: MonthlyItem): string =>
@@ -112,15 +111,14 @@ const monthsOf = ({ months, words }: MonthlyItem): string =>
 const wordsBeside = (goal: Goal): string[] =>
   [targetInWords(goal) ?? '', timeInWords(goal)].filter((words) => !goal.quote.includes(words))
 
-function summaryOf(file: string, { plan, summary, unread }: Reading): string {
-  const { sections, goals, monthly, doubts } = summary
-  const budget = totalBudget(plan)
+function summaryOf(file: string, { plan, questionCount }: Reading): string {
+  const [sections, goals, monthly] = [plan.sections.length, plan.goals.length, plan.monthly.length]
   const lang = terminalLanguage(process.env, process.platform) === 'en' ? 'en' : 'zh-Hans'
   return [
     tr(`${file}：${plan.title ?? '（没有标题）'}`, `${file}: ${plan.title ?? '(untitled)'}`),
     tr(
-      `识别到 ${sections} 节、${goals} 个目标、${monthly} 项月度工作，${doubts} 处待确认`,
-      `Sections: ${sections}, goals: ${goals}, monthly items: ${monthly}, to confirm: ${doubts}`,
+      `识别到 ${sections} 节、${goals} 个目标、${monthly} 项月度工作，${questionCount} 处待确认`,
+      `Sections: ${sections}, goals: ${goals}, monthly items: ${monthly}, to confirm: ${questionCount}`,
     ),
     ...plan.sections.map((section) => `${'  '.repeat(section.level)}${section.heading}`),
     ...plan.goals.map((goal) => `  ${[tr('目标', 'Goal'), goal.quote, ...wordsBeside(goal)].join('  ')}`),
@@ -128,11 +126,7 @@ function summaryOf(file: string, { plan, summary, unread }: Reading): string {
       (item) =>
         `  ${monthsOf(item)}${item.recurrence === null ? '' : ` ${item.recurrence.text}`}  ${item.task}`,
     ),
-    // Released versions printed no total, so it is given only with costs or something to note.
-    ...(budget.otherCosts || budget.notes.length > 0 ? budgetLines(budget, lang) : []),
-    ...unread.map(
-      (text) => `  ${tr('待确认（没有算进目标和工作）', 'To confirm (gave no goal or item)')}  ${text}`,
-    ),
+    ...budgetLines(totalBudget(plan), lang),
   ].join('\n')
 }
 

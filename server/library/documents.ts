@@ -1,6 +1,7 @@
 /** Makes and changes documents. The first `readDocument` loads this file. */
 import * as Y from 'yjs'
 import { BlockId } from '#shared/plan/ids.ts'
+import { checkReport, type ReportEntry } from '#shared/questions/report.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { firstFault } from '#shared/wire/firstFault.ts'
 import type { Text } from '#shared/writing/change/change.ts'
@@ -52,6 +53,9 @@ function createDocument(stored: StoredPlan, text: Text, { omitted, planCount }: 
   states.set(document, { stored, apply: (operations) => withOperations(stored, document, operations) })
   return document
 }
+
+export const findingsOf = ({ id, updates }: StoredPlan): ReportEntry[] =>
+  checkReport(blocksOfDoc(docOf(id, updates)))
 
 export async function documentOf(bytes: Uint8Array, name: string): Promise<PlanDocument> {
   const { text, ...facts } = await readBytes(bytes, name)

@@ -3,6 +3,7 @@ import { checkNode } from './checkNode.ts'
 
 export { Plan } from '#shared/plan/plan.ts'
 export { applyOperations, type Operation } from './applyOperations.ts'
+export { checkPlan } from './checkPlan.ts'
 export { GongniError } from './error.ts'
 export { exportPlan } from './exportPlan.ts'
 export type { PlanDocument } from './planDocument.ts'

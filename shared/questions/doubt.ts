@@ -1,8 +1,8 @@
 /** Asks about a value that can be read in several ways: 完成调研35项 may be 3—5项. */
 import { asReadKey } from '#shared/plan/decisions/verdicts.ts'
 import type { Entry } from '#shared/reading/budget/total.ts'
-import { entryQuestions } from '#shared/reading/reader/gaps.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
+import { choicesOf } from './choices.ts'
 import { entryPlace } from './entryPlace.ts'
 import { type Answer, confirming, type QuestionOf } from './question.ts'
 
@@ -18,14 +18,7 @@ export function doubtQuestions(
   const withSum = new Set(sums.flatMap(({ row, doubt }) => (doubt ? row : [])))
   return rows
     .filter(({ entry, key }) => hasOpenDoubt(entry) && !withSum.has(key))
-    .map((row) => ({
-      kind: 'doubt',
-      ...entryPlace(row),
-      choices:
-        entryQuestions(row.entry)
-          .filter((one) => one.kind !== 'undated')
-          .find((one) => one.kind !== 'doubt' || one.choices.length > 0) ?? null,
-    }))
+    .map((row) => ({ kind: 'doubt', ...entryPlace(row), choices: choicesOf(row.entry) }))
 }
 
 export const doubtAnswers = ({ entry, choices }: QuestionOf<'doubt'>): Answer[] =>

@@ -1,4 +1,4 @@
-/** What 检查 lists, each place once. Its badge, its panel and the last look all count these. */
+/** What 检查 lists, each place once. Its badge, its panel, the last look and programs all get these. */
 import type { Finding } from '#shared/plan/check/check.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { maskedYearIn } from '#shared/plan/check/maskedYear.ts'
@@ -41,13 +41,15 @@ const isAboutMonth = ({ kind }: Finding): boolean => kind === 'month-differs' ||
 const monthKey = ({ block, title, task, months }: MonthlyItem): string =>
   verdictKey({ block, quote: title ?? task, metric: `months ${months.join()}` })
 
-/** Leaves out the findings that a question covers. A doubt is a question, or else one of the `readerNotes`. */
+/** Leaves out the findings that a question covers. */
 export function placesToCheck(
-  text: ReadPlan,
+  text: ReadPlan & { isFrozen?: boolean | undefined },
   findings: readonly Finding[],
   proofs: readonly ProofFinding[],
   table: TaskTable = taskTableOf(text.plan, withoutStruck(text.blocks)),
 ): Places {
+  // A frozen plan's table asks nothing, and has the totals that were voted on.
+  if (text.isFrozen) return { overspending: null, questions: [], findings, proofs }
   const questions = openQuestions(text, table)
   const totals = new Set(questions.flatMap(({ kind, block }) => (kind === 'wrong-total' ? block : [])))
   // Words that may be the total budget may have been read as a goal, which then needs no owner or deadline.

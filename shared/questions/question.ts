@@ -1,12 +1,12 @@
-/** What the screen asks the author. The table, 检查 and the last look show the same list (questions.ts). */
+/** What Gongni asks the author. The table, 检查, the last look and programs get the same list (questions.ts). */
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Amount, LeftOutSum, Plan, Sum } from '#shared/plan/plan.ts'
 import type { Entry } from '#shared/reading/budget/total.ts'
-import type { EntryQuestion } from '#shared/reading/reader/gaps.ts'
 import type { Span } from '#shared/reading/reader/text.ts'
 import type { Change } from '#shared/writing/change/change.ts'
 import type { EntryRef, Operation } from '#shared/writing/operations.ts'
+import type { EntryQuestion } from './choices.ts'
 
 export type ReadPlan = { plan: Plan; blocks: readonly Block[]; front?: Front | undefined }
 
@@ -41,7 +41,7 @@ export type Question =
   /** Whether a row is the one that she had dropped. */
   | (EntryPlace & { kind: 'work' })
   /** Which reading of a row's words holds. Without `choices`, she confirms the row or corrects it. */
-  | (EntryPlace & { kind: 'doubt'; choices: Exclude<EntryQuestion, { kind: 'undated' }> | null })
+  | (EntryPlace & { kind: 'doubt'; choices: EntryQuestion | null })
 
 export type QuestionOf<Kind extends Question['kind']> = Extract<Question, { kind: Kind }>
 

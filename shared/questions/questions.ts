@@ -1,4 +1,4 @@
-/** The one list of what the screen asks. Programs get the reader's longer list (reader/questions.ts). */
+/** The one list of a plan's open questions. */
 import { withoutStruck } from '#shared/reading/reader/text.ts'
 import { type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'

@@ -2,7 +2,6 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { type Passage, passageOf } from '#shared/reading/reader/gaps.ts'
 import { markerLength } from '#shared/reading/reader/entries.ts'
 import {
   clausesOf,
@@ -29,7 +28,7 @@ const clausesIn = memoizeWeak(({ text }: LiveBlock) => ({
 }))
 
 /** The sentence around a sum, or its clause if the sentence is long or has other figures. */
-function wordsAround(block: LiveBlock, sum: Sum): Passage {
+function wordsAround(block: LiveBlock, sum: Sum): { start: number; words: string } {
   const { text, offsets } = block
   const own = spanOf({ ...sum, start: offsets?.indexOf(sum.start) ?? sum.start })
   const around = (at: 'sentence' | 'comma'): Span => {
@@ -43,7 +42,8 @@ function wordsAround(block: LiveBlock, sum: Sum): Passage {
   const sentence = around('sentence')
   const rest = text.slice(sentence.start, own.start) + text.slice(own.end, sentence.end)
   const isOwn = sentence.end - sentence.start <= MAX_SENTENCE && !/\d/u.test(rest)
-  return passageOf(block, isOwn ? sentence : around('comma'))
+  const { start, end } = isOwn ? sentence : around('comma')
+  return { start: offsets?.[start] ?? start, words: text.slice(start, end) }
 }
 
 function shownWords(block: LiveBlock | undefined, sum: Sum): Pick<SumPlace, 'quote' | 'figure'> {

@@ -123,15 +123,6 @@ test('the badge, 检查, the table and the last look give one count, and 检查 
   await focus(plan).toBe('春游 title')
 })
 
-test('[R12] 检查 folds away a line that gave no row, and does not count it', async () => {
-  const { check } = await mount('2027年工作计划\n一、文体活动\n4/9 举办棋赛')
-  await check.open()
-  await check.text('没有发现矛盾或漏写的地方').waitFor()
-  expect(await check.quote('举办棋赛').count()).toBe(0)
-  await check.text('识别说明').click()
-  await check.quote('举办棋赛').waitFor()
-})
-
 test('[R14] the last look begins with money, and has one line for each kind', async () => {
   const { adoption } = await mount(
     `${SCHEDULE}三月：\n1、春游，车费200元（经费：250元）\n2、棋赛，奖品300元（经费：350元）\n三、经费来源\n上级补助5000元。\n行政拨款3000元。`,

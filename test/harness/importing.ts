@@ -2,7 +2,7 @@ import { strToU8 } from 'fflate'
 import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
 import type { Omission } from '#shared/reading/inputs/omissions.ts'
 import { type ReadPart, readParts } from '#shared/writing/import/readParts.ts'
-import { type Question, questionsOf } from '#shared/reading/reader/questions.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
 import { testId } from './ids.ts'
 
 type Imported = ReadPart & {
@@ -27,10 +27,6 @@ export async function importOf(file: string | Uint8Array, name = ''): Promise<Im
     items: part.plan.monthly.map(({ months, task, owner }) =>
       `${months.join()} ${task} ${owner ?? ''}`.trim(),
     ),
-    questions: questionsOf(part).map((question) => `${question.kind} ${wordsOf(question)}`),
+    questions: openQuestions(part).map(({ kind, quote }) => `${kind} ${quote}`),
   }
 }
-
-/** What a question is about. A gap quotes its whole run or table, so this gives its passages. */
-export const wordsOf = (question: Question): string =>
-  'passages' in question ? question.passages.map(({ words }) => words).join(' / ') : question.quote

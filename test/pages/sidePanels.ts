@@ -40,6 +40,11 @@ export class CheckPanel extends SidePanel {
     return this.root.locator('.check-place', { hasText: text })
   }
 
+  /** The words of every place that is counted, also in collapsed groups. */
+  places(): Promise<string[]> {
+    return this.root.locator('.check-place:not(.check-budget *)').allTextContents()
+  }
+
   /** A proofreading finding, by its message. */
   proof(message: string): Region {
     return new Region(

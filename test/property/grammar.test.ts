@@ -2,7 +2,6 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { printChinese, valueOf } from '#shared/plan/numbering/numerals.ts'
 import { sourceOf } from '#shared/plan/blocks/sourceOf.ts'
-import { gapsOf } from '#shared/reading/reader/gaps/gaps.ts'
 import { goalsIn } from '#shared/reading/reader/goals/goals.ts'
 import { itemsInProse } from '#shared/reading/reader/items/prose.ts'
 import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
@@ -223,10 +222,7 @@ test.each(WORST_CASES)('[R7] a text of nothing but %j is read without hanging', 
   const empty = [...goalsIn(`新建${source}个`), ...itemsInProse(`3月${source}活动`)].filter(
     ({ start, end }) => start >= end,
   )
-  const misplaced = gapsOf(plan, blocks)
-    .flatMap(({ passages }) => passages)
-    .filter((one) => words.get(one.block)?.slice(one.start, one.end) !== one.words)
-  expect([misquoted, empty, misplaced]).toEqual([[], [], []])
+  expect([misquoted, empty]).toEqual([[], []])
 })
 
 test('[R7] reads a sentence with more festivals than the argument limit', () => {

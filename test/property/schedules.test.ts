@@ -112,7 +112,7 @@ const FORMATS: Record<string, (grid: Grid) => Promise<Uint8Array> | string> = {
   'tabs without merged cells': (grid) => tabbed(ownCells(grid).map((cells) => cells.map(({ text }) => text))),
 }
 
-test('[R12] a generated schedule gives its items in every format, with at most one question', () =>
+test('a generated schedule gives its items in every format, with no question', () =>
   fc.assert(
     fc.asyncProperty(schedule, async (one) => {
       const items = one.months.flatMap(({ month, rows }) =>
@@ -124,7 +124,7 @@ test('[R12] a generated schedule gives its items in every format, with at most o
           plan.monthly.map(({ months, task }) => `${months.join()} ${task}`),
           format,
         ).toEqual(items)
-        expect(questions.length, format).toBeLessThanOrEqual(one.header === HEADERS.known ? 0 : 1)
+        expect(questions, format).toEqual([])
       }
     }),
     { seed: FIRST_SEED, numRuns: sampled(25, 1000) },

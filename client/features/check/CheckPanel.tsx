@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { useMemo, useRef, useSyncExternalStore } from 'react'
 import type { Finding } from '#shared/plan/check/check.ts'
 import type { BlockId, UserId } from '#shared/plan/ids.ts'
-import { listPlaces, type Places, placesToCheck } from '#shared/questions/placesToCheck.ts'
+import { listPlaces, placesToCheck } from '#shared/questions/placesToCheck.ts'
 import { amountWords } from '../../editor/readings/targetWords.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { conflictWords } from '../conflicts/messages/conflicts.ts'
@@ -17,7 +17,6 @@ import { exactWords } from '../fieldEditor/readingText.ts'
 import { FindingRow } from './FindingRow.tsx'
 import { QuestionList } from './QuestionList.tsx'
 import { questionWords } from './questionMessages.ts'
-import { ReaderNotes } from './ReaderNotes.tsx'
 import { renumber } from './quickFixes.ts'
 import type { TableTarget } from './tableTarget.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -55,12 +54,8 @@ export function CheckPanel(props: CheckPanelProps) {
   const proofs = useProofreading(typed, session.doc)
   const { overspent } = useMessages(questionWords)
   const isFrozen = useStage(session).round !== null
-  // A frozen plan's table asks nothing, and has the totals that were voted on.
   const places = useMemo(
-    (): Places =>
-      isFrozen
-        ? { overspending: null, questions: [], findings: props.findings, proofs: proofs.open }
-        : placesToCheck(typed, props.findings, proofs.open),
+    () => placesToCheck({ ...typed, isFrozen }, props.findings, proofs.open),
     [isFrozen, typed, props.findings, proofs.open],
   )
   const { overspending, questions, findings } = places
@@ -150,7 +145,6 @@ export function CheckPanel(props: CheckPanelProps) {
         />
       )}
       <BudgetSummary plan={typed.plan} questions={questions} onGo={onGo} />
-      {!isFrozen && !typed.front.summary && <ReaderNotes {...{ typed, onGo }} />}
       <div className="check-status">
         <Toast text={status} />
       </div>

@@ -8,6 +8,7 @@ import { typedPlanApi } from '#shared/wire/routes/typedPlan.ts'
 import { amendedVersion, nextVersion } from '../../features/adoption/versions.ts'
 import type { Deps } from '../../features/deps.ts'
 import { visiblePlans } from '../../features/plans/access.ts'
+import { loadFindings } from '../../features/plans/findings.ts'
 import { createPlan, deletePlan } from '../../features/plans/lifecycle.ts'
 import { planRow, planRows, summaryOf, typedPlan } from '../../features/plans/planRows.ts'
 import { runPlanJob } from '../../features/plans/runPlanJob.ts'
@@ -102,6 +103,11 @@ export function planRoutes(deps: Deps): Hono {
           }))
     return { id: plan.id, seq, plan: withConflicts(typed, conflicts) }
   })
+
+  handle(typedPlanApi.findings, async ({ by, plan }) => ({
+    seq: plan.seq,
+    findings: await loadFindings(store, by, plan),
+  }))
 
   return routes
 }

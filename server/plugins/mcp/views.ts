@@ -4,7 +4,6 @@ import { isBlank } from '#shared/plan/fields/fields.ts'
 import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import type { Amount } from '#shared/plan/plan.ts'
 import { type KeptBudgets, withYearBudgets } from '#shared/reading/budget/kept.ts'
-import { checkDoc } from '#shared/reading/proofreading/report.ts'
 import { FIELDS_OF } from '#shared/reading/reader/entries.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
@@ -88,8 +87,6 @@ export function table(source: Source): object {
     },
   }
 }
-
-export const findings = ({ encoded }: Source): object => ({ findings: checkDoc(decode(encoded), 'en') })
 
 export function comments(plan: StoredPlan): object {
   const remark = ({ author, text: words }: Remark): object => ({

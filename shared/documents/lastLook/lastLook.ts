@@ -1,8 +1,8 @@
 /** The last look before locking (定稿前检查): what should not pass into the adopted text unseen. */
 import type * as Y from 'yjs'
-import { check, type Finding, type FindingKind } from '#shared/plan/check/check.ts'
+import type { Finding, FindingKind } from '#shared/plan/check/check.ts'
 import { maskedYearIn } from '#shared/plan/check/maskedYear.ts'
-import { blockLabels } from '#shared/plan/numbering/numbering.ts'
+import { checkText } from '#shared/questions/checkText.ts'
 import {
   listPlaces,
   type Overspending,
@@ -16,12 +16,7 @@ import {
   type ProofFinding,
   type ProofKind,
 } from '#shared/reading/proofreading/finding.ts'
-import {
-  type Contradiction,
-  contradictionsOf,
-} from '#shared/reading/proofreading/contradictions/contradictions.ts'
-import { proofread } from '#shared/reading/proofreading/proofread.ts'
-import { makeReader } from '#shared/reading/reader/read.ts'
+import type { Contradiction } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
@@ -31,8 +26,6 @@ import type { PlanState } from '#shared/record/subjects.ts'
 import { listThreads, type Thread } from '#shared/record/threads.ts'
 import { placeOfWarning } from '#shared/text/factWarnings.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { isIgnored } from '#shared/text/ignoredFindings.ts'
-import { withNotes } from '#shared/text/withNotes.ts'
 import { openWarnings } from '../polish/check.ts'
 import { type Disagreement, disagreements } from './disagreements.ts'
 import { signingDateMismatch } from './signingDate.ts'
@@ -98,14 +91,8 @@ const hasRow = ({ kind }: { kind: string }): boolean => OWN_ROW.has(kind) || FAC
 export function reviewText(doc: Y.Doc, meetingDate: string, members: readonly string[] = []): TextReview {
   const frozen = frozenPlanOf(doc)
   const { front, blocks } = blocksOfDoc(doc)
-  // The frozen plan's offsets are in the whole text, and gaps need them in the block.
-  const reading = makeReader()(front, blocks)
-  const { plan } = reading
-  const contradictions = contradictionsOf({ ...reading, front }, members)
-  const proofs = proofread({ plan, blocks, labels: blockLabels(front, blocks) }).filter(
-    ({ key }) => !isIgnored(doc, key),
-  )
-  const checked = withNotes(check(plan, front, blocks), doc, { plan, blocks })
+  // The frozen plan's offsets are in the whole text, and the checks need them in the block.
+  const { plan, contradictions, findings: checked, proofs } = checkText({ front, blocks }, doc, members)
   const table = taskTableOf(plan, withoutStruck(blocks))
   const places = placesToCheck({ plan, blocks, front }, [...contradictions, ...checked], proofs, table)
   // The annex prints corrections, so there only a sentence can disagree with one.

@@ -13,17 +13,17 @@ function check(text: string, ...flags: string[]) {
 
 const TITLE = '青禾中学工会2027年工作计划'
 
-test('prints the findings and the reader’s questions in the order of the text, and exits with 0', async () => {
-  const sentence = '为丰富职工生活，今年要举办技能培训班4期，让大家都能参加。'
+test('prints the findings and the questions in the order of the text, and exits with 0', async () => {
+  const sentence = '另有上级补助5000元'
   const { code, out } = await check(
-    `设为首页 | 加入收藏\n${TITLE}\n一、措施\n${sentence}\n三、要求\n各组应地制宜。`,
+    `设为首页 | 加入收藏\n${TITLE}\n一、措施\n${sentence}。\n三、要求\n各组应地制宜。`,
     '--json',
   )
   const [message, block] = [expect.stringMatching(/./u), expect.stringMatching(/^b\d+$/u)]
   expect(code).toBe(0)
   expect(JSON.parse(out)).toEqual([
     { kind: 'clutter', message, quote: '设为首页 | 加入收藏', block },
-    { kind: 'question-prose', message, quote: sentence, block },
+    { kind: 'question-sum', message, quote: sentence, block },
     { kind: 'number-differs', message, quote: '三、要求', block },
     { kind: 'wrong-word', message: expect.stringContaining('因地制宜'), quote: '各组应地制宜', block },
   ])

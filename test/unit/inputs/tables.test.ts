@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { totalBudget } from '#shared/reading/budget/total.ts'
 import * as Y from 'yjs'
 import { layoutOf } from '#shared/reading/reader/tables/tableLayout.ts'
 import { withColumnRole } from '../../../client/editor/format/withColumnRole.ts'
@@ -67,15 +68,11 @@ test('a pasted cell of two lines gives two tasks, and the text after the table s
   expect(blocks.at(-1)?.text).toBe('以上安排,请周知。')
 })
 
-test.each(['04/05/2027', '第7周', '46496'])(
-  'a row dated %s stays an item and is asked about',
-  async (time) => {
-    expect(await importOf(CSV.replace('4月', time), 'a.csv')).toMatchObject({
-      items: ['举办棋赛 林芳', ITEMS[1]],
-      questions: ['lines 举办棋赛'],
-    })
-  },
-)
+test.each(['04/05/2027', '第7周', '46496'])('a row dated %s stays an item', async (time) => {
+  expect(await importOf(CSV.replace('4月', time), 'a.csv')).toMatchObject({
+    items: ['举办棋赛 林芳', ITEMS[1]],
+  })
+})
 
 test.each([
   ['1,800.5', 1800.5],
@@ -89,9 +86,9 @@ test.each([
   ['200元/人', undefined],
   ['人均200', undefined],
 ])('the amount %s is %s', async (cell, value) => {
-  const { plan, questions } = await importOf(`时间;事项;经费\n4月;举办棋赛;${cell}`, 'a.csv')
+  const { plan } = await importOf(`时间;事项;经费\n4月;举办棋赛;${cell}`, 'a.csv')
   expect(plan.monthly.map(({ amount }) => amount?.value)).toEqual([value])
-  expect(questions).toEqual(value === undefined ? [`unread ${cell}`] : [])
+  expect(totalBudget(plan).notes).toHaveLength(value === undefined ? 1 : 0)
 })
 
 test.each([
@@ -123,7 +120,7 @@ test('an amount shared by several tasks is asked about, and a slash is not an ow
     await importOf('时间,事项,负责人,经费\n4月,"1、举办棋赛\n2、清点图书",/,900', 'a.csv'),
   ).toMatchObject({
     items: ['4 举办棋赛', '4 清点图书'],
-    questions: ['unread 900'],
+    questions: [expect.stringMatching(/^sum .*900$/u)],
   })
 })
 

@@ -43,6 +43,7 @@ test('exports exactly the promised names', async () => {
     'GongniError',
     'Plan',
     'applyOperations',
+    'checkPlan',
     'exportPlan',
     'readDocument',
     'readPlan',

@@ -8,7 +8,6 @@ import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { openQuestions } from '#shared/questions/questions.ts'
 import type { SumPlace } from '#shared/questions/question.ts'
-import { readerNotes } from '#shared/questions/readerNotes.ts'
 import { settledSums } from '#shared/questions/sum.ts'
 import { taskTableOf } from '#shared/reading/table/table.ts'
 import { testId } from '../../harness/ids.ts'
@@ -33,8 +32,6 @@ const bold = ({ quote, figure }: SumPlace): string =>
 
 const asked = (text: Read): string[] =>
   openQuestions(text).map((one) => `${one.kind} ${'figure' in one ? bold(one) : one.quote}`)
-
-const notesOn = (text: Read) => readerNotes(text, 'en', (reason) => reason)
 
 const places = (text: Read): string[] => {
   const { front, blocks, plan } = text
@@ -116,18 +113,6 @@ describe('the list below the rows', () => {
 })
 
 describe('检查', () => {
-  test('[R12] keeps the gaps among its notes, outside its count', () => {
-    const text = read('一、文体活动\n4/9 举办棋赛')
-    expect([places(text), notesOn(text).map(({ quote }) => quote)]).toEqual([[], ['举办棋赛']])
-  })
-
-  test('keeps a second date among its notes too', () => {
-    const text = read('一、主要工作\n7月举办运动会，6月12日。')
-    expect(text.plan.monthly).toMatchObject([{ doubt: { reason: 'two-dates' } }])
-    expect(places(text)).toEqual([])
-    expect(notesOn(text).map(({ message }) => message)).toContain('two-dates')
-  })
-
   test('does not list a month that a member confirmed in an earlier release', () => {
     const text = read('一、月程安排\n三月：\n1、5月中旬举办歌会\n四月：\n1、棋赛')
     const { block, title } = text.plan.monthly[0] ?? expect.unreachable()

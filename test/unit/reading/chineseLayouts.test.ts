@@ -25,9 +25,8 @@ test.each([
 test('rows copied one cell to a line keep their own months, although cells are missing', async () => {
   const cells =
     '序号 巡查内容 巡查时间 范围 次数 1 防火道 另行安排 全场 2次 2 苗圃 4月 1次 3 宿舍 4 库房 9月-10月 1次 5 食堂 12月 1次'
-  const { items, questions } = await importOf(TITLE + cells.replaceAll(' ', '\n'))
+  const { items } = await importOf(TITLE + cells.replaceAll(' ', '\n'))
   expect(items).toEqual(['防火道', '4 苗圃', '宿舍', '9,10 库房', '12 食堂'])
-  expect(questions).toEqual(['undated 3\n宿舍'])
 })
 
 const calendar = (...rows: string[]) =>
@@ -42,10 +41,6 @@ describe('a calendar of weeks', () => {
     )
     expect([items, questions]).toEqual([['9 棋赛', '10 升旗', '10 体检'], []])
   })
-  test('asks if it names no month', async () =>
-    expect((await calendar('1 5 6 7 8 9 棋赛', '2 12 13 14 15 16 4.13体检')).questions).toEqual([
-      'lines 棋赛',
-    ]))
 })
 
 const periodOf = (...months: string[]) =>

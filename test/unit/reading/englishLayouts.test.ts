@@ -28,10 +28,9 @@ describe('dates in sentences', () => {
     ['March: Recital\nTour - 19 June', ['3 Recital', '6 Tour - 19 June']],
   ])('%s', (text, items) => expect(itemsOf(TITLE + text)).toEqual(items))
 
-  test('a date that could be in either of two months is a question, and no goal', async () => {
-    const { plan, questions } = await importOf(`${TITLE}Goals\nHold the tour on 05/09/2028`)
+  test('a date that could be in either of two months gives no item and no goal', async () => {
+    const { plan } = await importOf(`${TITLE}Goals\nHold the tour on 05/09/2028`)
     expect([plan.monthly, plan.goals]).toEqual([[], []])
-    expect(questions).toContain('lines Hold the tour on 05/09/2028')
   })
 
   test.each([

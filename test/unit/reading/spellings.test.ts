@@ -47,8 +47,8 @@ test('a festival dates the task that it leads', () => {
   expect(monthly.map(({ months }) => months)).toEqual([[6], [9]])
 })
 
-test('a school week gives an item whose month is asked for', async () => {
-  expect((await importOf(`${SCHEDULE}第五周：举办棋赛`)).questions).toEqual(['undated 第五周：举办棋赛'])
+test('a school week gives an item without a month', async () => {
+  expect((await importOf(`${SCHEDULE}第五周：举办棋赛`)).plan.monthly).toMatchObject([{ months: [] }])
 })
 
 test('full-width digits give the period and the signing date', () => {
@@ -66,13 +66,6 @@ test('a signing month heads no tasks, and teasers after it are clutter', async (
 
 test.each(['三个分会应当在年内完成改选。', '建立四位一体的帮扶体系。'])('%s has no goal', (line) => {
   expect(planGoalsOf(`云岭中学工会工作计划\n${line}`)).toEqual([])
-})
-
-test('a dated schedule line that gave no item is to be confirmed', async () => {
-  const { questions } = await importOf(
-    `${SCHEDULE}13月：举办棋赛\n二、保障措施\n13月：另议此事\n云岭中学工会\n2026年12月9日`,
-  )
-  expect(questions).toEqual(['lines 举办棋赛'])
 })
 
 test('goals that all start with a deadline stay goals', () => {

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { contentOfNodes } from '#shared/reading/inputs/planJson.ts'
-import { questionsOf } from '#shared/reading/reader/questions.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import { importOf, wordsOf } from '../../harness/importing.ts'
+import { importOf } from '../../harness/importing.ts'
 
 /** Reads a stored plan in which every match is struck through. */
 async function readStruck(source: string, struck: RegExp) {
@@ -27,7 +26,7 @@ async function readStruck(source: string, struck: RegExp) {
   read(front, plain)
   expect(read(front, blocks).plan).toEqual(plan)
   expect(readPlan(front, contentOfNodes(front, storedNodes(doc)).blocks)).toEqual(plan)
-  return { ...plan, questions: questionsOf({ plan, blocks }).map(wordsOf) }
+  return plan
 }
 
 test('[R3] struck text is neither read nor quoted, and offsets still count it', async () => {
@@ -38,17 +37,15 @@ test('[R3] struck text is neither read nor quoted, and offsets still count it', 
 test('a struck item is gone, even if its full stop remains', async () => {
   expect(await readStruck('四月份：\n1、举办棋赛。\n2、清点图书。', /举办棋赛/gu)).toMatchObject({
     monthly: [{ months: [4], task: '清点图书' }],
-    questions: [],
   })
 })
 
-test('a struck row is gone, and a struck time is asked for', async () => {
+test('a struck row is gone, and a struck time leaves its task undated', async () => {
   const table = '时间,事项,负责人\n3月,举办棋赛,林芳\n4月,清点图书,周平\n5月,组织春游,林芳'
   expect(await readStruck(table, /林芳|[45]月|组织春游/gu)).toMatchObject({
     monthly: [
       { months: [3], owner: null },
       { months: [], task: '清点图书' },
     ],
-    questions: ['清点图书'],
   })
 })

@@ -47,8 +47,8 @@ describe('a heading that names a report', () => {
     async (heading) =>
       expect(await itemsIn(`${heading}\n1.6月份起草提纲。\n三、其他`)).toEqual(['6 起草提纲']),
   )
-  test('has its dated entries asked about if it may head either', async () =>
-    expect((await read('一、摸清基本情况\n1.6月份走访林区。')).questions).toEqual(['lines 6月份走访林区。']))
+  test('gives no item if it may head either', async () =>
+    expect((await read('一、摸清基本情况\n1.6月份走访林区。')).items).toEqual([]))
 })
 
 test.each([

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { type Verdict, verdictKey } from '#shared/plan/decisions/verdicts.ts'
-import { questionsOf } from '#shared/reading/reader/questions.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { copyContent } from '#shared/text/copyContent.ts'
@@ -23,22 +22,20 @@ function judged(verdict: Verdict): Y.Doc {
   return doc
 }
 
-function counts({ front, blocks }: { front: Front; blocks: Block[] }): { items: number; questions: number } {
-  const plan = readPlan(front, blocks)
-  return { items: plan.monthly.length, questions: questionsOf({ plan, blocks, front }).length }
-}
+const itemCount = ({ front, blocks }: { front: Front; blocks: Block[] }): number =>
+  readPlan(front, blocks).monthly.length
 
 test.each([
   ['right', 1],
   ['wrong', 0],
-] as const)('an item judged %s is not asked about again, nor in next year’s copy', (verdict, items) => {
+] as const)('an item judged %s stays so, also in next year’s copy', (verdict, items) => {
   const doc = judged(verdict)
-  expect(counts(blocksOfDoc(doc))).toEqual({ items, questions: 0 })
+  expect(itemCount(blocksOfDoc(doc))).toBe(items)
   const draft = draftNextYear({ ...copyContent(doc, ''), progress: null }, 1, testId)
   const copy = new Y.Doc()
   writeBlocks(copy, draft.front, draft.blocks, draft.nodes)
   expect(blocksOfDoc(copy).blocks.at(-1)?.text).toContain('2027年5月')
-  expect(counts(blocksOfDoc(copy))).toEqual({ items, questions: 0 })
+  expect(itemCount(blocksOfDoc(copy))).toBe(items)
 })
 
 test('a verdict lapses when its words change, and an unreadable one is ignored', () => {
@@ -46,5 +43,5 @@ test('a verdict lapses when its words change, and an unreadable one is ignored',
   doc.getMap('front').set('verdict.1.a b', 7)
   const { front, blocks } = blocksOfDoc(doc)
   const edited = blocks.map((block) => ({ ...block, text: block.text.replace('登山', '骑行') }))
-  expect(counts({ front, blocks: edited })).toEqual({ items: 1, questions: 1 })
+  expect(itemCount({ front, blocks: edited })).toBe(1)
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { contradictionsOf } from '#shared/reading/proofreading/contradictions/contradictions.ts'
-import { checkReport } from '#shared/reading/proofreading/report.ts'
+import { checkReport } from '#shared/questions/report.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { applyToText } from '#shared/writing/change/change.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
@@ -129,10 +129,10 @@ test.each([
 })
 
 test.each(['Quiz (Sam) (Owner: Jo)', 'Meet weekly (Repeats: —)'])(
-  'only a program is told of the corrected words in %j',
+  'nobody is told of the corrected words in %j',
   (line) => {
     const text = planOf(JULY + line)
     expect(contradictionsOf(text)).toEqual([])
-    expect(checkReport(text, 'en').map(({ kind }) => kind)).toContain('contradiction')
+    expect(checkReport(text, 'en').map(({ kind }) => kind)).not.toContain('contradiction')
   },
 )

@@ -1,7 +1,7 @@
 /** Reordering, deleting and dropping rows, and the places and numbers of a table's rows. */
 import { describe, expect, test } from 'vitest'
 import { verdictKey } from '#shared/plan/decisions/verdicts.ts'
-import { questionsOf } from '#shared/reading/reader/questions.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { isInRunningText, readText, write } from '#shared/writing/write.ts'
@@ -261,7 +261,7 @@ describe.each(Object.entries(PLACES))('%s', (_name, [source, isAsked]) => {
           : row.entry.quote,
       ),
     )
-    expect(questionsOf(after)).toEqual([])
+    expect(openQuestions(after)).toEqual([])
   })
 
   test('cannot be dropped by a suggestion', () => {

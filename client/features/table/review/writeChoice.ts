@@ -1,8 +1,8 @@
 import type { Editor } from '@tiptap/core'
 import { correct, type FixFields, sumFix } from '#shared/plan/decisions/fix.ts'
 import { asReadKey, lostDashKey } from '#shared/plan/decisions/verdicts.ts'
+import { type EntryQuestion, fieldsOf } from '#shared/questions/choices.ts'
 import { hasValues, type Reading } from '#shared/reading/reader/entries.ts'
-import { type EntryQuestion, fieldsOf } from '#shared/reading/reader/gaps.ts'
 import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { langFor } from '#shared/writing/fields/fieldWords.ts'
 import { applyToEditor } from '../../../editor/commands/write.ts'
@@ -16,17 +16,15 @@ import { formatField } from '../../fieldEditor/fieldWords.ts'
 import { saveEntries } from '../../fieldEditor/saveEntries.ts'
 import { currentFix, writeFix } from '../../fieldEditor/writeFix.ts'
 
-type Asked = Exclude<EntryQuestion, { kind: 'undated' }>
-
 /** The values of a question's choices: figures, months, or the amount as it was read. */
-function valuesOfChoices(question: Asked): FixFields[] {
+function valuesOfChoices(question: EntryQuestion): FixFields[] {
   if (question.kind === 'amount') return [{ amount: sumFix(question.amount) }]
   if (question.kind === 'months') return question.choices.map((months) => ({ months: [...months] }))
   return question.choices.map((choice) => fieldsOf(choice, question.entry))
 }
 
 /** Whether a choice only confirms what the text has already. */
-export function isAsWritten(question: Asked, choice: number): boolean {
+export function isAsWritten(question: EntryQuestion, choice: number): boolean {
   const { amount, ...values } = valuesOfChoices(question)[choice] ?? {}
   return amount !== undefined || hasValues(question.entry, values)
 }
@@ -48,7 +46,7 @@ const keepAsRead = (editor: Editor, entry: Reading): void =>
  * Answers a question about the editor's current text, in one undo step. Another value is written into the text, as
  * the form would. A goal or item block confirms the value that it has by a stored correction, and prose by a verdict.
  */
-export function writeChoice(editor: Editor, ref: EntryRef, question: Asked, choice: number): void {
+export function writeChoice(editor: Editor, ref: EntryRef, question: EntryQuestion, choice: number): void {
   const { block, kind, entry } = question
   const chosen = valuesOfChoices(question)[choice]
   if (chosen === undefined) return

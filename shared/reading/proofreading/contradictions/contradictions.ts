@@ -253,12 +253,9 @@ function statementsAbout(subjects: readonly Subject[], statements: readonly Stat
   return about
 }
 
-/**
- * The open contradictions of a plan, in text order: one for each entry and field. `members` are people's names.
- * A program also gets those that a correction has answered, as it did from earlier releases.
- */
+/** The open contradictions of a plan, in text order: one for each entry and field. `members` are people's names. */
 export function contradictionsOf(
-  whole: PlanReading & { front: Front; isForProgram?: boolean | undefined },
+  whole: PlanReading & { front: Front },
   members: readonly string[] = [],
 ): Contradiction[] {
   const { front, plan, text, sources } = whole
@@ -325,7 +322,7 @@ export function contradictionsOf(
       const byField = Map.groupBy([...about, ...outside], ({ field }) => field)
       const all = [...byField.values()].flatMap((list) => list.slice(0, MAX_STATEMENTS))
       const isExplained = (one: Statement): boolean =>
-        (!whole.isForProgram && isAnswered(one, subject, block.text)) ||
+        isAnswered(one, subject, block.text) ||
         isInEnteredTime(one, subject, block.text) ||
         isOthersSeason(one, subject, all) ||
         isAccountedFor(one, subject, near, setting)

@@ -85,7 +85,7 @@ describe('a sum without a verb of raising', () => {
     expect(valuesOf(inGoals(`${line}\nBuy a piano for £700.`))).toBe('=900'))
   test('is asked about elsewhere', async () =>
     expect((await importOf(`Choir Plan 2028\n${line}\nSet aside £700 for a piano.`)).questions).toEqual([
-      `figures ${line.slice(0, -1)}`,
-      'unread Set aside £700',
+      `sum ${line.slice(0, -1)}`,
+      'sum Set aside £700 for a piano',
     ]))
 })

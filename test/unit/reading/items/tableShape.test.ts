@@ -1,7 +1,5 @@
 import { expect, test } from 'vitest'
 import writeExcelFile from 'write-excel-file/universal'
-import { gapsOf } from '#shared/reading/reader/gaps/gaps.ts'
-import { gapText } from '#shared/reading/reader/questionText.ts'
 import { importOf } from '../../../harness/importing.ts'
 
 type Rows = (string | number | null)[][]
@@ -10,17 +8,16 @@ const csv = (...rows: string[]) => importOf(rows.join('\n'), 'a.csv')
 const sheet = async (rows: Rows) =>
   importOf(new Uint8Array(await (await writeExcelFile(rows).toBlob()).arrayBuffer()))
 
-test('[R12] the text beside the dates is the work, and the guess is one question', async () =>
+test('the text beside the dates is the work', async () =>
   expect(await csv('联系点,何时,牵头人', '东区锅炉房,4月,林芳', '传达室,9月,周平')).toMatchObject({
     items: ['4 东区锅炉房 林芳', '9 传达室 周平'],
-    questions: ['column 东区锅炉房 / 传达室'],
   }))
 
 test.each([
   ['姓名,何时', '林芳,4月', '周平,9月'],
   ['何时,人数', '4月,30', '9月,45'],
-])('[R12] a table of %s has dates and no items, so it asks', async (...rows) =>
-  expect(await csv(...rows)).toMatchObject({ items: [], questions: ['column 4月 / 9月'] }),
+])('a table of %s has dates and no items', async (...rows) =>
+  expect(await csv(...rows)).toMatchObject({ items: [] }),
 )
 
 test.each(['序号,时间,事项,负责人', '序号,何时,做啥,负责人'])(
@@ -115,12 +112,7 @@ test.each([
   ['时间,事项', '04/05/2027', '11.09.2027'],
   ['何时,做啥', '04-05-2027', '11/09/2027'],
   ['时间,事项', '04/05', '25/09'],
-])('[R12] under %s, asks whether the day comes first in %s', async (header, first, second) => {
-  const { plan, blocks, items } = await csv(header, `${first},举办棋赛`, `${second},组织秋游`)
-  const gaps = gapsOf(plan, blocks)
+])('under %s, gives no month to %s, whose day may come first', async (header, first, second) => {
+  const { items } = await csv(header, `${first},举办棋赛`, `${second},组织秋游`)
   expect(items).toEqual(['举办棋赛', '组织秋游'])
-  expect(gaps).toMatchObject([
-    { passages: [{ date: [4, 5], months: [] }, { date: [expect.any(Number), 9] }] },
-  ])
-  expect(gaps.map((gap) => gapText(gap, 'zh-Hans')).join()).toContain('日在前')
 })

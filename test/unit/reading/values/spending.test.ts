@@ -78,7 +78,7 @@ test.each([
 ])('[R14] %s is left out, and asked about', async (task) => {
   const { plan, questions } = await importOf(inMarch(task))
   expect(totalBudget(plan)).toMatchObject({ sums: [], notes: [{ reason: 'doubt' }] })
-  expect(questions).toContain(`amount ${task}`)
+  expect(questions).toEqual([expect.stringMatching(/^sum /u)])
 })
 
 test.each([
@@ -185,17 +185,17 @@ test.each(['建成书屋2个，经费900元，用于下列工作。', '建成书
 )
 
 test.each([
-  ['加强阵地建设（经费：3000元）。', ['经费：3000元']],
+  ['加强阵地建设（经费：3000元）。', []],
   ['5月举办比赛。经费3000元。', ['经费3000元']],
-  ['5月举办比赛，经费800元。另购器材，预算3000元。', ['预算3000元']],
-  ['5月举办比赛。服装款3000元由工会承担。', ['服装款3000元']],
-  ['每季度举办比赛，地点轮换，一场300元。', ['一场300元']],
+  ['5月举办比赛，经费800元。另购器材，预算3000元。', ['另购器材，预算3000元']],
+  ['5月举办比赛。服装款3000元由工会承担。', ['服装款3000元由工会承担']],
+  ['每季度举办比赛，地点轮换，一场300元。', ['每季度举办比赛，地点轮换，一场300元']],
   ['5月举办比赛（经费：800元）。', []],
-  ['5月举办比赛，场地费用2000元，奖品费用1000元，合计3000元。', []],
-  ['全年总预算5万元。去年经费4万元。', []],
-])('in %s, the budgets that no entry took are %j', async (text, unread) => {
+  ['5月举办比赛，场地费用2000元，奖品费用1000元，合计3000元。', ['场地费用2000元', '奖品费用1000元']],
+  ['全年总预算5万元。去年经费4万元。', ['去年经费4万元']],
+])('in %s, the sums that are asked about are %j', async (text, asked) => {
   const { questions } = await importOf(`2027年工作计划\n一、主要工作\n${text}`)
-  expect(questions.filter((one) => one.startsWith('unread'))).toEqual(unread.map((one) => `unread ${one}`))
+  expect(questions).toEqual(asked.map((one) => `sum ${one}`))
 })
 
 test.each([
