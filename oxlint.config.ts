@@ -33,6 +33,13 @@ const READER_MODULES = 'read matchRows answers entries frontMatter gaps lines su
 const UPGRADE_ENTRIES = [
   // Events
   'shared/record/events.ts',
+  // Frozen plans
+  'shared/record/adoption/freeze.ts',
+  'shared/reading/table/shortTitle.ts',
+  'shared/reading/budget/kept.ts',
+  // Baselines
+  'server/plugins/year/progress/baselines.ts',
+  'client/sync/storage/baselineCache.ts',
 ]
 
 /** Each plugin, and those that it may import. The core imports only the files directly in a `plugins` folder. */
@@ -116,7 +123,8 @@ const BY_ALIAS: Pattern = { regex: '^(\\.\\./)+shared/', message: 'Import it as 
 const NODE = ['node:*', 'node:*/*', 'ws', 'kysely']
 
 function otherPlugins(folder: string): Pattern {
-  const [, top, name] = folder.split('/')
+  // The steps for a year's baseline belong to its plugin.
+  const [, top, name] = folder.replace('shared/upgrade/year', 'shared/plugins/year').split('/')
   if (top !== 'plugins' || name === undefined)
     return { regex: `(^|/)plugins/[^/]+/`, message: 'The core reaches a plugin only through a hook.' }
   const allowed = PLUGINS[name]

@@ -1,5 +1,5 @@
 import { DEFAULT_LIMITS, type Limits } from '../lib/limits.ts'
-import { ClosedYears } from './adoption/closedYears.ts'
+import { Baselines } from './adoption/baselines.ts'
 import { FrozenTexts } from './adoption/frozenTexts.ts'
 import { SyncTimes } from './adoption/syncTimes.ts'
 import type { Database, LockScope, Maintenance } from './database.ts'
@@ -67,7 +67,7 @@ export class Store {
   readonly autoVersions: AutoVersions
   readonly journal: Journal
   readonly frozenTexts: FrozenTexts
-  readonly closedYears: ClosedYears
+  readonly baselines: Baselines
   readonly syncTimes: SyncTimes
   readonly files: Files
   readonly templates: Templates
@@ -101,7 +101,7 @@ export class Store {
     this.permissions = new Permissions(db)
     this.journal = new Journal(db)
     this.frozenTexts = new FrozenTexts(db)
-    this.closedYears = new ClosedYears(db)
+    this.baselines = new Baselines(db)
     this.syncTimes = new SyncTimes(db)
     this.files = new Files(db)
     this.templates = new Templates(db)

@@ -157,6 +157,7 @@ export type Tables = {
   }
   frozen_texts: { plan: PlanId; round: EventId; seq: number; seal: string | null; canonical: string }
   plan_summaries: { plan: PlanId; seq: number; summary: string }
+  baselines: { plan: PlanId; baseline: string }
   closed_years: { plan: PlanId; event: EventId; baseline: string }
   sync_times: { plan: PlanId; user: UserId; at: number }
   files: { hash: FileHash; type: FileType; size: number; bytes: Uint8Array }

@@ -119,23 +119,21 @@ const Entry = {
   title: z
     .string()
     .optional()
-    .describe(
-      'Its words without labelled fields, such as “Owner: Tom”. Absent if 0.5 or earlier froze the plan.',
-    ),
+    .describe('Its words without labelled fields, such as “Owner: Tom”. A frozen plan may lack it.'),
   from: z.iso
     .date()
     .optional()
     .describe(
-      'The first day of an item’s time; a goal has none. Absent if the year is unknown, or 0.5 or earlier froze the plan.',
+      'The first day of an item’s time; a goal has none. Absent if the year is unknown. A frozen plan may lack it.',
     ),
   to: z.iso
     .date()
     .optional()
     .describe(
-      'The last day of an item’s time, or a goal’s deadline. Absent if the year is unknown, or 0.5 or earlier froze the plan.',
+      'The last day of an item’s time, or a goal’s deadline. Absent if the year is unknown. A frozen plan may lack it.',
     ),
   words: FieldWords.optional().describe(
-    'Its fields as written. Absent if it has none, or 0.5 or earlier froze the plan.',
+    'Its fields as written. Absent if it has none. A frozen plan may lack it.',
   ),
 }
 
@@ -172,7 +170,7 @@ export const Goal = z
       .literal(true)
       .optional()
       .describe(
-        'Set if the bound `<=` or `>=` excludes `value`: under 20, 超过20人. Absent if 0.8 or earlier froze the plan.',
+        'Set if the bound `<=` or `>=` excludes `value`: under 20, 超过20人. A frozen plan may lack it.',
       ),
     targetEntered: z
       .literal(true)
@@ -329,16 +327,16 @@ export const Plan = z
       .array(Sum)
       .optional()
       .describe(
-        'Spending that belongs to no goal or item, such as the lines of a budget section. Absent if there is none, or 0.6 or earlier froze the plan.',
+        'Spending that belongs to no goal or item, such as the lines of a budget section. Absent if there is none. A frozen plan may lack it.',
       ),
     budget: Budget.optional().describe(
-      'Absent if the text has no sums but the counted budgets of its entries, or 0.6 or earlier froze the plan.',
+      'Absent if the text has no sums but the counted budgets of its entries. A frozen plan may lack it.',
     ),
     dropped: z
       .array(Dropped)
       .optional()
       .describe(
-        'What a member took out of the task table, so that it is not tracked. Absent if there is none, or 0.6 or earlier froze the plan.',
+        'What a member took out of the task table, so that it is not tracked. Absent if there is none. A frozen plan may lack it.',
       ),
     review: z
       .array(BlockId)

@@ -189,7 +189,6 @@ export const progress: Subject<ProgressState, typeof ProgressEvent> = {
         break
       case 'budget-set':
         state.progress.budget = body.amount
-        if (body.reread !== undefined) state.progress.isReread = body.reread
         break
       case 'score-entered':
         setCells(body.row, { [body.column]: body.value })

@@ -39,7 +39,7 @@ const OutlineChoices = z.object({
 })
 export type OutlineChoices = z.infer<typeof OutlineChoices>
 
-/** What the outline screen stores. Its lists have one point a line. Only released versions ask for `highlights`. */
+/** What a summary is drafted with. Its lists have one point a line. */
 export const SummaryAnswers = z.object({
   highlights: z.array(Text).max(MAX_HIGHLIGHTS).optional(),
   honours: Text.optional(),
@@ -81,7 +81,7 @@ export const summaryAnswers: Subject<Record<SummaryKind, SummaryAnswers>, typeof
   },
   reduce(state, { body }) {
     if (body?.kind !== 'summary-answered') return
-    // Answers from a released version know nothing of the outline, and must not discard it.
+    // Answers without an outline keep the stored one.
     const outline = body.answers.outline ?? state.summaryAnswers[body.summary].outline
     state.summaryAnswers[body.summary] = { ...body.answers, ...(outline && { outline }) }
   },

@@ -13,7 +13,7 @@ export type Stamps = z.infer<typeof Stamps>
 export const markDraftedFrom = (doc: Y.Doc, stamps: Stamps): void =>
   void doc.getMap(FRONT).set(KEY, JSON.stringify(stamps))
 
-/** Null for a summary of release 0.4 or earlier. */
+/** Null for a summary without stamps, such as an imported one. */
 export function readDraftedFrom(doc: Y.Doc): Stamps | null {
   try {
     return Stamps.parse(JSON.parse(String(doc.getMap(FRONT).get(KEY))))
@@ -21,7 +21,3 @@ export function readDraftedFrom(doc: Y.Doc): Stamps | null {
     return null
   }
 }
-
-/** Releases 0.3 and 0.4 stored hashes of the drafted sentences instead. */
-export const wasDrafted = (doc: Y.Doc): boolean =>
-  [...doc.getMap(FRONT).keys()].some((key) => key === KEY || key.startsWith('drafted.1.'))

@@ -25,8 +25,11 @@ export const releasedPath = (release: Release, name: string): string =>
 export const releasedFile = (release: Release, name: string): Buffer =>
   gunzipSync(readFileSync(releasedPath(release, `${name}.gz`)))
 
+/** Without the empty `budgetReadings` of a year's progress, which is no field today. */
 export const releasedJson = (release: Release, name: string) =>
-  JSON.parse(releasedFile(release, name).toString())
+  JSON.parse(releasedFile(release, name).toString(), (key, value) =>
+    key === 'budgetReadings' && value === null ? undefined : value,
+  )
 
 /** Queries a release's database as that release left it. */
 export function releasedRows<Row>(release: Release, sql: string, file = 'gongni.sqlite'): Row[] {

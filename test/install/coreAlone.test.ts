@@ -73,7 +73,7 @@ test('[soak] without its plugins the core type-checks, builds and passes the mai
     { cwd: root },
   )
   expect(plugins).toContain(join('server', 'plugins', 'year'))
-  for (const folder of plugins) rmSync(join(root, folder), { recursive: true })
+  for (const folder of [...plugins, 'shared/upgrade/year']) rmSync(join(root, folder), { recursive: true })
   for (const side of SIDES) {
     const list = join(root, side, 'plugins/index.ts')
     const emptied = readFileSync(list, 'utf8')

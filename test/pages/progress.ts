@@ -25,7 +25,6 @@ export class ReportForm extends Dialog {
 export class ProgressPage extends Screen {
   readonly form = new ReportForm(this.page)
   readonly pendingNote = this.root.locator('.progress-pending')
-  readonly budgetChoice = this.root.locator('.budget-choice')
   readonly selectAll = this.root.getByRole('checkbox', { name: '全选', exact: true })
   readonly rows = this.root.locator('.tracked')
   readonly ledger = this.root.locator('.ledger').first().getByRole('row')

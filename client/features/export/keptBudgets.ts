@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
-import { isReleased } from '#shared/reading/budget/reread.ts'
+import { type KeptBudgets, mayKeepBudgets } from '#shared/reading/budget/kept.ts'
 import { currentRound } from '#shared/record/adoption/rounds.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { NetworkError } from '../../api/errors.ts'
@@ -12,7 +11,7 @@ import { loadFrozenSource } from './frozenCopy.ts'
 const load = PLUGINS.find(({ keptBudgets }) => keptBudgets)?.keptBudgets
 
 /**
- * The budgets that a year keeps from 0.5 or earlier. Rejects with NetworkError if the plan's amounts may be such, and the
+ * The budgets that a year keeps. Rejects with NetworkError if the plan's amounts may be such, and the
  * device has never seen its year.
  */
 export async function loadKeptBudgets(me: Me, session: PlanSession): Promise<KeptBudgets | null> {
@@ -20,8 +19,7 @@ export async function loadKeptBudgets(me: Me, session: PlanSession): Promise<Kep
   // Guests cannot read the year.
   if (load === undefined || me.guest || round?.status !== 'adopted') return null
   const { frozen } = await loadFrozenSource(session)
-  if (frozen && [...frozen.plan.monthly, ...frozen.plan.goals].some(isReleased))
-    return load(me.user.id, session.plan)
+  if (frozen && mayKeepBudgets(frozen.plan)) return load(me.user.id, session.plan)
   if (round.amends === undefined) return null
   // A later amendment has today's amounts, and may keep only the year's stated total.
   return load(me.user.id, session.plan).catch((error: unknown) => {

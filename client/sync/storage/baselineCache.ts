@@ -1,13 +1,16 @@
 /** What a device needs besides the journal to show progress offline. A failing store behaves as an empty one. */
 import { z } from 'zod'
 import { PlanId, type UserId } from '#shared/plan/ids.ts'
-import { Baseline } from '#shared/record/progress/baseline.ts'
+import type { Baseline } from '#shared/record/progress/baseline.ts'
+import { readBaselineCopy } from '#shared/upgrade/baselines/steps.ts'
 import { KnownMember } from '#shared/wire/api.ts'
 import { Idb, resultOf } from './idb.ts'
 import { baselineStoreName } from './names.ts'
 
-const CachedBaseline = z.object({ baseline: Baseline, roster: z.array(KnownMember) })
-export type CachedBaseline = z.infer<typeof CachedBaseline>
+const Stored = z.object({ baseline: z.unknown(), roster: z.array(KnownMember) })
+
+/** An outdated baseline is shown until the server has sent its own. */
+export type CachedBaseline = { baseline: Baseline; roster: KnownMember[]; isOutdated?: boolean }
 
 const STORE = 'baselines'
 
@@ -38,7 +41,9 @@ export async function saveBaseline(user: UserId, plan: PlanId, cached: CachedBas
 
 export async function readBaseline(user: UserId, plan: PlanId): Promise<CachedBaseline | null> {
   const root = PlanId.catch(plan).parse(await run(user, 'readonly', (store) => store.get(`version ${plan}`)))
-  return CachedBaseline.safeParse(await run(user, 'readonly', (store) => store.get(root))).data ?? null
+  const stored = Stored.safeParse(await run(user, 'readonly', (store) => store.get(root))).data
+  const copy = readBaselineCopy(stored?.baseline)
+  return stored && copy ? { ...copy, roster: stored.roster } : null
 }
 
 /** The plans whose progress this device has shown. */

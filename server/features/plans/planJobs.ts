@@ -13,7 +13,6 @@ import { withSourceOffsets } from '#shared/reading/reader/lines.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import type { OpenConflict } from '#shared/record/conflicts.ts'
 import { searchableText, type SearchableText } from '#shared/record/search/entries.ts'
-import { wasDrafted } from '#shared/text/draftedFrom.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { presentVersions } from '#shared/writing/merge/present.ts'
@@ -73,5 +72,3 @@ export function presentConflicts({
 }
 
 export const searchable = (text: EncodedText): SearchableText => searchableText(decode(text))
-
-export const hasDraftedMarks = (text: EncodedText): boolean => wasDrafted(decode(text))

@@ -4,6 +4,7 @@ import { keptBudgets, progressSheets, yearDownload } from './export/downloads.ts
 import { progressHooks } from './progress/hooks.ts'
 import { scoreHooks } from './progress/scoreHooks.ts'
 import { stageHooks } from './progress/stageHooks.ts'
+import { storeMissingBaselines } from './progress/storeMissing.ts'
 import { calendarRoutes } from './routes/calendars.ts'
 import { progressRoutes } from './routes/progress.ts'
 
@@ -11,6 +12,7 @@ import { progressRoutes } from './routes/progress.ts'
 export const year: ServerPlugin = {
   routes: [progressRoutes, calendarRoutes],
   eventHooks: [progressHooks, scoreHooks, stageHooks],
+  jobs: [storeMissingBaselines],
   sheets: progressSheets,
   keptBudgets,
   download: yearDownload,

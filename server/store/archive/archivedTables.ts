@@ -123,6 +123,7 @@ export const ARCHIVED = {
     { plan: 'plan' },
     { plan: PlanId, round: EventId, seq: int, seal: text.nullable(), canonical: text },
   ),
+  baselines: table(['plan'], { plan: 'plan' }, { plan: PlanId, baseline: text }),
   closed_years: table(['event'], { plan: 'plan' }, { plan: PlanId, event: EventId, baseline: text }),
   plan_files: table(
     ['hash'],

@@ -54,7 +54,7 @@ export function repeatsIn(item: MonthlyItem, span: DaySpan, named = namedRepeats
   const { every, times = 1 } = recurrence
   const interval = every === 'year' ? 12 : (MONTH_INTERVALS[every] ?? 1)
   if (months.length > 0 && interval > 1) {
-    // Single months say when a rarer task is due, but 1月至12月 only bounds it. Released plans have no `from`.
+    // Single months say when a rarer task is due, but 1月至12月 only bounds it. A frozen item may lack `from`.
     const isBound = lengthOf(span) >= interval && (from !== undefined || times > 1)
     return isBound
       ? repeatsIn({ ...item, months: [] }, span, named)

@@ -1,61 +1,20 @@
-/** A year's tables and files show the budgets that it keeps from its release, with today's reading as a note. */
-import { type Amount, ceilingOf, type Goal, type MonthlyItem, type Plan } from '#shared/plan/plan.ts'
-import type { RenderedDocument } from '../render/tree.ts'
-import { isReleased, withCurrentBudgets } from './reread.ts'
-import { type Entry, totalBudget } from './total.ts'
-import { currencyKey } from '../reader/values.ts'
+/** The budgets of an adopted plan's tables and files. */
+import type { Plan } from '#shared/plan/plan.ts'
+import type { CostedPlan } from '#shared/upgrade/budgets/kept.ts'
+import { isReleased } from '#shared/upgrade/budgets/reread.ts'
+import { BUDGET_UPGRADES, type Costing } from '#shared/upgrade/budgets/steps.ts'
+import { upgrade } from '#shared/upgrade/step.ts'
+import type { Entry } from './total.ts'
 
-type KeptItem = Pick<MonthlyItem, 'block' | 'task' | 'months'> & { budget: number | null }
+export type { CostedPlan, KeptBudgets } from '#shared/upgrade/budgets/kept.ts'
+export { unsaidFields } from '#shared/upgrade/budgets/reread.ts'
 
-/** `stated` is the total in the text. It is absent for a version that an amendment has replaced. */
-export type KeptBudgets = { currency: string; stated?: number | null; items: KeptItem[] }
+/** A frozen plan for totals and sheets: with the year's `kept` budgets, or else with those that its words give. */
+export const withYearBudgets = (frozen: Costing['frozen'], kept: Costing['kept']): CostedPlan =>
+  upgrade(BUDGET_UPGRADES, { frozen, kept, plan: frozen.plan }).plan
 
-/** `keptTotal` replaces the total that today's reader finds in the text. */
-export type CostedPlan = Plan & { keptTotal?: Amount | null }
-
-const nameOf = ({ block, task, months }: Omit<KeptItem, 'budget'>): string =>
-  JSON.stringify([block, task, months])
-
-const exactly = (value: number | null, unit: string): Amount | null =>
-  value === null ? null : { comparator: '=', value, valueMax: null, unit }
-
-const isSame = (one: Amount | null, other: Amount | null): boolean =>
-  one && other
-    ? ceilingOf(one) === ceilingOf(other) && currencyKey(one.unit) === currencyKey(other.unit)
-    : one === other
-
-/** A frozen plan for totals and sheets: with the year's `kept` budgets, or else with those that its words give today. */
-export function withYearBudgets(
-  frozen: { plan: Plan; document: RenderedDocument },
-  kept: KeptBudgets | null | undefined,
-): CostedPlan {
-  const plan = withCurrentBudgets(frozen)
-  if (!kept) return plan
-  const { costs, leftOut } = totalBudget(plan)
-  const keep = <T extends Entry>(entry: T, cost: Amount | null): T => {
-    const current = costs.get(entry) ?? null
-    return !isReleased(entry) || isSame(cost, current)
-      ? entry
-      : { ...entry, isReread: false, kept: { cost, current } }
-  }
-  const budgets = new Map(kept.items.map((item) => [nameOf(item), item.budget]))
-  const keepItem = (item: MonthlyItem, at: number): MonthlyItem => {
-    const budget = budgets.get(nameOf(item))
-    const unit = frozen.plan.monthly[at]?.amount?.unit ?? kept.currency
-    // A year has no figure for an amount in another currency.
-    const isForeign = budget === null && currencyKey(unit) !== currencyKey(kept.currency)
-    return budget === undefined || isForeign ? item : keep(item, exactly(budget, kept.currency))
-  }
-  // Those years did not track the budgets of goals, but their files had the frozen amounts.
-  const keepGoal = (goal: Goal, at: number): Goal =>
-    costs.has(goal) || leftOut.has(goal) ? keep(goal, frozen.plan.goals[at]?.amount ?? null) : goal
-  return {
-    ...plan,
-    monthly: plan.monthly.map(keepItem),
-    goals: plan.goals.map(keepGoal),
-    ...(kept.stated !== undefined && { keptTotal: exactly(kept.stated, kept.currency) }),
-  }
-}
+/** Whether the year may have other budgets for these goals and items than their words give. */
+export const mayKeepBudgets = ({ monthly, goals }: Plan): boolean => [...monthly, ...goals].some(isReleased)
 
 /** Whether any goal or item has a figure that its words do not give today. */
 export function hasKeptBudgets({ monthly, goals }: Plan): boolean {

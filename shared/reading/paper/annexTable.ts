@@ -25,7 +25,6 @@ type SumRow = { name: string; amount: Amount; note: string }
 /** The text already lists the costs, so they get one line here. Without it, an empty column would say that there are none. */
 function sumRows({ rows, totals, costs, combination, lang }: TaskTable, plan: Plan): SumRow[] {
   const words = PRINTED_WORDS[lang]
-  // A plan that 0.6 or earlier froze has no `budget`, and did not print its total.
   const [uncounted, stated] = [uncountedSums(plan).length, plan.budget?.stated?.amount]
   const entries = sumsOf(rows.flatMap(({ cost }) => cost ?? []))
   const others = sumsOf(costs.map(({ amount }) => amount))

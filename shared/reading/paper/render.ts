@@ -11,7 +11,6 @@ import type { NodeJson } from '#shared/text/toDoc.ts'
 import { readPlan } from '../reader/read.ts'
 import { withoutStruck } from '../reader/text.ts'
 import type { AnnexIndex, PrintedText } from '../render/annex.ts'
-import { issuerLines } from '../render/issuerLines.ts'
 import { type BlockContext, NO_CONTEXT, renderNode } from '../render/nodes.ts'
 import { correctionNote } from '../render/notes.ts'
 import { entriesByBlock } from '../render/printedFields.ts'
@@ -83,20 +82,16 @@ function renderBody(nodes: readonly NodeJson[], contexts: readonly BlockContext[
 /** A plan's paper, with the typed plan that was read on the way. */
 export type RenderedPlan = PrintedText & { plan: Plan; annex?: AnnexIndex | undefined }
 
-/**
- * `placement` replaces the plan's own setting, and `read` today's reader. `asReleased` prints the signature as 0.8
- * did. Does not change `doc`.
- */
+/** `placement` replaces the plan's own setting, and `read` and `signatureOf` today's rules. Does not change `doc`. */
 export function renderPlan(
   doc: Y.Doc,
   placement?: FieldPlacement,
   read = readPlan,
-  asReleased = false,
+  signatureOf = signatureLines,
 ): RenderedPlan {
   const { front, blocks } = blocksOfDoc(doc)
   const plan = read(front, blocks)
   const { lang, title } = plan
-  const signatureOf = asReleased ? issuerLines : signatureLines
   const [nodes, contexts] = [storedNodes(doc), blockContexts(front, blocks, plan, signatureOf)]
   const top = missingTitle(title, blocks)
   const typed = [...top, ...renderBody(nodes, contexts)]

@@ -4,10 +4,7 @@ import { signatureIndexes } from '../reader/frontMatter.ts'
 /** Enough for joint issuers, their date and a few empty lines. */
 const LINES_BEFORE = 10
 
-/**
- * The indexes of the issuer and the date, also where they precede a table that is not marked as an appendix. Releases
- * up to 0.8 printed just these as the signature, so the codes of their plans depend on this result.
- */
+/** The indexes of the issuer and the date, also where they precede a table that is not marked as an appendix. */
 export function issuerLines(blocks: readonly Block[]): Set<number> {
   const found = signatureIndexes(blocks)
   for (const [index, { cell }] of blocks.entries()) {

@@ -2,10 +2,10 @@
 import type { Front } from '#shared/plan/blocks/block.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { givenName } from '#shared/plan/decisions/nameKeys.ts'
+import { firstCompactTitle } from '#shared/upgrade/frozen/annexTitle.ts'
 import { EVENT_VERBS, PHRASES } from '../reader/entries.ts'
 import { BUDGET_WORD, NAMES_BUDGET, ROLES, TOTAL } from '../reader/values.ts'
 import { pattern, toSimplified, withFlags } from '../reader/text.ts'
-import { releasedTitle } from './releasedTitle.ts'
 import type { TitledRow } from './table.ts'
 
 /** Noncharacters that stand for each character of a column's value, so that the same patterns serve every row. */
@@ -114,8 +114,8 @@ export function shortTitle(row: TitledRow): string {
 }
 
 /** A row's title in this plan's compact annex. */
-export const compactTitle = (row: TitledRow, { annexVersion }: Front): string =>
-  annexVersion ? shortTitle(row) : releasedTitle(row)
+export const compactTitle = (row: TitledRow, { annexVersion }: Pick<Front, 'annexVersion'>): string =>
+  annexVersion ? shortTitle(row) : firstCompactTitle(row)
 
 /** A title may start in the middle of its sentence. A name such as iPad keeps its spelling. */
 export const capitalised = (title: string, lang: Plan['lang']): string =>

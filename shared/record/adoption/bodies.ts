@@ -143,10 +143,10 @@ const NAMES_OF_BODIES: readonly [MeetingBody, RegExp][] = [
 export const bodyInName = (name: string): MeetingBody | undefined =>
   NAMES_OF_BODIES.find(([, pattern]) => pattern.test(name))?.[0]
 
-/** A round of an earlier version has no body. Its name tells, or else its rule. */
+/** A motion may name no body. The meeting's name then tells, or else its rule. */
 export function bodyOf({ body, meeting, rule }: RoundTerms): MeetingBody {
   const named = bodyInName(meeting)
-  // Those versions had no general meeting, and their papers must not change.
+  // An association's meeting has papers of its own, so it must be named as the body.
   const known = isAssociation(named) ? undefined : named
   return body ?? known ?? (presetOf(rule)?.startsWith('congress') ? 'workers' : 'committee')
 }

@@ -98,7 +98,7 @@ const Motion = z.object({
   fingerprint: Fingerprint,
   /** The meeting or body that decides, such as 工会委员会第三次会议. */
   meeting: Line.min(1),
-  /** Absent from rounds of earlier versions. */
+  /** Without it, `bodyOf` infers one. */
   body: MeetingBody.optional(),
   rule: Rule,
   /** 应到. */
@@ -109,7 +109,7 @@ const Motion = z.object({
   amends: Version.optional(),
   /** The void version from which this one was drafted. Set by the server. */
   redrafts: Version.optional(),
-  /** The baseline reading of the server that froze the text. Set by the server, after release 0.6. */
+  /** `READING`. Set by the server. */
   reading: z.int().optional(),
   /** The year counts the rows of the task table. Set by the server. An amendment follows the plan's first version. */
   tracksTable: z.boolean().optional().meta({ readOnly: true }),

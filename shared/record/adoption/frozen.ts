@@ -13,7 +13,7 @@ export const FrozenPlan = z.object({
   format: z.literal(FROZEN_HEADER.format),
   version: z.literal(FROZEN_HEADER.version),
   document: RenderedDocument,
-  /** See `asTyped`. It is outside `document`, in which earlier releases refuse unknown keys. */
+  /** See `asTyped`. */
   typed: Blocks.optional(),
   annex: AnnexIndex.optional(),
   /** As the API gives it, with offsets in the whole source text. */

@@ -40,10 +40,7 @@ const Quorum = z
     'Expected the share 1/1 and strict beside a number of people',
   )
 
-/**
- * Earlier releases drop `people` when they parse a rule. They refuse this unreachable share, and so skip the round
- * and ask for an upgrade instead of counting it by another quorum.
- */
+/** The share cannot be reached, so whoever ignores `people` cannot count the round by another quorum. */
 export const quorumOf = (people: number | null): z.infer<typeof Quorum> => ({
   numerator: 1,
   denominator: 1,

@@ -14,17 +14,15 @@ export const Criterion = z.object({
   /** The wording on the sheet, if it is not the quote. */
   text: z.string().optional(),
   group: z.string().optional(),
-  /** Only released versions read this row. It is on the sheet only if it has scores. */
+  /** A line with points that is no criterion. It is on the sheet only if it has scores. */
   superseded: z.literal(true).optional(),
 })
 export type Criterion = z.infer<typeof Criterion>
 
 export type { DateSpan }
 
-/** Rises when the same text and reports give other rows or totals. See "Closed years" in docs/develop/formats.md. */
+/** Stamped on rounds and closings, to tell them from those that shared/upgrade converts. It never rises, because baselines are stored. */
 export const READING = 12
-/** That of release 0.3. Years that it and 0.2 closed are still read this way. */
-export const RELEASED_READING = 5
 
 /** An amendment has dropped what is `removed`. It is kept for its reports. */
 const tracked = { key: Key, removed: z.boolean() }
@@ -103,16 +101,7 @@ const Closed = z.object({
 })
 export type Closed = z.infer<typeof Closed>
 
-/** The budgets that the chair can choose, in the place of the baseline's fields of the same names. */
-const Reread = z.object({
-  currency: z.string(),
-  budget: z.number().nullable(),
-  total: BudgetTotal.optional(),
-  items: z.array(z.object({ key: Key, budget: z.number().nullable() })),
-})
-export type Reread = z.infer<typeof Reread>
-
-/** What progress is measured against: the latest adopted version, with keys that survive amendments. */
+/** What progress is measured against: the latest adopted version, with keys that survive amendments. It is stored at adoption. */
 export const Baseline = Plan.pick({ lang: true, title: true, organisation: true, sections: true }).extend({
   version: z.literal(1),
   reading: z.int().default(0),
@@ -137,17 +126,26 @@ export const Baseline = Plan.pick({ lang: true, title: true, organisation: true,
   currency: z.string(),
   /** The total that the text states. */
   budget: z.number().nullable(),
-  /** What the budgets of goals and items come to, from reading 8. */
+  /** What the budgets of goals and items come to. */
   total: BudgetTotal.optional(),
   undecided: z
     .enum(['text', 'items'])
     .optional()
     .describe(
-      'The budget that undecided sums could still change: the total in the `text`, or the sum of the `items` and costs. Absent if there are none, or if 0.6 or earlier froze the plan.',
+      'The budget that undecided sums could still change: the total in the `text`, or the sum of the `items` and costs. Absent if there are none.',
     ),
-  reread: Reread.optional().describe(
-    'Another reading of the budgets of a year that 0.6 or earlier adopted, if it differs. These figures apply once a `budget-set` has `reread: true`.',
-  ),
+  kept: z
+    .object({
+      correction: z.object({ planned: z.number(), currency: z.string(), leftOut: z.int() }).optional(),
+    })
+    .optional()
+    .describe(
+      'Set if the year keeps budgets that its words may not give. The plan’s files then show these figures. `correction` is the total by its words, if that differs.',
+    ),
+  rowPerOccurrence: z
+    .literal(true)
+    .optional()
+    .describe('Set if the closed year has a row for each time that an item was due, and counts only those.'),
   closed: Closed.optional(),
 })
 export type Baseline = z.infer<typeof Baseline>

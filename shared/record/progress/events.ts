@@ -172,8 +172,6 @@ export const ProgressEvent = z.discriminatedUnion('kind', [
     kind: z.literal('budget-set'),
     /** The amount overrides the total read from the text; null goes back to it. */
     amount: Figure.nullable(),
-    /** The chair takes the baseline's `reread` figures, or declines them. Without the field, the last choice stands. */
-    reread: z.boolean().optional(),
   }),
   Score.extend({ kind: z.literal('score-entered'), column: ScoreColumn }),
   /** Scores that the reviewing body entered itself. */

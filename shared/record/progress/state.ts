@@ -49,8 +49,6 @@ export type ProgressState = {
   scores: ReadonlyMap<string, ScoreCells>
   sheet: ReadonlyMap<string, RowEdits>
   budget: number | null
-  /** Whether the chair took the baseline's `reread` figures. It is absent until the chair has chosen. */
-  isReread?: boolean
   /** The `year-closed` event, until the year is reopened. */
   closed?: { event: EventId; reading: number | undefined; addsRepeats?: true | undefined } | undefined
 }

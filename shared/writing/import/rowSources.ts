@@ -6,8 +6,7 @@ import { clausesOf, sentencesIn, withoutStruck } from '#shared/reading/reader/te
 import { uncapitalised } from '#shared/reading/render/annex.ts'
 import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import type { RowCells } from '#shared/reading/table/rowWords.ts'
-import { releasedTitle } from '#shared/reading/table/releasedTitle.ts'
-import { shortTitle } from '#shared/reading/table/shortTitle.ts'
+import { compactTitle, shortTitle } from '#shared/reading/table/shortTitle.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import type { Passage } from '../operations.ts'
 import type { ReadText } from '../change/workingCopy.ts'
@@ -32,7 +31,7 @@ function withEntries(rows: readonly RowCells[], entries: readonly TaskRow[]): Ro
     const { cells } = entry
     if (listed.has(titleOf(cells))) return { entry, cells }
     // The file does not say which version of the compact annex it has.
-    const title = [releasedTitle(entry)].find((one) => listed.has(bareWords(one))) ?? shortTitle(entry)
+    const title = [compactTitle(entry, {})].find((one) => listed.has(bareWords(one))) ?? shortTitle(entry)
     return { entry, cells: { ...cells, title } }
   })
   const read = Map.groupBy(printed, ({ cells }) => titleOf(cells))

@@ -7,6 +7,7 @@ import { digest as browserSha256 } from '../../../node_modules/lib0/hash/sha256.
 import { BlockId } from '#shared/plan/ids.ts'
 import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { codeOf, matchesCode } from '#shared/record/adoption/code.ts'
+import { earlierSignature } from '#shared/upgrade/frozen/forms.ts'
 import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import { canonical as canonicalOf } from '#shared/record/journal.ts'
@@ -47,7 +48,7 @@ test.each<[string, (doc: Y.Doc) => unknown]>([
 
 test('a plan that was adopted with only its date as the signature keeps its code and its Word file', async () => {
   const doc = importDoc('Work plan 2027\nWe meet monthly.\nJo Whitaker, Secretary\n8 January 2027')
-  const released = frozenPlanOf(doc, undefined, true)
+  const released = frozenPlanOf(doc, undefined, earlierSignature)
   const ends = [released, frozenPlanOf(doc)].map(({ document }) => document.blocks.slice(-2))
   expect(ends.map((lines) => lines.map(({ type }) => type))).toEqual([
     ['paragraph', 'signature'],

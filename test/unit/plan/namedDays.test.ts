@@ -3,9 +3,11 @@ import { check } from '#shared/plan/check/check.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import { type Baseline, RELEASED_READING } from '#shared/record/progress/baseline.ts'
-import { buildBaseline, buildBaselineAs } from '#shared/plugins/year/progress/baseline/build.ts'
+import type { Baseline } from '#shared/record/progress/baseline.ts'
+import { UNRECORDED } from '#shared/upgrade/readings.ts'
+import { readAs } from '#shared/upgrade/year/readAs.ts'
 import { baselineOf, progressOf, reported, versionOf, workKeys } from '../../harness/progress.ts'
+import { missingBaseline } from '../../harness/upgrade/years.ts'
 
 const planOf = (line: string): string => `2026年工会工作计划\n一、主要措施\n${line}`
 
@@ -74,10 +76,10 @@ test.each([
   const version = versionOf(planOf(line))
   // No release froze a count.
   for (const { recurrence } of version.frozen.plan.monthly) delete recurrence?.times
-  const released = buildBaselineAs(RELEASED_READING, version)
+  const released = readAs(UNRECORDED, [version])
   expect(daysOf(released)[0]).toBe(was)
   const report = reported({ work: workKeys(released, '')[index], status: 'done' })
-  const { work } = progressOf(buildBaseline(version), [report])
+  const { work } = progressOf(missingBaseline(version), [report])
   expect(work.filter(({ status }) => status === 'done')).toMatchObject([
     { origin: 'scheduled', span: { first: day } },
   ])

@@ -6,7 +6,6 @@ import { ApiError } from '../../../api/errors.ts'
 import type { Slots } from '../../types.ts'
 import { AddGoalDialog } from '../progress/list/AddGoalDialog.tsx'
 import { TrackingList } from '../progress/list/TrackingList.tsx'
-import { BudgetChoice } from '../progress/page/BudgetChoice.tsx'
 import { Cards, type Part } from '../progress/page/Cards.tsx'
 import { Ledger } from '../progress/page/Ledger.tsx'
 import { isYearEnding } from '../progress/report/newReport.ts'
@@ -55,8 +54,6 @@ function Overview({ view, link, lacksText }: ViewProps & Shell & { link: URLSear
   const onAddGoal = (): void => setAddingGoal(true)
   const isReported =
     progress.counts.done > 0 && progress.rows.every((row) => row.goal !== null || !awaitsReport(row))
-  const needsBudgetChoice =
-    role === 'chair' && mayReport(role, stage) && progress.state.isReread === undefined
   const props = { view, onOpen: setTarget }
   return (
     <>
@@ -69,7 +66,6 @@ function Overview({ view, link, lacksText }: ViewProps & Shell & { link: URLSear
       )}
       {view.isVoid && <p className="note tone-warn">{refused['plan-void']}</p>}
       {stage === 'closed' && <p className="note tone-neutral">{words.closed}</p>}
-      {(part === 'budget' || needsBudgetChoice) && <BudgetChoice view={view} />}
       {lacksText && isReported && isYearEnding(progress) && mayReport(role, stage) && (
         <p className="note tone-good row between nowrap progress-sent">
           {words.allReported}{' '}

@@ -1,7 +1,7 @@
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { reportedTables } from '#shared/plugins/year/export/progressTables.ts'
-import { keptBudgetsOf } from '#shared/plugins/year/progress/budgetReadings.ts'
+import { keptBudgetsOf } from '#shared/plugins/year/progress/yearBudget.ts'
 import { type Progress, rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
 import { reducePending } from '#shared/record/reduce.ts'
@@ -54,5 +54,5 @@ export async function keptBudgets(user: UserId, plan: PlanId): Promise<KeptBudge
   // Without a stored baseline, a network failure must not pass for a year that keeps nothing.
   if ((await readBaseline(user, plan)) === null) await fetchBaseline(user, plan, null).catch(ignoreNotFound)
   const year = await loadYear(user, plan)
-  return year && keptBudgetsOf(year.progress.baseline, year.progress.state, plan)
+  return year && keptBudgetsOf(year.progress.baseline, plan)
 }

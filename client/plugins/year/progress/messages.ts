@@ -94,24 +94,6 @@ export const progressWords = messages({
       `计划通过时还有金额没有确定，所以不计算剩余。${isOpen ? '可由主席设置总预算，或发起修订来确定。' : ''}`,
     noBudget: '没有从计划中读到预算，可由主席设置。',
     basis: { chair: '预算由主席设置。', text: '预算是计划写明的总额。', items: '预算是下列各项的经费之和。' },
-    reread: {
-      title: '预算的两种算法',
-      none: '未计',
-      was: (amount: string | null) =>
-        amount ? `这份计划的预算原先是${amount}，` : '这份计划原先没有读到预算，',
-      now: (amount: string | null) =>
-        amount ? `共拟升级后按正文算得${amount}。` : '共拟升级后没有读到预算。',
-      items: (count: number) => `共拟升级后按正文重新计算，有${count}项经费与原先不同，总预算不变。`,
-      unstated: '前者是正文里写的数，后者是各项经费之和。',
-      usesKept: '目前沿用原先的数字。',
-      usesReread: '主席已改用新算的数字。',
-      chairChooses: '是否改用，由主席决定。',
-      listed: (count: number) => `查看不同的${count}项`,
-      keep: (amount: string) => `沿用${amount}`,
-      take: (amount: string) => `改用${amount}`,
-      keepAmounts: '沿用原先的数字',
-      takeAmounts: '改用新算的数字',
-    },
   },
   'zh-Hant': {
     invented: '這裡的填報是虛構的範例。',
@@ -232,24 +214,6 @@ export const progressWords = messages({
       chair: 'The chair set this budget.',
       text: 'This is the total that the plan states.',
       items: 'The budget is the sum of the amounts below.',
-    },
-    reread: {
-      title: 'Two readings of the budget',
-      none: 'not counted',
-      was: (amount) =>
-        amount ? `This plan’s budget was ${amount}. ` : 'No budget was found in this plan before. ',
-      now: (amount) => `Since its upgrade, Gongni ${amount ? `reads it as ${amount}` : 'finds none'}. `,
-      items: (count) =>
-        `Since its upgrade, Gongni reads ${count} of the amounts differently. The total budget is the same. `,
-      unstated: 'The first figure is stated in the text, and the second is the sum of the items. ',
-      usesKept: 'The earlier figures apply. ',
-      usesReread: 'The chair has chosen the new figures.',
-      chairChooses: 'The chair decides whether to change them.',
-      listed: (count) => `Amounts that differ (${count})`,
-      keep: (amount) => `Keep ${amount}`,
-      take: (amount) => `Use ${amount}`,
-      keepAmounts: 'Keep the earlier figures',
-      takeAmounts: 'Use the new figures',
     },
   },
 })

@@ -1,6 +1,5 @@
 import { equalityDeep } from 'lib0/function'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
-import { READING } from '#shared/record/progress/baseline.ts'
 import { type Progress, rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
@@ -57,10 +56,7 @@ export async function fetchBaseline(
     call(progressApi.baseline, {
       params: { plan },
       query: {
-        known:
-          cached?.baseline.closed || cached?.baseline.reading === READING
-            ? cached.baseline.current
-            : undefined,
+        known: cached?.isOutdated ? undefined : cached?.baseline.current,
         from: cached?.baseline.span.first,
         closed: cached?.baseline.closed?.event ?? 'open',
       },

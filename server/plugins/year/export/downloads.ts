@@ -2,7 +2,7 @@
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { reportedTables } from '#shared/plugins/year/export/progressTables.ts'
-import { keptBudgetsOf } from '#shared/plugins/year/progress/budgetReadings.ts'
+import { keptBudgetsOf } from '#shared/plugins/year/progress/yearBudget.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
 import { adoptedVersions } from '../../../features/adoption/versions.ts'
@@ -10,7 +10,6 @@ import type { Viewer } from '../../../features/export/viewer.ts'
 import { ApiError } from '../../../lib/apiError.ts'
 import { workerModule } from '../../../lib/workers/jobs.ts'
 import type { DownloadHook } from '../../types.ts'
-import { readRecordState } from '../../../store/record/recordState.ts'
 import type { Store } from '../../../store/store.ts'
 import { loadBaseline, loadProgress } from '../progress/loadProgress.ts'
 import { loadBinder, streamBinder } from './binder.ts'
@@ -33,7 +32,7 @@ export async function progressSheets(store: Store, plan: PlanId, viewer: Viewer)
 /** Every viewer gets these, because a file shows only the figures of its own text. */
 export async function keptBudgets(store: Store, plan: PlanId): Promise<KeptBudgets | null> {
   const baseline = await loadBaseline(store, plan)
-  return baseline && keptBudgetsOf(baseline, (await readRecordState(store, baseline.root)).progress, plan)
+  return baseline && keptBudgetsOf(baseline, plan)
 }
 
 export const yearDownload: DownloadHook = async (deps, { plan, by, request }, viewer) => {

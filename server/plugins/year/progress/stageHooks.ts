@@ -7,7 +7,7 @@ import { isAdopted } from '#shared/record/visibility.ts'
 import { adoptedVersions, isVoid } from '../../../features/adoption/versions.ts'
 import type { EffectContext, EventHooks } from '../../../features/plans/hookTypes.ts'
 import { ApiError } from '../../../lib/apiError.ts'
-import { loadBaseline } from './loadProgress.ts'
+import { storeBaselines, storeClosing } from './baselines.ts'
 
 /** Passes the event to one version that lags behind, whose own effect passes it to the next. */
 async function propagateStage(
@@ -30,8 +30,7 @@ async function closeSummarisedYear({ store, plan, append }: EffectContext): Prom
   const adopted = await store.plans.find(plan)
   if (adopted?.summary !== 'year-end' || adopted.summarises === null) return
   const summarised = await store.plans.find(adopted.summarises)
-  if (summarised && isYearOpen(summarised.stage))
-    await append({ kind: 'year-closed', reading: READING }, summarised.id)
+  if (summarised && isYearOpen(summarised.stage)) await append({ kind: 'year-closed' }, summarised.id)
 }
 
 /** A void year-end summary closes no year, unless another one still stands. */
@@ -53,10 +52,10 @@ async function reopenSummarisedYear(
 async function followAdoption(_body: unknown, context: EffectContext): Promise<void> {
   if (currentRound(context.state.rounds)?.status !== 'adopted') return
   await inheritStage(context)
+  await storeBaselines(context.store, context.plan)
   await closeSummarisedYear(context)
 }
 
-/** A year keeps the budgets that it was adopted with, so the round records which reading gave them. */
 const withReading = async <Body extends object>(body: Body): Promise<Body> => ({ ...body, reading: READING })
 
 export const stageHooks: EventHooks = {
@@ -68,6 +67,8 @@ export const stageHooks: EventHooks = {
   'meeting-corrected': {
     async effect(body, context) {
       const [was, is] = [context.before, context.state].map(({ rounds }) => currentRound(rounds)?.status)
+      if (body.changes.date !== undefined)
+        await storeBaselines(context.store, context.plan, { isRedated: true })
       if (is === 'void' && was !== 'void') await reopenSummarisedYear(body, context)
       if (is === 'adopted' && was === 'void') await closeSummarisedYear(context)
     },
@@ -75,10 +76,9 @@ export const stageHooks: EventHooks = {
   'year-reopened': { effect: propagateStage },
   'year-started': { effect: propagateStage },
   'year-closed': {
+    prepare: withReading,
     async effect(body, context) {
-      const { store, plan, id } = context
-      const baseline = await loadBaseline(store, plan)
-      if (baseline?.root === plan) await store.closedYears.save(id, baseline)
+      await storeClosing(context.store, context.plan)
       await propagateStage(body, context)
     },
   },

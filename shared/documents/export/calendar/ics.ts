@@ -3,9 +3,9 @@ import { type DaySpan, isoDate, nextDay } from '#shared/plan/calendar/days.ts'
 import { expandRecurrence, namedRepeats, recurrenceOf } from '#shared/plan/calendar/recurrence.ts'
 import { activeSpans, repeatsIn } from '#shared/plan/calendar/repeats.ts'
 import { dueDay, itemRanges, type MonthRange, planRange } from '#shared/plan/calendar/spans.ts'
-import { fieldsIn, withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { isReleased } from '#shared/reading/budget/reread.ts'
+import { unsaidFields } from '#shared/reading/budget/kept.ts'
 import type { Costs, Entry } from '#shared/reading/budget/total.ts'
 import { type Adoption, adoptionLines } from '../adoption.ts'
 import { printable } from '../characters.ts'
@@ -15,15 +15,6 @@ import { asidesOf, goalRow, itemRow, type SheetRow } from '../rows.ts'
 
 /** Nothing is added up in a calendar, so every budget is given in words. */
 const NO_COSTS: Costs = new Map()
-
-/** A plan frozen by 0.5 or earlier has a field's words only in its tail, which the title leaves out. */
-function unsaidFields(entry: Entry, said: string): string[] {
-  if (!isReleased(entry)) return []
-  const text = 'task' in entry ? entry.task : entry.quote
-  return fieldsIn(text)
-    .filter(({ from, to }) => !said.includes(text.slice(from, to)))
-    .map(({ start, to }) => text.slice(start, to))
-}
 
 function describe(entry: Entry, row: SheetRow, { lang, title }: Plan, adopted: readonly string[]): string {
   const { columns, colon } = LABELS[lang]
@@ -118,7 +109,7 @@ export function writeIcs(
     const title = item.title || String(row.title)
     for (const span of spans) {
       const named = namedRepeats(item, span)
-      // Released plans have neither field, and keep one event where no rule fits. So does 每学期, which has no dates.
+      // An item with neither `times` nor `from` has one event where no rule fits. So does 每学期, which has no dates.
       const { times, text = '' } = item.recurrence ?? {}
       const isDivided = item.recurrence && (times ?? (item.from && !/[学學]期/u.test(text)))
       const repeats = isDivided ? repeatsIn(item, span) : named

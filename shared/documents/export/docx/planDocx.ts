@@ -6,12 +6,10 @@ import { pageField } from '#shared/plan/blocks/layout.ts'
 import { MASTHEAD_FIELDS, mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { sealStructure, STRUCTURE_NAMESPACE, writeStructure } from '#shared/reading/inputs/docx/structure.ts'
 import { JSON_HEADER } from '#shared/reading/inputs/planJson.ts'
-import { renderPlan } from '#shared/reading/paper/render.ts'
-import { asTyped } from '#shared/reading/render/annex.ts'
 import type { RenderedBlock, RenderedDocument } from '#shared/reading/render/tree.ts'
 import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
-import { canonical } from '#shared/record/journal.ts'
+import { hasFrozenText } from '#shared/record/adoption/freeze.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { exportedBody, exportedFront } from '../exportedText.ts'
 import { createBase, exportedText } from '../../review/base.ts'
@@ -126,11 +124,7 @@ export async function writeAdoptedDocx(
   requested: DocxOptions,
 ): Promise<Uint8Array> {
   // A device may hold edits that missed the freeze, which must not travel with the file.
-  const frozen = canonical(asTyped(adopted.frozen).blocks)
-  const isFrozenText = [false, true].some(
-    (asReleased) => canonical(asTyped(renderPlan(doc, undefined, undefined, asReleased)).blocks) === frozen,
-  )
-  if (!isFrozenText) return writeFrozenDocx(adopted, document, requested)
+  if (!hasFrozenText(doc, adopted.frozen)) return writeFrozenDocx(adopted, document, requested)
   // The code covers the plan's own red head and 文号, so an export can only add what is missing.
   const options = { ...requested, ...mastheadOf(document, requested) }
   const { letterhead, documentNumber } = document

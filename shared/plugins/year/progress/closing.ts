@@ -21,12 +21,3 @@ export function closeBaseline(baseline: Baseline, state: ProgressState, event: E
     },
   }
 }
-
-/** The same text as release 0.2 tracked it: no measures, short titles or merges, and every goal counted as a whole. */
-export const asFirstReading = (baseline: Baseline): Baseline => ({
-  ...baseline,
-  reading: 0,
-  items: baseline.items.map(({ title: _title, into: _into, ...item }) => item),
-  goals: baseline.goals.map(({ title: _title, ...goal }) => ({ ...goal, perUnit: false, proposed: true })),
-  measures: [],
-})

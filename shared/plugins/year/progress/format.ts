@@ -3,11 +3,11 @@ import { parseDate } from '#shared/plan/calendar/spans.ts'
 import type { MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { formatLeftOut } from '#shared/reading/budget/words.ts'
 import { formatAmount, partInWords, targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
-import type { DateSpan } from '#shared/record/progress/baseline.ts'
+import type { Baseline, DateSpan } from '#shared/record/progress/baseline.ts'
 import type { GoalProgress, Row, Work } from './rows.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import type { ProgressState } from '#shared/record/progress/state.ts'
-import { type BudgetReadings, remainderOf, type Spending } from './budgetReadings.ts'
+import { remainderOf, type Spending } from './yearBudget.ts'
 import { PROGRESS_WORDS } from './words.ts'
 
 type Lang = Plan['lang']
@@ -129,16 +129,12 @@ export function formatSpending(
     .join(words.comma)
 }
 
-/** The note beside a budget that the year keeps; '' if today's reader has no better figure. */
+/** The note beside a budget that the year keeps; '' unless its words give another figure. */
 export function formatBudgetCorrection(
-  { budgetReadings, state }: { budgetReadings: BudgetReadings | null; state: ProgressState },
+  { baseline: { kept }, state }: { baseline: Baseline; state: ProgressState },
   lang: Lang,
 ): string {
-  if (budgetReadings === null || state.isReread) return ''
-  const { kept, reread } = budgetReadings
-  // The sum of the items does not correct a total that the text states.
-  if (reread.planned === null || reread.planned === kept.planned || (kept.isStated && !reread.isStated))
-    return ''
-  const amount = formatFigure(reread.planned, reread.currency, lang)
-  return PROGRESS_WORDS[lang].corrected(amount + formatLeftOut(reread.leftOut, lang))
+  if (!kept?.correction || state.budget !== null) return ''
+  const { planned, currency, leftOut } = kept.correction
+  return PROGRESS_WORDS[lang].corrected(formatFigure(planned, currency, lang) + formatLeftOut(leftOut, lang))
 }

@@ -1,7 +1,6 @@
 import type { EventId } from '#shared/plan/ids.ts'
 import type { Baseline, Closed } from '#shared/record/progress/baseline.ts'
 import type { Status } from '#shared/record/progress/events.ts'
-import { asChosen, type BudgetReadings, budgetReadings, leftOutOf, plannedOf } from './budgetReadings.ts'
 import { goalRows } from './goalRows.ts'
 import { ownerLinker, type RosterEntry } from './owners.ts'
 import { findRepeats, type Repeat, withoutHeld } from './repeats.ts'
@@ -11,6 +10,7 @@ import type { RowContext } from './sources.ts'
 import type { ProgressState, Report } from '#shared/record/progress/state.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { workRows } from './workRows.ts'
+import { leftOutOf, plannedOf } from './yearBudget.ts'
 
 export type Budget = {
   planned: number | null
@@ -32,7 +32,6 @@ export type Counts = Record<Status | 'total', number>
 
 /** All lists of reports are oldest first, and leave out withdrawn ones and the held figures of `repeats`. */
 export type Progress = {
-  /** Its budgets are those that the chair chose. */
   baseline: Baseline
   state: ProgressState
   /** The tracking list without its hidden rows: items and measures in the order of the text, added work, goals. */
@@ -46,7 +45,6 @@ export type Progress = {
   counts: Counts
   goals: GoalProgress[]
   budget: Budget
-  budgetReadings: BudgetReadings | null
   ledger: LedgerEntry[]
   scores: ScoreSheet | null
   reports: Report[]
@@ -118,12 +116,11 @@ function asClosed(rows: readonly Row[], closed: Closed): Row[] {
 
 /** Linear in occurrences plus reports. With `through`, reports dated after that day are left out. */
 export function rollUp(
-  adopted: Baseline,
+  baseline: Baseline,
   state: ProgressState,
   roster: readonly RosterEntry[],
   through?: string,
 ): Progress {
-  const baseline = asChosen(adopted, state)
   const entered = byDate(
     [...state.reports.values()].filter(({ withdrawn, date }) => !withdrawn && date <= (through ?? date)),
   )
@@ -160,7 +157,6 @@ export function rollUp(
     counts: closed?.counts ?? countWork(rows.filter(baseline.tracksTable ? isTableRow : isCounted)),
     goals: rows.flatMap(({ goal }) => goal ?? []),
     budget: { ...budgetOf(baseline, state, ledger), ...(closed && { planned: closed.planned }) },
-    budgetReadings: budgetReadings(adopted, state),
     ledger,
     scores: scoreSheet(baseline, state),
     reports,

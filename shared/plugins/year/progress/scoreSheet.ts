@@ -35,7 +35,7 @@ export type ScoreSheet = {
   total: Columns
   /** Taken off the sheet by the chair. */
   removed: ScoreRow[]
-  /** Rows that a released version read and that have scores. Removing them brings up the text's criteria. */
+  /** Rows that are no criteria but have scores. Removing them brings up the text's criteria. */
   superseded: string[]
 }
 

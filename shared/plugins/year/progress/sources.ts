@@ -23,8 +23,8 @@ export type Source = Pick<
 const isStanding = ({ recurrence, occurrences }: TrackedItem): boolean =>
   recurrence !== null && (recurrence.every !== 'year' || occurrences.length > 1)
 
-/** Release 0.2 had a row for each time that an item was due, and counted only those. */
-function asFirstListed(source: Source): Source[] {
+/** A row for each time that an item is due. Only those count. */
+function byOccurrence(source: Source): Source[] {
   if (source.item === null) return [{ ...source, uncounted: true }]
   return source.times.map((time) => ({
     ...source,
@@ -100,5 +100,5 @@ export function sourcesOf({ baseline, state, reportsOn, link, nameOf }: RowConte
     },
   )
   const sources = [...items, ...measures, ...added]
-  return baseline.reading === 0 && state.closed ? sources.flatMap(asFirstListed) : sources
+  return baseline.rowPerOccurrence && state.closed ? sources.flatMap(byOccurrence) : sources
 }

@@ -1,4 +1,4 @@
-/** The reported rows under their themes, with the choices that the outline screen of release 0.4 stored. */
+/** The reported rows under their themes, with the committee's stored choices. */
 import type { OutlineChoices } from '#shared/record/summaryAnswers.ts'
 import type { Context } from './context.ts'
 import { type Entry, entryOf } from './entries.ts'

@@ -19,7 +19,6 @@ export function reportChecker(entered: Entered): (doc: Y.Doc, blocks: readonly B
     const [first] = blocks
     if (first === undefined) return []
     const top = { block: first.id, quote: first.text }
-    // A summary from release 0.4 or earlier names no reports, so it gets the rows whose name or figures it lacks.
     const lines = lateLines(entered, readDraftedFrom(doc), blocks.map(({ text }) => text).join('\n'))
     // The title names no work, and the appended table gives each result beside its name.
     const findings = blocks

@@ -48,8 +48,8 @@ export const sourcesOf = (entered: Entered): Sources => ({
 })
 
 /**
- * The lines of the rows whose reports were made, changed or withdrawn after the draft. An older summary has no
- * `stamps`, so there they are the rows whose name or figures the text lacks.
+ * The lines of the rows whose reports were made, changed or withdrawn after the draft. Without `stamps`, as in
+ * an imported summary, they are the rows whose name or figures the text lacks.
  */
 export function lateLines(entered: Entered, stamps: Stamps | null, text: string): string[] {
   if (stamps !== null)

@@ -1,6 +1,6 @@
 /** The appended table: counts, goals, money and scores, and the rows that the committee hid or re-timed. */
 import { formatLeftOut } from '#shared/reading/budget/words.ts'
-import { remainderOf } from '../progress/budgetReadings.ts'
+import { remainderOf } from '../progress/yearBudget.ts'
 import { formatAmount, targetInWords } from '#shared/reading/render/notes.ts'
 import { ScoreColumn } from '#shared/record/progress/events.ts'
 import { formatChange, formatFigure } from '../progress/format.ts'

@@ -1,60 +1,16 @@
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import type { BudgetTotal } from '#shared/reading/budget/schema.ts'
+import { type Entry, totalBudget } from '#shared/reading/budget/total.ts'
 import { countLeftOut } from '#shared/reading/budget/words.ts'
-import { statedTotal } from '#shared/reading/reader/sums.ts'
+import { currencyKey } from '#shared/reading/reader/values.ts'
 import { countUndecided } from '#shared/reading/table/table.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
-import type { Line } from './lines.ts'
-import { clausesOf, releasedTotal } from './releasedAmounts.ts'
-
-const PLAN_TOTAL =
-  /[总總][预預]算|[预預]算[总總][额額]|(?:全年|年度)(?:工[会會])?(?:[经經][费費])?[预預]算|total budget/iu
-const SECTION_TOTAL = /[合共总總][计計]|\btotal\b/iu
-const INCOME = /收入|income/iu
-
-/** The reading from which budgets are those of `totalBudget`. */
-export const WHOLE_VALUES = 8
-
-/** The reading from which an open year keeps the budgets that it was adopted with. */
-export const KEPT_BUDGETS = 9
-
-/** Years that 0.5 or earlier adopted keep the total that their release found. */
-function releasedStated(lines: readonly Line[], reading: number): Amount | null {
-  const totals = (pattern: RegExp, among: readonly Line[]): Amount[] =>
-    among
-      .flatMap(({ text }) => clausesOf(text))
-      .filter((clause) => pattern.test(clause) && !INCOME.test(clause))
-      .flatMap((clause) => releasedTotal(clause, clause.search(pattern), reading) ?? [])
-  const overall = totals(
-    PLAN_TOTAL,
-    lines.filter(({ type }) => type !== 'monthlyItem'),
-  )
-  const inSection = lines.filter(({ section }) => section?.kind === 'budget')
-  const found = overall.length > 0 ? overall : totals(SECTION_TOTAL, inSection)
-  return new Set(found.map(ceilingOf)).size === 1 ? (found[0] ?? null) : null
-}
-
-/** The total budget, if the text states exactly one. A plan that 0.6 or earlier froze has no `budget`. */
-export function statedBudget(
-  lines: readonly Line[],
-  reading: number,
-  { budget, period }: Pick<Plan, 'budget' | 'period'>,
-): Amount | null {
-  if (reading < WHOLE_VALUES) return releasedStated(lines, reading)
-  if (budget) return budget.stated?.amount ?? null
-  const budgetLines = lines.map(({ text, type, section }) => ({
-    text,
-    isItem: type === 'monthlyItem',
-    isInBudgetSection: section?.kind === 'budget',
-  }))
-  return statedTotal(budgetLines, period)
-}
 
 /**
  * Names the plan's budget if its undecided sums could change it. A stated total depends only on its own costs and on
- * other sums that may be the total. A plan that 0.6 or earlier froze asked its author nothing.
+ * other sums that may be the total.
  */
-export function undecidedBudget(plan: Plan, total: BudgetTotal): Baseline['undecided'] {
+function undecidedBudget(plan: Plan, total: BudgetTotal): Baseline['undecided'] {
   if (!plan.budget) return undefined
   const { stated, leftOut } = plan.budget
   if (stated === null) {
@@ -63,4 +19,29 @@ export function undecidedBudget(plan: Plan, total: BudgetTotal): Baseline['undec
   }
   const hasRival = leftOut.some(({ reason, isDecided }) => reason === 'overall' && !isDecided)
   return stated.parts || hasRival ? 'text' : undefined
+}
+
+type YearBudget = {
+  figures: Pick<Baseline, 'currency' | 'budget' | 'total' | 'undecided'>
+  /** In the year's currency. */
+  budgetOf: (entry: Entry | undefined) => number | null
+}
+
+/** `first` is the amount that decides the year's currency. */
+export function budgetsOf(
+  plan: Plan,
+  stated: Amount | null = plan.budget?.stated?.amount ?? null,
+  first: Amount | null | undefined = stated ?? plan.monthly.find(({ amount }) => amount)?.amount,
+): YearBudget {
+  const { costs, sums, notes, otherCosts } = totalBudget(plan)
+  const total = { sums, notes, ...(otherCosts && { otherCosts }) }
+  const undecided = undecidedBudget(plan, total)
+  const currency = (first ?? sums[0]?.total)?.unit ?? (plan.lang === 'en' ? 'yuan' : '元')
+  return {
+    figures: { currency, budget: stated && ceilingOf(stated), total, ...(undecided && { undecided }) },
+    budgetOf(entry) {
+      const cost = entry && costs.get(entry)
+      return cost && currencyKey(cost.unit) === currencyKey(currency) ? ceilingOf(cost) : null
+    },
+  }
 }

@@ -7,7 +7,7 @@ const OPENS_LIST = /[:：]\s*1[.、．](?!\d)/u
 /** A line without a sum that does not end a list of costs: it is empty, gives the unit, or names a group. */
 const INSIDE_LIST = /^$|^[（(]?[单單]位[:：]|[:：]$/u
 
-/** The sums that are no entry's budget. A plan that 0.6 or earlier froze has none. */
+/** The sums that are no entry's budget. */
 const sumsOf = ({ costs = [], budget }: Plan): Sum[] =>
   budget
     ? [...costs, ...budget.subtotals, ...budget.leftOut, ...(budget.stated ? [budget.stated] : [])]

@@ -1,4 +1,4 @@
-/** Stored reports refer to the keys made here, so the same frozen texts must always give the same keys. */
+/** Makes a year's rows, and the keys that reports refer to. The server stores the result at adoption. */
 import { isoDate, monthIndex, yearOf } from '#shared/plan/calendar/days.ts'
 import {
   daySpan,
@@ -10,25 +10,20 @@ import {
   planRange,
 } from '#shared/plan/calendar/spans.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { ceilingOf, type Plan } from '#shared/plan/plan.ts'
+import type { Plan } from '#shared/plan/plan.ts'
 import { firstMonth } from '#shared/plan/calendar/term.ts'
-import { isReleased, withCurrentBudgets } from '#shared/reading/budget/reread.ts'
-import { type Entry, totalBudget } from '#shared/reading/budget/total.ts'
-import { currencyKey } from '#shared/reading/reader/values.ts'
 import { toSimplified } from '#shared/reading/reader/text.ts'
 import { walk } from '#shared/reading/render/walk.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { type Baseline, READING, type TrackedItem } from '#shared/record/progress/baseline.ts'
 import { amendCriteria, criteriaOf } from '../scores/criteria.ts'
-import { KEPT_BUDGETS, statedBudget, undecidedBudget, WHOLE_VALUES } from './budget.ts'
+import { budgetsOf } from './budget.ts'
 import { carryKeys, numberer } from './carryKeys.ts'
-import { goalsOf, isPerUnit, measureOf, repeatsItem, STRICT_BOUNDS } from './goals.ts'
-import { withKeptBudgets } from './keptBudgets.ts'
-import { type Line, linesOf, reviewedIn } from './lines.ts'
+import { goalsOf, isPerUnit, measureOf, repeatsItem } from './goals.ts'
+import { type Line, linesOf } from './lines.ts'
 import { measuresOf } from './measures.ts'
 import { withWholeNames } from './names.ts'
-import { isoSpan, occurrencesOf, rowDater } from './occurrences.ts'
-import { releasedBudget } from './releasedAmounts.ts'
+import { isoSpan, occurrencesOf, withKeysOf } from './occurrences.ts'
 import { essence, goalTitle, itemTitle } from './titles.ts'
 
 /** An arrangement that is listed under several months, or one sentence that was read as several items. */
@@ -71,7 +66,7 @@ export type AdoptedVersion = {
   frozen: FrozenPlan
   adoptedOn: string
   recordedAs?: string | undefined
-  /** The reading that its round recorded. Releases up to 0.6 recorded none. */
+  /** The reading that its round recorded. */
   reading?: number | undefined
   tracksTable?: boolean | undefined
   omitsMeasures?: boolean | undefined
@@ -82,7 +77,7 @@ export type AdoptedVersion = {
 /** A plan without a year that is adopted this close to its first month is for the coming year. */
 const LEAD_MONTHS = 2
 
-function rangeOf(plan: Plan, adoptedOn: string): MonthRange {
+export function rangeOf(plan: Plan, adoptedOn: string): MonthRange {
   const stated = planRange(plan)
   if (stated !== null) return { ...stated, to: Math.min(stated.to, stated.from + MAX_MONTHS - 1) }
   const month = firstMonth(plan.monthly)
@@ -90,54 +85,25 @@ function rangeOf(plan: Plan, adoptedOn: string): MonthRange {
   return { from, to: from + 11 }
 }
 
-function readVersion(
-  { id, frozen }: AdoptedVersion,
-  index: number,
-  root: AdoptedVersion,
-  reading: number,
-): Baseline {
+/** The rows of one version by itself. `index` is its place among the adopted versions. */
+export function readVersion({ id, frozen }: AdoptedVersion, index: number, root: AdoptedVersion): Baseline {
   const lines = linesOf(frozen)
-  // Released versions froze plans without marking their reviews.
-  const plan = { ...frozen.plan, review: frozen.plan.review ?? (reading < 6 ? [] : reviewedIn(lines)) }
+  const { plan } = frozen
   const { lang, title, organisation, sections, monthly } = plan
   const range = rangeOf(plan, root.adoptedOn)
-  // Released versions made keys in a year that only the schedule's own blocks decided.
-  const keyRange = rangeOf(
-    { ...plan, monthly: monthly.filter(({ source }) => source === 'block') },
-    root.recordedAs ?? root.adoptedOn,
-  )
+  const keyRange = rangeOf(plan, root.recordedAs ?? root.adoptedOn)
   const rangeFor = itemRanges(monthly, range)
-  const dated = rowDater(lines)
   const goals = goalsOf(plan, lines)
   const reviewed = new Set(plan.review)
-  const stated = statedBudget(
-    lines.filter(({ block }) => !reviewed.has(block)),
-    reading,
-    plan,
-  )
-  const isTotalled = reading >= WHOLE_VALUES
-  const costed = withCurrentBudgets({ ...frozen, plan })
-  const { costs, sums, notes, otherCosts } = totalBudget(costed)
-  const total = { sums, notes, ...(otherCosts && { otherCosts }) }
-  const undecided = undecidedBudget(plan, total)
-  // Spending has been reported in this currency, so the frozen amounts come first.
-  const first = stated ?? monthly.find(({ amount }) => amount)?.amount
-  const currency =
-    (first ?? (isTotalled ? total.sums[0]?.total : null))?.unit ?? (lang === 'en' ? 'yuan' : '元')
-  const budgetOf = (entry: Entry | undefined): number | null => {
-    const cost = entry && costs.get(entry)
-    return cost && currencyKey(cost.unit) === currencyKey(currency) ? ceilingOf(cost) : null
-  }
+  const { figures, budgetOf } = budgetsOf(plan)
   const number = numberer()
   const track = (kind: string, block: string) => ({ key: number(`${kind}${index}.${block}`), removed: false })
   const sectionAt = (offset: number) => sections.findLast(({ start }) => start <= offset)
   const typedGoals = new Set(plan.goals.map(({ block }) => block))
-  // An amendment does not change how an earlier year is scored.
-  const keepsStrict = index === 0 || (root.reading ?? 0) >= STRICT_BOUNDS
   const itemsIn = Map.groupBy(monthly, ({ block }) => block)
   return {
     version: 1,
-    reading,
+    reading: READING,
     root: root.id,
     current: id,
     ...(root.tracksTable && { tracksTable: true }),
@@ -146,39 +112,29 @@ function readVersion(
     organisation,
     sections,
     span: isoSpan(daySpan(range)),
-    currency,
-    budget: stated && ceilingOf(stated),
-    ...(isTotalled && { total }),
-    ...(undecided && { undecided }),
-    items: monthly.map((item, at) => {
+    ...figures,
+    items: monthly.map((item) => {
       const tracked = track('i', item.block)
-      const current = occurrencesOf(dated(item), tracked.key, rangeFor(item), reading)
+      const current = occurrencesOf(item, tracked.key, rangeFor(item))
       const occurrences =
         keyRange.from === range.from
           ? current
-          : carryKeys(occurrencesOf(item, tracked.key, keyRange, reading), current, [
-              ({ slot }) => slot,
-              ({ slot }) => slot.slice(4),
-            ])
-      const budget = isTotalled
-        ? budgetOf(costed.monthly[at])
-        : releasedBudget(item, current.filter(({ removed }) => !removed).length, currency)
+          : withKeysOf(occurrencesOf(item, tracked.key, keyRange), current)
+      const budget = budgetOf(item)
       const section = sectionAt(item.start)
       const title = itemTitle(item, section?.heading ?? '')
       const review = reviewed.has(item.block) ? { inReview: true, budget: null } : {}
       return { ...item, ...tracked, section: section?.block ?? null, title, occurrences, budget, ...review }
     }),
-    goals: goals.map(({ strict, ...goal }, at) => {
+    goals: goals.map((goal, at) => {
       const day = dueDay(goal, range)
       const due = day && isoDate(day)
       return {
         ...goal,
-        ...(keepsStrict && strict && { strict }),
         ...track('g', goal.block),
         section: sectionAt(goal.start)?.block ?? null,
         due,
-        // Released versions tracked no goal's budget, and the years that they adopted go on that way.
-        ...(!isReleased(goal) && { budget: budgetOf(costed.goals[at]) }),
+        budget: budgetOf(plan.goals[at]),
         measure: measureOf(goal),
         title: goalTitle(goal.quote),
         perUnit: isPerUnit(goal),
@@ -242,22 +198,51 @@ function amend(previous: Baseline, next: Baseline): Baseline {
   }
 }
 
-/** A rule that changes rows must apply only from the `reading` that introduced it. */
-export function buildBaselineAs(
-  reading: number,
-  root: AdoptedVersion,
-  ...amendments: AdoptedVersion[]
-): Baseline {
-  const versions = [root, ...amendments]
-  const readAs = (one: number): Baseline =>
-    versions.map((version, index) => readVersion(version, index, root, one)).reduce(amend)
-  const current = withMerges(readAs(reading))
-  const baseline =
-    reading >= KEPT_BUDGETS ? withKeptBudgets(current, versions, () => readAs(WHOLE_VALUES - 1)) : current
-  const items = versions.flatMap(({ frozen }) => frozen.plan.monthly)
-  return reading < 6 ? baseline : withWholeNames(baseline, items, reading)
+/** The first adopted version, then its amendments. */
+export type Versions = readonly [AdoptedVersion, ...AdoptedVersion[]]
+
+/** How versions are read, and their rows named. */
+export type BaselineRules = {
+  read: typeof readVersion
+  name: (baseline: Baseline, versions: Versions) => Baseline
 }
 
-/** The baseline of a plan and its adopted amendments, oldest first. */
-export const buildBaseline = (root: AdoptedVersion, ...amendments: AdoptedVersion[]): Baseline =>
-  buildBaselineAs(READING, root, ...amendments)
+/** `untitled` gives the words of an item that has no frozen title. */
+export function nameRows(
+  baseline: Baseline,
+  versions: Versions,
+  untitled = ({ task }: TrackedItem): string => task,
+): Baseline {
+  const items = versions.flatMap(({ frozen }) => frozen.plan.monthly)
+  const titles = new Map(items.map(({ task, title }) => [task, title]))
+  return withWholeNames(baseline, (item) => titles.get(item.task) ?? untitled(item))
+}
+
+/** A row that an amendment has removed keeps its stored name, and is merged into no other. */
+function withStoredNames<Row extends { key: string; removed: boolean; title?: string | undefined }>(
+  rows: readonly Row[],
+  stored: readonly Row[],
+): Row[] {
+  const titles = new Map(stored.map(({ key, title }) => [key, title]))
+  return rows.map((row) => (row.removed ? { ...row, title: titles.get(row.key), into: undefined } : row))
+}
+
+/** With the `stored` baseline of the version before the last, only the last is read, so that its rows find their keys. */
+export function baselineFrom(
+  versions: Versions,
+  stored: Baseline | null,
+  { read, name }: BaselineRules = { read: readVersion, name: nameRows },
+): Baseline {
+  const first = stored ? versions.length - 1 : 0
+  const own = versions.slice(first).map((version, at) => read(version, first + at, versions[0]))
+  const baseline = name(withMerges((stored ? [stored, ...own] : own).reduce(amend)), versions)
+  if (stored === null) return baseline
+  return {
+    ...baseline,
+    items: withStoredNames(baseline.items, stored.items),
+    goals: withStoredNames(baseline.goals, stored.goals),
+    measures: withStoredNames(baseline.measures, stored.measures),
+  }
+}
+
+export const buildBaseline = (...versions: Versions): Baseline => baselineFrom(versions, null)

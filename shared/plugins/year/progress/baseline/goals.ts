@@ -3,9 +3,6 @@ import { pattern, toSimplified, words } from '#shared/reading/reader/text.ts'
 import type { TrackedGoal } from '#shared/record/progress/baseline.ts'
 import type { Line } from './lines.ts'
 
-/** The reading from which a reported 20 does not meet "under 20". */
-export const STRICT_BOUNDS = 11
-
 const RATE_UNIT = /[%％﹪‰]|百分|^分$|percent/iu
 /** Figures that describe a state, so that two reports of them cannot be added. */
 const LEVEL =
@@ -57,7 +54,7 @@ function aimsIn(text: string): string[] {
     .filter(Boolean)
 }
 
-/** The typed goals, then the other paragraphs of a goals section, whose keys older reports may name. */
+/** The typed goals, then the other paragraphs of a goals section, which get a row once they are reported on. */
 export function goalsOf({ goals, monthly }: Plan, lines: readonly Line[]): Goal[] {
   const typed = new Set([...goals, ...monthly].map(({ block }) => block))
   const worded = lines.flatMap(({ type, block, text, section }): Goal[] => {

@@ -1,6 +1,5 @@
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Section } from '#shared/plan/plan.ts'
-import { reviewRange } from '#shared/reading/reader/lines.ts'
 import { asTyped } from '#shared/reading/render/annex.ts'
 import type { RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
 import { runsText, walk } from '#shared/reading/render/walk.ts'
@@ -55,18 +54,4 @@ export function linesOf(frozen: FrozenPlan): Line[] {
     ]
   }
   return asTyped(frozen).blocks.flatMap((node) => read(node, null))
-}
-
-/** The blocks that review past work before the plan starts. */
-export function reviewedIn(lines: readonly Line[]): BlockId[] {
-  const range = reviewRange(
-    lines.map(({ type, text, section }) => ({
-      text: type === 'row' ? '' : text,
-      level: type === 'heading' ? (section?.level ?? 0) : undefined,
-    })),
-  )
-  return (range ? lines.slice(range.from, range.to) : []).flatMap((line) => [
-    line.block,
-    ...(line.type === 'row' ? line.cells.flatMap(({ id }) => id ?? []) : []),
-  ])
 }

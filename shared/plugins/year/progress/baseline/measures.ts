@@ -33,7 +33,7 @@ function rankOf(text: string, isNumbered: boolean): number {
   return Number(isNumbered || withoutNumber(text) !== text)
 }
 
-/** Stored reports name these offsets, so the way that a block is divided must never change. */
+/** A piece's offset is a part of its key. */
 function piecesOf(line: Line, next: Line | undefined): Piece[] {
   if (line.type === 'signature' || line.type === 'monthlyItem' || line.text === '') return []
   if (line.type === 'row') {
@@ -61,16 +61,11 @@ const bare = (text: string): string => toSimplified(text).replace(/[^\p{L}\p{N}]
 const overlaps = (quote: string, title: string): boolean =>
   [bare(title).slice(0, 10), bare(title).slice(-10)].some((end) => bare(quote).includes(end))
 
-/**
- * Whether a frozen title is a sentence without its fields. Earlier releases froze 负责人：王芳，经费1.5万元 as one field,
- * which it still is with a colon in place of the point.
- */
-const isTitleOf = (title: string, sentence: string): boolean =>
-  [sentence, sentence.replace(/(?<=\d)[.,](?=\d)/gu, ':')].some(
-    (one) => bare(withoutLabelled(one)) === bare(title),
-  )
+/** Whether a frozen title is a sentence without its fields. */
+export const isTitleOf = (title: string, sentence: string): boolean =>
+  bare(withoutLabelled(sentence)) === bare(title)
 
-/** Whether a tail has made an item of the sentence that names a measure. Released versions froze no titles. */
+/** Whether a tail has made an item of the sentence that names a measure. */
 function hasBecomeItem(sentence: string, items: readonly MonthlyItem[]): boolean {
   const words = bare(withoutLabelled(sentence))
   return (

@@ -1,9 +1,8 @@
 /**
- * From reading 6 a row is named by whole sentences of the plan, because its name is what a tick confirms and what a
- * summary prints. The short titles of titles.ts still decide which rows there are, so open years keep theirs.
+ * A row is named by whole sentences of the plan, because its name is what a tick confirms and what a
+ * summary prints. The short titles of titles.ts decide which rows there are.
  */
 import { fieldsIn, isOwnField, withoutLabelled } from '#shared/plan/fields/fields.ts'
-import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { pattern, toSimplified, withFlags, words } from '#shared/reading/reader/text.ts'
 import type { Baseline, TrackedGoal, TrackedItem, TrackedMeasure } from '#shared/record/progress/baseline.ts'
 import { formatFigure } from '../format.ts'
@@ -48,7 +47,7 @@ function sentencesOf(text: string): string[] {
 
 const bare = (text: string): string => toSimplified(text).replace(/[^\p{L}\p{N}]/gu, '')
 
-/** A point's first sentence, unless its short title is from another: earlier ticks were given to that one. */
+/** A point's first sentence, unless its short title is from another one. */
 export function namingSentence(title: string, quote: string): string {
   const sentences = sentencesOf(quote)
   const find = (part: string): string | undefined => sentences.find((one) => bare(one).includes(part))
@@ -57,17 +56,6 @@ export function namingSentence(title: string, quote: string): string {
 
 const measureName = ({ title, quote }: Pick<TrackedMeasure, 'title' | 'quote'>, heading: string): string =>
   nameOf(title === headingTitle(heading) ? heading : namingSentence(title, quote))
-
-/** For a plan that was frozen without titles, when a value still ended at a comma. */
-function releasedTitle(task: string): string {
-  const fields = fieldsIn(task).map((field) => {
-    const comma = task
-      .slice(field.from, field.to)
-      .search(/，|,(?= ?\p{Script=Han})|, (?:who|which|with|by|to|but|from)\b/u)
-    return comma < 0 ? field : { ...field, to: field.from + comma }
-  })
-  return withoutLabelled(task, fields)
-}
 
 /** A few words from prose need their heading: 校园歌手比赛：正式推出. */
 function itemName({ title, source }: TrackedItem, task: string, heading: string): string {
@@ -107,16 +95,10 @@ function goalName(goal: TrackedGoal, clause: readonly TrackedGoal[], lang: Basel
 
 const clauseOf = ({ block, quote, removed }: TrackedGoal): string => `${block} ${removed} ${quote}`
 
-export function withWholeNames(
-  baseline: Baseline,
-  frozen: readonly MonthlyItem[],
-  reading: number,
-): Baseline {
+/** `taskOf` gives an item's words without its fields. */
+export function withWholeNames(baseline: Baseline, taskOf: (item: TrackedItem) => string): Baseline {
   const { sections, items, measures, goals, lang } = baseline
   const headings = new Map<string | null, string>(sections.map(({ block, heading }) => [block, heading]))
-  const titles = new Map(frozen.map(({ task, title }) => [task, title]))
-  const taskOf = ({ task, source }: TrackedItem): string =>
-    titles.get(task) ?? (source === 'block' && reading >= 7 ? releasedTitle(task) : task)
   const clauses = Map.groupBy(goals, clauseOf)
   const points = Map.groupBy(measures, ({ block }) => block)
   const nameOfItem = (item: TrackedItem): string => {

@@ -1,52 +1,16 @@
 import { dayNumber, type DaySpan, isoDate, weekdayOf } from '#shared/plan/calendar/days.ts'
-import { MONTH_INTERVALS } from '#shared/plan/calendar/namedDays.ts'
 import { repeatsOf } from '#shared/plan/calendar/repeats.ts'
-import { type MonthRange, parseMonth } from '#shared/plan/calendar/spans.ts'
+import type { MonthRange } from '#shared/plan/calendar/spans.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { normalizeTime, releasedDatesIn } from '#shared/reading/reader/values.ts'
 import type { Occurrence, DateSpan } from '#shared/record/progress/baseline.ts'
 import { carryKeys, numberer } from './carryKeys.ts'
-import type { Line } from './lines.ts'
 
 export const isoSpan = ({ first, last }: DaySpan): DateSpan => ({
   first: isoDate(first),
   last: isoDate(last),
 })
 
-/** 03/04/2026 is March or April, depending on who wrote it. */
-const AMBIGUOUS = /^0?(1[0-2]|[1-9])[-./](?!0?\1\D)0?(?:1[0-2]|[1-9])[-./](?:20)?\d\d$/u
-/** 9.10, 9/1-9/5 and 9/1-5. */
-const NUMERIC_DAYS =
-  /(?<![\d.])0?(1[0-2]|[1-9])[./]0?([12]\d|3[01]|[1-9])(?:\s?[-—–~～至]{1,2}\s?(?:0?(1[0-2]|[1-9])[./])?0?([12]\d|3[01]|[1-9]))?(?![\d./])/u
-
-/** The days of a time cell as released versions found them. Adopted rows must not follow the reader's grammar. */
-function releasedDays(cell: string): string | null {
-  const time = normalizeTime(cell)
-  if (AMBIGUOUS.test(time)) return null
-  const stated = releasedDatesIn(time).find((phrase) => phrase.time !== null)?.time ?? null
-  const [, month, day, endMonth = month, endDay] = (stated === null && NUMERIC_DAYS.exec(time)) || []
-  if (month === undefined) return stated
-  return `${month}月${day}日${endDay === undefined ? '' : `—${endMonth}月${endDay}日`}`
-}
-
-/** Gives an item the day in its table row, which plans that older versions adopted do not record. */
-export function rowDater(lines: readonly Line[]): (item: MonthlyItem) => MonthlyItem {
-  const times = new Map(
-    lines.flatMap((line) => {
-      const cells = line.type === 'row' ? line.cells : []
-      const time = cells.findLast(({ heading }) => /[时時][间間]|日期|\bdate/iu.test(heading))?.text
-      return cells.map(({ id }) => [id, time] as const)
-    }),
-  )
-  return (item) => {
-    const isOpen =
-      item.from === undefined && item.time === null && item.recurrence === null && item.fixed.length === 0
-    const time = isOpen ? times.get(item.block) : undefined
-    return time ? { ...item, time: releasedDays(time) } : item
-  }
-}
-
-function keyed(item: MonthlyItem, key: string, spans: readonly DaySpan[]): Occurrence[] {
+export function keyed(item: MonthlyItem, key: string, spans: readonly DaySpan[]): Occurrence[] {
   if (spans.length === 0) return [{ key, slot: '', span: null, removed: false }]
   const isWeekly = ['day', 'week', '2weeks'].includes(item.recurrence?.every ?? '')
   const number = numberer()
@@ -59,29 +23,10 @@ function keyed(item: MonthlyItem, key: string, spans: readonly DaySpan[]): Occur
   })
 }
 
-/** The reading from which an item is due on every day that it names. */
-const NAMED_DAYS = 6
-
 /** Every time an item is due, in order; at least once. */
-export function occurrencesOf(
-  item: MonthlyItem,
-  key: string,
-  range: MonthRange,
-  reading: number,
-): Occurrence[] {
-  const released = keyed(
-    item,
-    key,
-    repeatsOf(item, range, () => null),
-  )
-  const interval = item.recurrence && MONTH_INTERVALS[item.recurrence.every]
-  if (reading < NAMED_DAYS || !interval) return released
-  const spans = repeatsOf(item, range)
-  // No release had `times`, so there are no earlier keys to keep.
-  if (item.recurrence?.times) return keyed(item, key, spans)
-  // Reports from an earlier reading stay with their month, or else their quarter or half-year.
-  return carryKeys(released, keyed(item, key, spans), [
-    ({ slot }) => slot,
-    ({ slot }) => String(Math.floor(parseMonth(slot.slice(0, 7)) / interval)),
-  ])
-}
+export const occurrencesOf = (item: MonthlyItem, key: string, range: MonthRange): Occurrence[] =>
+  keyed(item, key, repeatsOf(item, range))
+
+/** Gives the occurrences the keys that they have in another year: by their month, with or without its year. */
+export const withKeysOf = (keyedFirst: readonly Occurrence[], current: readonly Occurrence[]): Occurrence[] =>
+  carryKeys(keyedFirst, current, [({ slot }) => slot, ({ slot }) => slot.slice(4)])

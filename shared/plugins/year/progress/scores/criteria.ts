@@ -6,7 +6,7 @@ import type { Line } from '../baseline/lines.ts'
 import { readCriteria } from './readCriteria.ts'
 import { hasScoreSheet, namesHome } from './scheme.ts'
 
-// The rows that released versions read. Stored scores refer to them, so this reading must never change.
+// The first reading takes every line with points. It is the fallback for a text in which `readCriteria` finds none.
 
 type Row = { block: string; quote: string; points: number | null }
 
@@ -80,7 +80,7 @@ export function criteriaOf(
   return [...rows, ...[...unused.values()].map((row) => ({ ...row, superseded: true as const }))]
 }
 
-/** Carries keys within each reading, so that the first reading's keys are those that released versions gave. */
+/** Carries keys within each reading, so that scores stay with the row that they were entered for. */
 export function amendCriteria(
   previous: readonly Criterion[],
   next: readonly Criterion[],

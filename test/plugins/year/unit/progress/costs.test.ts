@@ -118,13 +118,3 @@ test('next year’s draft keeps the decisions about sums', () => {
     budget: { costsIncludeEntries: true, leftOut: [{ quote: '5000元', isDecided: true }] },
   })
 })
-
-test('a goal that was frozen with a decimal sum among its owners gives no second row', () => {
-  const version = versionOf(
-    '2027年工会工作计划\n一、工作目标\n1、组织棋赛（时间：6月；负责人：李红，经费1.2万元）',
-  )
-  const { plan } = version.frozen
-  const goals = plan.goals.map((goal) => ({ ...goal, title: '组织棋赛' }))
-  const { measures } = buildBaseline({ ...version, frozen: { ...version.frozen, plan: { ...plan, goals } } })
-  expect(measures.map(({ proposed }) => proposed)).toEqual([false])
-})

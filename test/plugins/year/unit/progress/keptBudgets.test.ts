@@ -2,15 +2,17 @@ import { parse } from 'csv-parse/sync'
 import readExcelFile from 'read-excel-file/node'
 import { describe, expect, test } from 'vitest'
 import { loadProgress } from '../../../../../server/plugins/year/progress/loadProgress.ts'
+import { storeMissingBaselines } from '../../../../../server/plugins/year/progress/storeMissing.ts'
 import { DownloadLink } from '#shared/documents/export/formats.ts'
-import { type AdoptedVersion, buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
+import type { AdoptedVersion } from '#shared/plugins/year/progress/baseline/build.ts'
 import { PlanCreated } from '#shared/wire/api.ts'
 import { adopt, post, UNANIMOUS } from '../../../../harness/adoption.ts'
 import { createSummary } from '../../../../harness/createSummary.ts'
 import { zipEntry } from '../../../../harness/exporting.ts'
-import { progressOf } from '../../../../harness/progress.ts'
+import { progressOf, YEAR_PLAN } from '../../../../harness/progress.ts'
 import { type Release, releasedFile, releasedJson } from '../../../../harness/released.ts'
 import { TestApp, Visitor } from '../../../../harness/testApp.ts'
+import { missingBaseline, rereadBaseline } from '../../../../harness/upgrade/years.ts'
 
 type Year = { version: AdoptedVersion; planned: number | null }
 
@@ -23,7 +25,7 @@ function yearsOf(release: Release): Record<string, Year> {
 }
 
 function figuresOf(version: AdoptedVersion) {
-  const { baseline, budget } = progressOf(buildBaseline(version), [])
+  const { baseline, budget } = progressOf(missingBaseline(version), [])
   const items = baseline.items.map(({ key, budget: own }) => ({ key, budget: own }))
   return { planned: budget.planned, basis: budget.basis, currency: baseline.currency, items }
 }
@@ -35,15 +37,10 @@ describe.each(['a793e3d', 'e98e80d', '087eeb9', 'b4ee23c'] as const)('%s', (rele
   })
 })
 
-test('[O5] a text that 0.5 or 0.6 may have frozen keeps 0.6’s figure, and the chair is offered 0.5’s', () => {
+test('[O5] a text that 0.5 or 0.6 may have frozen keeps 0.6’s figure, unless the chair chose 0.5’s', () => {
   const { version } = yearsOf('b4ee23c')['no goals or items'] ?? expect.unreachable()
-  const baseline = buildBaseline(version)
-  expect(progressOf(baseline, [])).toMatchObject({
-    budget: { planned: null },
-    budgetReadings: { reread: { planned: 50_000 } },
-  })
-  const chosen = progressOf(baseline, [{ kind: 'budget-set', amount: null, reread: true }])
-  expect(chosen.budget.planned).toBe(50_000)
+  expect(progressOf(missingBaseline(version), []).budget.planned).toBeNull()
+  expect(progressOf(rereadBaseline(version), []).budget.planned).toBe(50_000)
 })
 
 test('[O5] a year without entries is of 0.5 if 0.5 froze its amendment', () => {
@@ -51,26 +48,22 @@ test('[O5] a year without entries is of 0.5 if 0.5 froze its amendment', () => {
   const stated = Object.values(yearsOf('087eeb9')).find(
     ({ planned, version: { frozen } }) => planned === 50_000 && frozen.plan.monthly.length > 0,
   )
-  expect(buildBaseline(version, stated?.version ?? expect.unreachable()).budget).toBe(50_000)
+  expect(missingBaseline(version, stated?.version ?? expect.unreachable()).budget).toBe(50_000)
 })
 
-test('[R14] the chair is offered another figure exactly where today’s reading differs', () => {
+test('[R14] a chair who chose the second reading has the figure of 0.6', () => {
   const today = yearsOf('b4ee23c')
-  for (const [name, { version, planned }] of Object.entries(yearsOf('087eeb9'))) {
-    const baseline = buildBaseline(version)
-    const chosen = progressOf(baseline, [{ kind: 'budget-set', amount: null, reread: true }])
-    const { budgetReadings } = progressOf(baseline, [])
-    expect(budgetReadings?.reread.planned, name).toBe(budgetReadings ? chosen.budget.planned : undefined)
-    if (budgetReadings === null) expect(chosen.budget.planned, name).toBe(planned)
+  for (const [name, { version }] of Object.entries(yearsOf('087eeb9'))) {
+    const chosen = progressOf(rereadBaseline(version), [])
     // Release 0.6 froze these two totals as the amounts of further items.
     if (!name.includes('共计') && !name.includes('governors'))
       expect(chosen.budget.planned, name).toBe(today[name]?.planned)
   }
 })
 
-function upgrade() {
-  const expected = releasedJson('087eeb9', 'kept.json')
-  const app = new TestApp(undefined, releasedFile('087eeb9', 'kept.sqlite'))
+function upgrade(release: Release = '087eeb9', name = 'kept') {
+  const expected = releasedJson(release, `${name}.json`)
+  const app = new TestApp(undefined, releasedFile(release, `${name}.sqlite`))
   app.clock = Date.UTC(2026, 11, 29)
   const as = (who: string): Visitor => Object.assign(new Visitor(app), { cookie: expected[who].cookie })
   const chair = as('chair')
@@ -81,26 +74,33 @@ function upgrade() {
     const response = await app.hono.request(link.as(DownloadLink).path, {}, {})
     return Buffer.from(await response.bytes())
   }
-  return { plans: expected.plans, budgets: expected.budgets, chair, member: as('member'), progress, download }
+  return { app, plans: expected.plans, budgets: expected.budgets, chair, progress, download }
 }
 
-test('[O5] the years of 0.5 keep their budgets until the chair takes today’s reading', async () => {
-  const { plans, budgets, chair, member, progress } = upgrade()
-  for (const name of Object.keys(plans)) expect(await progress(name), name).toMatchObject(budgets[name])
+test.each([
+  ['087eeb9', 'kept'],
+  ['c2f5698', 'chosen'],
+] as const)(
+  '[O5] the years in %s/%s keep their budgets, also once they are stored',
+  async (release, file) => {
+    const { app, plans, budgets, chair, progress } = upgrade(release, file)
+    for (const name of Object.keys(plans)) expect(await progress(name), name).toMatchObject(budgets[name])
 
-  const take = { kind: 'budget-set', amount: null, reread: true } as const
-  await expect(post(member, plans.misread, take)).rejects.toThrow('not-allowed')
-  await expect(post(chair, plans.closed, take)).rejects.toThrow('year-closed')
-  await post(chair, plans.misread, take)
-  // A program of an earlier release knows only the amount.
-  await post(chair, plans.misread, { kind: 'budget-set', amount: null })
-  const { budget, rows } = await progress('misread')
-  expect(budget.planned).toBe(21_000)
-  expect(rows.map((row) => row.budget)).toEqual([4000, null, 15_000, null, 2000, null])
+    const job = storeMissingBaselines(app)
+    job.start()
+    await expect.poll(() => app.store.baselines.missing()).toEqual([])
+    await job.close()
+    // The field of the former choice is accepted, and changes nothing.
+    const request = { kind: 'budget-set', amount: null, reread: file === 'kept' } as const
+    await post(chair, plans.misread, request)
 
-  await post(chair, plans.misread, { ...take, reread: false })
-  expect(await progress('misread')).toMatchObject(budgets.misread)
-})
+    // Without the texts.
+    const later = new TestApp(undefined, app.snapshot())
+    later.db.sqlite.exec("UPDATE frozen_texts SET canonical = '{}'")
+    for (const name of Object.keys(plans))
+      expect(await loadProgress(later.store, plans[name]), name).toMatchObject(budgets[name])
+  },
+)
 
 test('[O5] a kept total survives an amendment and the closing of its year', async () => {
   const { plans, chair, progress } = upgrade()
@@ -123,7 +123,6 @@ test('a plan without goals or items that is adopted now gets today’s reading',
   expect(await loadProgress(app.store, plan)).toMatchObject({
     baseline: { items: [], goals: [] },
     budget: { planned: null },
-    budgetReadings: null,
   })
 })
 
@@ -165,8 +164,7 @@ test.each(['closed', 'misread'])(
 )
 
 test('[R14] the files follow the chair’s choice, and the task table has the kept total', async () => {
-  const { plans, chair, download } = upgrade()
-  const [tasks] = await readExcelFile(await download('stated', { format: 'xlsx', report: 'tasks' }))
+  const [tasks] = await readExcelFile(await upgrade().download('stated', { format: 'xlsx', report: 'tasks' }))
   expect(
     tasks?.data
       .flat()
@@ -174,8 +172,23 @@ test('[R14] the files follow the chair’s choice, and the task table has the ke
       .slice(-3),
   ).toEqual([10_000, 50_000, 40_000])
 
-  await post(chair, plans.misread, { kind: 'budget-set', amount: null, reread: true })
+  const { download } = upgrade('c2f5698', 'chosen')
   const sheets = await readExcelFile(await download('misread', { format: 'xlsx' }))
   expect(sheets[0]?.data.slice(1, 6).map((row) => row[4])).toEqual([4000, null, 15_000, null, 2000])
   expect(JSON.stringify(sheets)).not.toContain('更正')
+})
+
+test('[O5] a year is stored at adoption, and an amendment is matched against the stored rows', async () => {
+  const app = new TestApp()
+  const chair = await app.chair()
+  const plan = await chair.plan(YEAR_PLAN)
+  await adopt(chair, plan)
+  expect(await app.store.baselines.missing()).toEqual([])
+  // As if the reader of that day had made other keys.
+  app.db.sqlite.exec(`UPDATE baselines SET baseline = replace(baseline, '"i0.', '"x0.')`)
+  const amendment = (await chair.send('POST', `/plans/${plan}/amendment`)).as(PlanCreated).plan.id
+  await adopt(chair, amendment)
+  const { current, items = [] } = (await loadProgress(app.store, plan))?.baseline ?? {}
+  expect(current).toBe(amendment)
+  expect(items.map(({ key }) => key.slice(0, 3))).toEqual(['x0.', 'x0.', 'x0.', 'x0.'])
 })

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
-import { type Baseline, RELEASED_READING } from '#shared/record/progress/baseline.ts'
-import { buildBaseline, buildBaselineAs } from '#shared/plugins/year/progress/baseline/build.ts'
+import type { Baseline } from '#shared/record/progress/baseline.ts'
+import { UNRECORDED } from '#shared/upgrade/readings.ts'
+import { readAs } from '#shared/upgrade/year/readAs.ts'
 import { baselineOf, progressOf, reported, versionOf, YEAR_PLAN } from '../../../../harness/progress.ts'
+import { missingBaseline } from '../../../../harness/upgrade/years.ts'
 
 const namesOf = (baseline: Baseline): string[] => progressOf(baseline, []).rows.map(({ title }) => title)
 const namesIn = (text: string): string[] => namesOf(baselineOf(`2026年工会工作计划\n${text}`))
@@ -35,7 +37,7 @@ const keysOf = (baseline: Baseline): string[][] =>
 
 test('an open year keeps its rows and keys', () => {
   const version = versionOf(YEAR_PLAN.replace('三、', '1、开展职工体检活动，建立档案。\n三、'))
-  expect(keysOf(buildBaseline(version))).toEqual(keysOf(buildBaselineAs(RELEASED_READING, version)))
+  expect(keysOf(missingBaseline(version))).toEqual(keysOf(readAs(UNRECORDED, [version])))
 })
 
 test('a review is not tracked, even in a plan that was frozen with its goals and items, unless it was reported on', () => {
@@ -47,8 +49,8 @@ test('a review is not tracked, even in a plan that was frozen with its goals and
   const { frozen, ...version } = versionOf(text)
   const { plan } = versionOf(`工会2026年工作计划\n一、主要措施\n${body}`).frozen
   const released = { ...version, frozen: { ...frozen, plan } }
-  expect(namesOf(buildBaselineAs(RELEASED_READING, released))).toHaveLength(4)
-  const baseline = buildBaseline(released)
+  expect(namesOf(readAs(UNRECORDED, [released]))).toHaveLength(4)
+  const baseline = missingBaseline(released)
   expect(namesOf(baseline)).toEqual(['办好职工书屋'])
   const work = baseline.items[0]?.occurrences[0]?.key
   expect(progressOf(baseline, [reported({ work, status: 'done' })]).counts).toMatchObject({

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { Baseline } from '#shared/record/progress/baseline.ts'
-import { buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
 import { formatWhen } from '#shared/plugins/year/progress/format.ts'
 import { baselineOf, progressOf, reported, versionOf } from '../../../../harness/progress.ts'
+import { missingBaseline } from '../../../../harness/upgrade/years.ts'
 
 const TITLE = '2026年工会工作计划\n'
 const rowsOf = (text: string) => progressOf(baselineOf(TITLE + text), []).rows
@@ -144,7 +144,7 @@ test('a schedule’s opening and closing months stay in the order that they are 
 test('a month on the schedule’s heading line opens the year, and released keys are kept', () => {
   const text =
     '工会工作计划\n一、措施\n每月召开一次例会。\n二、活动安排：二月份：确定全年活动安排。\n三月份：\n1、举办讲座\n九月份：\n1、举办球赛\n一月份：\n1、走访慰问\n'
-  const { span, items } = baselineOf(text)
+  const { span, items } = missingBaseline(versionOf(text))
   expect(span).toEqual({ first: '2026-02-01', last: '2027-01-31' })
   expect(items[0]?.occurrences[0]).toMatchObject({
     key: expect.stringMatching(/@2027-02$/u),
@@ -162,7 +162,7 @@ test('a table’s day counts in a plan that was frozen without it, and its row i
     plan: { ...plan, monthly: plan.monthly.map((item) => ({ ...item, time: null })) },
   }
   expect(
-    progressOf(buildBaseline({ ...version, frozen }), []).rows.map((row) => formatWhen(row, 'zh-Hans')),
+    progressOf(missingBaseline({ ...version, frozen }), []).rows.map((row) => formatWhen(row, 'zh-Hans')),
   ).toEqual(['6月18日', '9月'])
 })
 

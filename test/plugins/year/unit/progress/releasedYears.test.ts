@@ -1,14 +1,20 @@
 /** Fails if a change to the baseline, the calendar or the reader's phrases reaches the years that releases closed. */
 import { describe, expect, test } from 'vitest'
-import { Baseline, READING, RELEASED_READING } from '#shared/record/progress/baseline.ts'
-import { type AdoptedVersion, buildBaselineAs } from '#shared/plugins/year/progress/baseline/build.ts'
-import { rowDater } from '#shared/plugins/year/progress/baseline/occurrences.ts'
-import { asFirstReading, closeBaseline } from '#shared/plugins/year/progress/closing.ts'
+import { Baseline } from '#shared/record/progress/baseline.ts'
+import type { AdoptedVersion } from '#shared/plugins/year/progress/baseline/build.ts'
+import { closeBaseline } from '#shared/plugins/year/progress/closing.ts'
 import type { ReportContent } from '#shared/record/progress/events.ts'
 import { rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
+import { BASELINE_UPGRADES } from '#shared/upgrade/baselines/steps.ts'
+import { UNRECORDED } from '#shared/upgrade/readings.ts'
+import { readAs } from '#shared/upgrade/year/readAs.ts'
+import { upgrade } from '#shared/upgrade/step.ts'
+import { asFirstReading } from '#shared/upgrade/year/closedBy.ts'
+import { rowDater } from '#shared/upgrade/year/versions/occurrences.ts'
 import { eventId, progressOf, reported, userId, versionOf } from '../../../../harness/progress.ts'
 import { releasedJson } from '../../../../harness/released.ts'
+import { missingBaseline, rereadBaseline } from '../../../../harness/upgrade/years.ts'
 
 type Year = { version: AdoptedVersion; reports: ReportContent[]; baseline?: unknown }
 
@@ -16,7 +22,7 @@ function closedWith(baseline: Baseline, reports: ReportContent[]) {
   const bodies = [...reports.map(reported), { kind: 'year-closed' as const }]
   const events = bodies.map((body, at) => ({ id: eventId(at), author: userId(0), at, body }))
   const state = reduce(INITIAL_STATE, events).progress
-  const closed = closeBaseline(baseline, state, eventId(reports.length))
+  const closed = closeBaseline(upgrade(BASELINE_UPGRADES, baseline), state, eventId(reports.length))
   const { rows, goals, counts, budget } = rollUp(closed, state, [])
   return {
     counts,
@@ -32,7 +38,7 @@ describe.each(['14b10f7', 'a793e3d'] as const)('%s', (release) => {
   test.each(Object.entries<Year>(releasedJson(release, 'years.json')))(
     '[O5] a closed year of %s keeps its rows and totals',
     (_name, { version, reports, baseline: stored, ...outcome }) => {
-      const baseline = buildBaselineAs(RELEASED_READING, version)
+      const baseline = readAs(UNRECORDED, [version])
       expect(closedWith(release === '14b10f7' ? asFirstReading(baseline) : baseline, reports)).toEqual(
         outcome,
       )
@@ -47,11 +53,12 @@ describe.each(['14b10f7', 'a793e3d'] as const)('%s', (release) => {
 describe.each([
   ['e98e80d', 6],
   ['087eeb9', 7],
+  ['4cc5ad1', 9],
 ] as const)('%s', (release, reading) => {
   test.each(
     Object.entries<{ version: AdoptedVersion; baseline: Baseline }>(releasedJson(release, 'baselines.json')),
-  )('[O5] the baseline of %s changes only with a new READING', (_name, { version, baseline }) => {
-    expect(buildBaselineAs(reading, version)).toMatchObject({ ...baseline, reading })
+  )('[O5] the baseline of %s does not change', (_name, { version, baseline }) => {
+    expect(readAs(reading, [version])).toMatchObject({ ...baseline, reading })
   })
 })
 
@@ -59,14 +66,14 @@ describe.each(
   Object.entries<{ version: AdoptedVersion; baselines: Baseline[] }>(releasedJson('087eeb9', 'values.json')),
 )('values that 087eeb9 misread, in %s', (_name, { version, baselines }) => {
   test.each(baselines)('[O5] reading $reading keeps its rows and sums', (baseline) => {
-    expect(buildBaselineAs(baseline.reading, version)).toMatchObject(baseline)
+    expect(readAs(baseline.reading, [version])).toMatchObject(baseline)
   })
 
   test('[O5] an open year keeps its rows and sums', () => {
     const items = baselines
       .at(-1)
       ?.items.map(({ key, title, occurrences, budget }) => ({ key, title, occurrences, budget }))
-    expect(buildBaselineAs(READING, version)).toMatchObject({ items })
+    expect(missingBaseline(version)).toMatchObject({ items })
   })
 })
 
@@ -75,12 +82,12 @@ test.each([
   ['table', [2000, 20_000, null, 4000, 500, null], 28_000],
   ['english', [null, 1500, 300, null, 240, null], 2040],
 ])(
-  '[R14] an open year with misread amounts is totalled from its adopted words if the chair chooses: %s',
+  '[R14] an open year with misread amounts is totalled from its adopted words if the chair chose so: %s',
   (name, budgets, planned) => {
-    const adopted = buildBaselineAs(READING, releasedJson('087eeb9', 'values.json')[name].version)
-    const { baseline, budget: total } = progressOf(adopted, [
-      { kind: 'budget-set', amount: null, reread: true },
-    ])
+    const { baseline, budget: total } = progressOf(
+      rereadBaseline(releasedJson('087eeb9', 'values.json')[name].version),
+      [],
+    )
     expect(baseline.items.map(({ budget }) => budget)).toEqual(budgets)
     expect(total.planned).toBe(planned)
     expect(baseline.total?.notes.map(({ reason }) => reason)).toContain('reread')
@@ -89,7 +96,7 @@ test.each([
 
 test('[O5] work that a release froze as weekly keeps its 52 rows, whatever its words give today', () => {
   const version = versionOf('2027年工作计划\n\n检查食堂卫生两周一次。')
-  const count = () => buildBaselineAs(READING, version).items[0]?.occurrences.length
+  const count = () => missingBaseline(version).items[0]?.occurrences.length
   expect(count()).toBe(26)
   for (const item of version.frozen.plan.monthly) item.recurrence = { every: 'week', text: '周一次' }
   expect(count()).toBe(52)

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
-import { READING, RELEASED_READING } from '#shared/record/progress/baseline.ts'
-import { statedBudget } from '#shared/plugins/year/progress/baseline/budget.ts'
+import { UNRECORDED } from '#shared/upgrade/readings.ts'
+import { releasedStated } from '#shared/upgrade/year/versions/amounts.ts'
 import { testId } from '../../../../harness/ids.ts'
+import { baselineOf } from '../../../../harness/progress.ts'
 
 test.each([
   ['Total budget: £1,200', 1200, 1200],
@@ -10,9 +11,6 @@ test.each([
   ['Total budget: €1.500', 1.5, undefined],
 ])('a year closed by an early release keeps what it made of %s', (text, released, current) => {
   const lines = [{ type: 'paragraph' as const, isNumbered: false, block: testId(), section: undefined, text }]
-  expect(
-    [RELEASED_READING, READING].map(
-      (reading) => statedBudget(lines, reading, { period: { from: null, to: null, text: null } })?.value,
-    ),
-  ).toEqual([released, current])
+  expect(releasedStated(lines, UNRECORDED)?.value).toBe(released)
+  expect(baselineOf(`Work plan 2027\n${text}`).budget ?? undefined).toBe(current)
 })

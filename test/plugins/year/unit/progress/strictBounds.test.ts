@@ -5,6 +5,7 @@ import { formatGoal } from '#shared/plugins/year/progress/format.ts'
 import { READING } from '#shared/record/progress/baseline.ts'
 import type { ReportContent } from '#shared/record/progress/events.ts'
 import { progressOf, reported, versionOf } from '../../../../harness/progress.ts'
+import { missingBaseline } from '../../../../harness/upgrade/years.ts'
 
 const adopted = (goal: string): AdoptedVersion => ({
   ...versionOf(`2026年工作计划\n一、工作目标\n1、${goal}。`),
@@ -12,7 +13,7 @@ const adopted = (goal: string): AdoptedVersion => ({
 })
 
 function resultOf(report: Partial<ReportContent>, ...versions: Parameters<typeof buildBaseline>) {
-  const baseline = buildBaseline(...versions)
+  const baseline = missingBaseline(...versions)
   const [goal] = progressOf(baseline, [reported({ goal: baseline.goals[0]?.key, ...report })]).goals
   if (goal === undefined) throw new Error('the plan has no goal')
   return goal

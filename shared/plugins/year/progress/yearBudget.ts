@@ -1,4 +1,3 @@
-/** A year's budget, and its two readings if one that is kept from 0.5 or earlier reads differently today. */
 import type { PlanId } from '#shared/plan/ids.ts'
 import { ceilingOf } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
@@ -7,8 +6,6 @@ import { countLeftOut } from '#shared/reading/budget/words.ts'
 import { currencyKey } from '#shared/reading/reader/values.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 import type { ProgressState } from '#shared/record/progress/state.ts'
-import { WHOLE_VALUES } from './baseline/budget.ts'
-import { withFigures } from './baseline/keptBudgets.ts'
 
 /** The sum of the rows and the costs. Null if the plan was adopted without saying whether one includes the other. */
 function allotted({ items, goals, total, currency }: Baseline): number | null {
@@ -34,41 +31,9 @@ export type Spending = { planned: number | null; spent: number; leftOut?: number
 export const remainderOf = ({ planned, spent, isUndecided }: Spending): number | null =>
   planned === null || isUndecided ? null : sum([planned, -spent])
 
-/** The baseline with the figures that the chair chose. */
-export const asChosen = (baseline: Baseline, { isReread }: ProgressState): Baseline =>
-  baseline.reread && isReread ? withFigures(baseline, baseline.reread) : baseline
-
-type Reading = { planned: number | null; currency: string; isStated: boolean; leftOut: number }
-
-export type BudgetReadings = {
-  kept: Reading
-  reread: Reading
-  /** The items whose budgets differ. */
-  items: { key: string; title: string; kept: number | null; reread: number | null }[]
-}
-
-/** Null if the choice between the two would change no figure. */
-export function budgetReadings(baseline: Baseline, state: ProgressState): BudgetReadings | null {
-  if (baseline.reread === undefined) return null
-  const current = withFigures(baseline, baseline.reread)
-  const readingOf = (one: Baseline): Reading => ({
-    planned: plannedOf(one, state),
-    currency: one.currency,
-    isStated: one.budget !== null,
-    leftOut: leftOutOf(one, state),
-  })
-  const [kept, reread] = [readingOf(baseline), readingOf(current)]
-  const items = baseline.items.flatMap(({ key, title, task, budget, removed }, at) => {
-    const other = current.items[at]?.budget ?? null
-    return removed || other === budget ? [] : { key, title: title ?? task, kept: budget, reread: other }
-  })
-  return kept.planned === reread.planned && items.length === 0 ? null : { kept, reread, items }
-}
-
 /** What the files of one adopted version must show instead of today's reading. Null if that reading is the year's. */
-export function keptBudgetsOf(baseline: Baseline, state: ProgressState, plan: PlanId): KeptBudgets | null {
-  const isKept = baseline.reread ? !state.isReread : baseline.reading < WHOLE_VALUES
-  if (!isKept) return null
+export function keptBudgetsOf(baseline: Baseline, plan: PlanId): KeptBudgets | null {
+  if (!baseline.kept) return null
   return {
     currency: baseline.currency,
     ...(baseline.current === plan && { stated: baseline.budget }),

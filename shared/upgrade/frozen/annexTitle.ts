@@ -1,6 +1,6 @@
-/** The titles of a compact annex without `annexVersion`. The codes of such plans depend on this result. */
-import { PHRASES } from '../reader/entries.ts'
-import type { TitledRow } from './table.ts'
+/** The titles of a compact annex without `annexVersion`, as 0.7 made it. The codes of such plans depend on this result. */
+import { PHRASES } from '#shared/reading/reader/entries.ts'
+import type { TitledRow } from '#shared/reading/table/table.ts'
 
 /** A shorter rest says too little: 完成. */
 const MIN_LENGTH = 3
@@ -26,7 +26,7 @@ function repeatsOf({ entry: { words = {}, fixed }, cells, cost }: TitledRow): st
   ].filter(Boolean)
 }
 
-export function releasedTitle(row: TitledRow): string {
+export function firstCompactTitle(row: TitledRow): string {
   const repeats = repeatsOf(row).map((source) => new RegExp(source, 'u'))
   const shorten = (title: string): string => {
     const rest = repeats.reduce((left, repeat) => left.replace(repeat, ''), title)

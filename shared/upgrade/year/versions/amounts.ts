@@ -1,8 +1,10 @@
 /** How readings up to 7 searched a clause for money. Closed years depend on its mistakes too, so it must not change. */
 import { NUMBER, times, valueOf } from '#shared/plan/numbering/numerals.ts'
-import type { Amount, MonthlyItem } from '#shared/plan/plan.ts'
+import { type Amount, ceilingOf, type MonthlyItem } from '#shared/plan/plan.ts'
 import { pattern, toSimplified, withFlags, words } from '#shared/reading/reader/text.ts'
 import { englishValue, partialDoubt, SPELLED_NUMBER } from '#shared/reading/reader/values.ts'
+import type { Line } from '#shared/plugins/year/progress/baseline/lines.ts'
+import { WHOLE_NAMES } from '../../readings.ts'
 
 const CODES = words`RMB CNY USD HKD EUR GBP AUD CAD NZD SGD TWD JPY CHF INR`
 const SIGN = /[£$€¥￥₹]/u
@@ -21,7 +23,7 @@ const HAN = /\p{Script=Han}/u
 const PER_HEAD = /每[人位名户戶]|[人户戶]均|[/／][人户戶]|\bper (?:person|head|member)/iu
 const PER_OCCURRENCE = /每[次期场場]|[/／][次期场場]|\beach time/iu
 
-export const clausesOf = (text: string): string[] => text.split(/[，。；;（(]|,(?!\d{3})/u)
+const clausesOf = (text: string): string[] => text.split(/[，。；;（(]|,(?!\d{3})/u)
 
 const numberOf = (written = ''): number | null =>
   /[a-z\s]/iu.test(written) ? englishValue(written) : valueOf(written)
@@ -52,8 +54,8 @@ function doubtIn(text: string): 'glued' | 'partial' | null {
 }
 
 /** The total that a clause states after the offset `from`. */
-export function releasedTotal(clause: string, from: number, reading: number): Amount | null {
-  const isPlain = reading < 6 && !HAN.test(clause)
+function releasedTotal(clause: string, from: number, reading: number): Amount | null {
+  const isPlain = reading < WHOLE_NAMES && !HAN.test(clause)
   const doubt = doubtIn(clause)
   if (doubt !== null && !(isPlain && doubt === 'partial')) return null
   return firstAmount(isPlain ? (PLAIN_AMOUNT.exec(clause.slice(from))?.[0] ?? '') : clause.slice(from))
@@ -69,4 +71,25 @@ export function releasedBudget(item: MonthlyItem, occurrences: number, currency:
   if (PER_HEAD.test(clause) || doubtIn(clause) === 'glued' || item.doubt?.reason === 'partial') return null
   const repeats = PER_OCCURRENCE.test(clause) || (recurrence !== null && clause.includes(recurrence.text))
   return ceiling * (repeats ? occurrences : 1)
+}
+
+const PLAN_TOTAL =
+  /[总總][预預]算|[预預]算[总總][额額]|(?:全年|年度)(?:工[会會])?(?:[经經][费費])?[预預]算|total budget/iu
+const SECTION_TOTAL = /[合共总總][计計]|\btotal\b/iu
+const INCOME = /收入|income/iu
+
+/** Years that 0.5 or earlier adopted keep the total that their release found. */
+export function releasedStated(lines: readonly Line[], reading: number): Amount | null {
+  const totals = (pattern: RegExp, among: readonly Line[]): Amount[] =>
+    among
+      .flatMap(({ text }) => clausesOf(text))
+      .filter((clause) => pattern.test(clause) && !INCOME.test(clause))
+      .flatMap((clause) => releasedTotal(clause, clause.search(pattern), reading) ?? [])
+  const overall = totals(
+    PLAN_TOTAL,
+    lines.filter(({ type }) => type !== 'monthlyItem'),
+  )
+  const inSection = lines.filter(({ section }) => section?.kind === 'budget')
+  const found = overall.length > 0 ? overall : totals(SECTION_TOTAL, inSection)
+  return new Set(found.map(ceilingOf)).size === 1 ? (found[0] ?? null) : null
 }

@@ -1,14 +1,18 @@
 /**
- * A year keeps the budgets that its release gave it. See "Kept budgets" in docs/develop/formats.md.
+ * A year keeps the budgets that its release gave it.
  * A round without a `reading` is of 0.5 or earlier if its entries lack a `title`, and keeps the figures of reading 7.
  * Any other has those of reading 8. A text without entries that was frozen after 0.6 came out keeps reading 8, and
- * the total of 0.5 is only offered. A later amendment of a year of 0.5 keeps its stated total if today's reader finds
+ * has the total of 0.5 only if the chair chose it. A later amendment of a year of 0.5 keeps its stated total if today's reader finds
  * none.
  */
-import { isReleased } from '#shared/reading/budget/reread.ts'
+import { z } from 'zod'
+import { leftOutOf, plannedOf } from '#shared/plugins/year/progress/yearBudget.ts'
 import { currencyKey } from '#shared/reading/reader/values.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
-import type { Baseline, Reread } from '#shared/record/progress/baseline.ts'
+import type { Baseline } from '#shared/record/progress/baseline.ts'
+import { INITIAL_STATE } from '#shared/record/reduce.ts'
+import type { OldBaseline, Reread } from '../baselines/steps.ts'
+import { isReleased } from '../budgets/reread.ts'
 
 type Version = { frozen: FrozenPlan; reading?: number | undefined; frozenAt?: number | undefined }
 
@@ -32,7 +36,7 @@ const figuresOf = ({ currency, budget, total, items }: Baseline): Reread => ({
 })
 
 /** The baseline with the budgets of another reading of the same texts. */
-export function withFigures({ total: _total, ...baseline }: Baseline, figures: Reread): Baseline {
+function withFigures({ total: _total, ...baseline }: Baseline, figures: Reread): Baseline {
   const budgets = new Map(figures.items.map(({ key, budget }) => [key, budget]))
   const items = baseline.items.map((item) => ({ ...item, budget: budgets.get(item.key) ?? null }))
   return { ...baseline, ...figures, items }
@@ -50,7 +54,7 @@ function hasSameRowBudgets(one: Baseline, other: Baseline): boolean {
 }
 
 /** Adds today's figures to a baseline, if they differ from its own. */
-export function withReread(kept: Baseline, current: Baseline): Baseline {
+export function withReread(kept: Baseline, current: Baseline): OldBaseline {
   const isSameTotal =
     kept.budget === current.budget && (kept.budget === null || isSameCurrency(kept, current))
   return isSameTotal && hasSameRowBudgets(kept, current) ? kept : { ...kept, reread: figuresOf(current) }
@@ -69,7 +73,7 @@ export function withKeptBudgets(
   current: Baseline,
   versions: readonly Version[],
   readEarly: () => Baseline,
-): Baseline {
+): OldBaseline {
   const releases = versions.map(releaseOf)
   if (releases[0] === 'later') return current
   const early = readEarly()
@@ -83,6 +87,32 @@ export function withKeptBudgets(
   if (totalled === null) return current
   // A later amendment has today's amounts, but must not cost the year a total that its text still states.
   if (releases.includes('early')) return withReread(totalled, current)
-  // If 0.6 adopted the year, it never had this total, so the chair is only offered it.
+  // If 0.6 adopted the year, it never had this total, unless the chair chose it.
   return withReread(current, totalled)
+}
+
+/** Whether the last of these `budget-set` bodies that chose between two sets of budgets took the `reread` one. */
+function tookReread(budgetEvents: readonly unknown[]): boolean {
+  const choices = budgetEvents.flatMap((body) => z.object({ reread: z.boolean() }).safeParse(body).data ?? [])
+  return choices.at(-1)?.reread ?? false
+}
+
+/** Leaves the figures that the chair chose. If she took no others, the year keeps its own, with the other total as a note. */
+export function asChosen({ reread, ...baseline }: OldBaseline, budgetEvents: readonly unknown[]): Baseline {
+  if (reread === undefined) return baseline
+  const other = withFigures(baseline, reread)
+  if (tookReread(budgetEvents)) return other
+  const { progress } = INITIAL_STATE
+  const planned = plannedOf(other, progress)
+  // The sum of the items does not correct a total that the text states.
+  if (
+    planned === null ||
+    planned === plannedOf(baseline, progress) ||
+    (baseline.budget !== null && other.budget === null)
+  )
+    return { ...baseline, kept: {} }
+  return {
+    ...baseline,
+    kept: { correction: { planned, currency: other.currency, leftOut: leftOutOf(other, progress) } },
+  }
 }

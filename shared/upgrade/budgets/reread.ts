@@ -1,10 +1,10 @@
 /** Releases up to 0.5 froze the first number of a budget: 100 for 100元×40人. The adopted words are what counts. */
 import { fieldsIn, isFieldLine } from '#shared/plan/fields/fields.ts'
 import { type Amount, ceilingOf, type MonthlyItem, type Plan } from '#shared/plan/plan.ts'
-import { columnOf, moneyIn, parseMoney, sumsIn } from '../reader/values.ts'
-import type { RenderedDocument } from '../render/tree.ts'
-import { textOf } from '../render/walk.ts'
-import type { Entry } from './total.ts'
+import { columnOf, moneyIn, parseMoney, sumsIn } from '#shared/reading/reader/values.ts'
+import type { RenderedDocument } from '#shared/reading/render/tree.ts'
+import { textOf } from '#shared/reading/render/walk.ts'
+import type { Entry } from '#shared/reading/budget/total.ts'
 
 /** Whether an entry was frozen by 0.5 or earlier. */
 export const isReleased = ({ title }: Entry): boolean => title === undefined
@@ -96,4 +96,13 @@ export function withCurrentBudgets({ plan, document }: { plan: Plan; document: R
     ...(isMiscounted(item) && { expected: null }),
   }))
   return { ...plan, monthly, goals: plan.goals.map(current) }
+}
+
+/** Such an entry has a field's words only in its tail, which its title leaves out. These are the ones that `said` lacks. */
+export function unsaidFields(entry: Entry, said: string): string[] {
+  if (!isReleased(entry)) return []
+  const text = 'task' in entry ? entry.task : entry.quote
+  return fieldsIn(text)
+    .filter(({ from, to }) => !said.includes(text.slice(from, to)))
+    .map(({ start, to }) => text.slice(start, to))
 }

@@ -1,0 +1,39 @@
+/** The frozen forms that releases gave a text, for a round whose stored copy is not at hand. */
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { issuerLines } from '#shared/reading/render/issuerLines.ts'
+import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
+
+/** Releases up to 0.8 printed just the issuer and the date as the signature. */
+export const earlierSignature = issuerLines
+
+/** The keys of a typed plan's entries that releases up to 0.5 did not have. */
+const LATER_KEYS = new Set(['title', 'words', 'from', 'to', 'per', 'change', 'times', 'except'])
+
+function asReleased({ plan, ...rest }: FrozenPlan): unknown {
+  const { goals, monthly } = plan
+  const entries: object = JSON.parse(
+    JSON.stringify({ goals, monthly }, (key, value: unknown) => (LATER_KEYS.has(key) ? undefined : value)),
+  )
+  return { ...rest, plan: { ...plan, ...entries } }
+}
+
+/** Releases up to 0.8 printed every target in its usual form: "up to 20" for "under 20". */
+const readUsualTargets: typeof readPlan = (...text) => {
+  const plan = readPlan(...text)
+  return { ...plan, goals: plan.goals.map(({ strict: _strict, targetEntered: _entered, ...goal }) => goal) }
+}
+
+/** Releases up to 0.6 did not account for the text's sums, in the typed plan or in the annex. */
+const readWithoutSums: typeof readPlan = (...text) => {
+  const { costs: _costs, budget: _budget, ...earlier } = readUsualTargets(...text)
+  return earlier
+}
+
+/** Newest first. `freezeWith` freezes the text with another reader and signature. */
+export function earlierForms(
+  freezeWith: (read: typeof readPlan, signatureOf: typeof issuerLines) => FrozenPlan,
+): unknown[] {
+  const frozen = freezeWith(readUsualTargets, earlierSignature)
+  const earlier = frozen.plan.budget ? freezeWith(readWithoutSums, earlierSignature) : frozen
+  return [frozen, earlier, asReleased(earlier)]
+}
