@@ -1,8 +1,7 @@
 /** The readings that a doubt offers as buttons. */
-import type { FixFields } from '#shared/plan/decisions/fix.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Amount, Goal, MonthlyItem } from '#shared/plan/plan.ts'
-import type { Reading } from '#shared/reading/reader/entries.ts'
+import type { FieldValues, Reading } from '#shared/reading/reader/entries.ts'
 
 /**
  * - `doubt`: a goal's target that can be read in several ways.
@@ -42,7 +41,7 @@ export const choicesOf = (entry: Reading): EntryQuestion | null =>
   'task' in entry ? itemChoices(entry) : goalChoices(entry)
 
 /** The values of a chosen reading: 35, 6000-10000. */
-export function fieldsOf(reading: string, { comparator }: Goal): FixFields {
+export function fieldsOf(reading: string, { comparator }: Goal): FieldValues {
   const [value = null, valueMax = null] = reading.split('-').map(Number)
   if (valueMax !== null) return { comparator: 'range', value, valueMax }
   return { comparator: comparator === 'range' ? '=' : comparator, value, valueMax: null }

@@ -12,8 +12,7 @@ import {
   parseColumnRole,
 } from '#shared/plan/blocks/block.ts'
 import { widthsField } from '#shared/plan/blocks/columns.ts'
-import { printFix } from '#shared/plan/decisions/fix.ts'
-import { fixIn } from '#shared/plan/decisions/fixAttributes.ts'
+import { packCorrections } from '#shared/plan/decisions/correction.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { type Layout, layoutFields, pageField } from '#shared/plan/blocks/layout.ts'
 import { joinMarkedText, type Mark, type MarkedText } from '#shared/plan/blocks/marks.ts'
@@ -186,7 +185,7 @@ export function blocksOfNodes(nodes: readonly TextNode[], blocksBefore = 0, tabl
       ...(marks && { marks }),
     }
     const number = Text.parse(attrs['number'] ?? null)
-    const fix = printFix(fixIn(attrs))
+    const fix = packCorrections(attrs)
     if (type === NODES.heading)
       blocks.push({ id, kind: 'heading', text, level: levelOf(attrs['level']), number, ...around })
     else if (type === NODES.paragraph) blocks.push({ id, kind: 'paragraph', text, ...around })

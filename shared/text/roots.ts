@@ -8,7 +8,7 @@ export const FRONT = 'front'
 export const POSITIONS_PREFIX = 'anchor.1.'
 export const isPositionsKey = (key: string): boolean => key.startsWith(POSITIONS_PREFIX)
 
-/** Whether a block's attribute holds corrections (plan/decisions/fixAttributes.ts). */
+/** Whether a block's attribute holds a correction (shared/plan/decisions/correction.ts). */
 export const isFixAttribute = (name: string): boolean => name.startsWith('fix')
 
 /**

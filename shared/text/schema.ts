@@ -1,21 +1,17 @@
-import { FIX_ATTRIBUTES, ITEM_FIX_ATTRIBUTES } from '#shared/plan/decisions/fixAttributes.ts'
+import { GOAL_CORRECTIONS, ITEM_CORRECTIONS } from '#shared/upgrade/text/corrections/attributes.ts'
 
 /**
  * The vocabulary of a plan's text: node, attribute and mark names as they are in the Yjs document.
  * The editor (client/editor) and the conversions (shared/text) both take them from here.
  *
  * Invariants:
- * 1. The schema grows only by nodes, attributes with defaults, or by fields of the JSON in one (those of corrections),
+ * 1. The schema grows only by nodes or by attributes with defaults,
  *    and then SCHEMA_VERSION goes up: who does not know one drops it when writing the block.
  * 2. No required attribute, no `validate`, no `+` content: two legal deletes can empty a node, and a
  *    node that the schema cannot build is deleted for everyone.
  * 3. Attribute values are strings, numbers, booleans or null; never objects (the binding compares by identity).
  */
 /**
- * 2: `fix` holds a correction for each figure of a goal, and recurrence and amount of an item.
- * 3: each correction has an attribute of its own.
- * 4: a corrected sum may be a range.
- * 5: a corrected sum has its bound (约, 不超过), and each of a goal’s corrected figures an attribute.
  * 6: a level of headings may have no numbers.
  * 7: every node in TEXT_BLOCKS has `textAlign` (shared/plan/blocks/align.ts); null is automatic. A table's cells
  *    have `columnRole`; null leaves it to the header's wording.
@@ -74,7 +70,7 @@ export const LINK = { rel: 'noopener noreferrer nofollow', target: '_blank' } as
 export const ATTRIBUTES = {
   heading: { id: null, level: 1, number: null, lead: null, tail: null },
   paragraph: { id: null, lead: null, tail: null },
-  goal: { id: null, number: null, lead: null, tail: null, ...FIX_ATTRIBUTES },
+  goal: { id: null, number: null, lead: null, tail: null, ...GOAL_CORRECTIONS },
   monthlyItem: {
     id: null,
     number: null,
@@ -82,7 +78,7 @@ export const ATTRIBUTES = {
     monthHeading: null,
     lead: null,
     tail: null,
-    ...ITEM_FIX_ATTRIBUTES,
+    ...ITEM_CORRECTIONS,
   },
   image: { id: null, file: null, width: null, height: null, size: 100, alt: '' },
   listItem: { id: null },

@@ -1,7 +1,6 @@
 import * as Y from 'yjs'
 import type { Block, Front, PlacedImage } from '#shared/plan/blocks/block.ts'
-import { parseFix } from '#shared/plan/decisions/fix.ts'
-import { fixChanges } from '#shared/plan/decisions/fixAttributes.ts'
+import { unpackCorrections } from '#shared/plan/decisions/correction.ts'
 import { indentField } from '#shared/plan/blocks/layout.ts'
 import {
   sameMarkTypes,
@@ -72,7 +71,7 @@ const imageNodes = ({ images = [] }: Block, where: PlacedImage['place']): NodeJs
 
 function flatNode(block: Block): NodeJson {
   const { id, lead = null, tail = null, number = null } = block
-  const fix = Object.fromEntries(fixChanges({}, parseFix(block.fix)))
+  const fix = unpackCorrections(block.fix)
   const content = inline(wordsOf(block))
   switch (block.kind) {
     case 'heading':

@@ -4,13 +4,13 @@ import { ALIGNMENTS } from '#shared/plan/blocks/align.ts'
 import { CELL_COLUMNS, CELL_ROWS, COLUMN_ROLES, HEADING_LEVELS } from '#shared/plan/blocks/block.ts'
 import { STORED_WIDTHS } from '#shared/plan/blocks/columns.ts'
 import { FileHash, Pixels } from '#shared/plan/files/file.ts'
-import { parseFix, printFix } from '#shared/plan/decisions/fix.ts'
-import { FIX_ATTRIBUTES } from '#shared/plan/decisions/fixAttributes.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { ImageSize } from '#shared/plan/blocks/image.ts'
 import { MAX_INDENT, ORIENTATIONS } from '#shared/plan/blocks/layout.ts'
 import { READ_AS, ReadAs } from '#shared/plan/blocks/readAs.ts'
+import { storedCorrections } from '#shared/upgrade/text/corrections/steps.ts'
 import { mayLink } from './mayLink.ts'
+import { isFixAttribute } from './roots.ts'
 import { ATTRIBUTES, LINK, MARKS, NODE_DEPTH, NODES, TEXT_BLOCKS } from './schema.ts'
 import type { NodeJson } from './toDoc.ts'
 
@@ -45,7 +45,8 @@ export const NODE_RULES: Readonly<Record<string, NodeRule>> = {
 }
 
 const Text = z.string()
-const Correction = Text.refine((json) => json === '' || printFix(parseFix(json)) !== null)
+const correctionIn = (name: string): z.ZodType<string> =>
+  Text.refine((json) => json === '' || storedCorrections({ [name]: json }).length > 0)
 
 /** Attributes that are not free text. */
 const VALUES: Readonly<Record<string, z.ZodType<string | number | number[]>>> = {
@@ -66,7 +67,11 @@ const VALUES: Readonly<Record<string, z.ZodType<string | number | number[]>>> = 
   rowspan: z.int().min(1).max(CELL_ROWS),
   colspan: z.int().min(1).max(CELL_COLUMNS),
   colwidth: z.array(z.number().nonnegative()).max(CELL_COLUMNS),
-  ...Object.fromEntries(Object.keys(FIX_ATTRIBUTES).map((name) => [name, Correction])),
+  ...Object.fromEntries(
+    Object.keys(ATTRIBUTES.goal)
+      .filter(isFixAttribute)
+      .map((name) => [name, correctionIn(name)]),
+  ),
 }
 
 const Mark = z.union([

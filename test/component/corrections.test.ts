@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
-import type { FixFields } from '#shared/plan/decisions/fix.ts'
 import { docOfFile } from '../fixtures/formattedPlan.ts'
 import { violations } from '../harness/axe.ts'
-import { correctable, correctIn } from '../harness/correcting.ts'
+import { correctable, correctIn, type FixFields } from '../harness/correcting.ts'
 import { boxOf, hasFocus, isReachable } from '../pages/controls.ts'
 import { backend, mount, type MountedPlan, mountPath, PHONE } from './harness/mount.ts'
 
@@ -25,7 +24,7 @@ async function retype(plan: MountedPlan, before: string, after: string): Promise
   await plan.type(after)
 }
 
-test('[R9] the check lists a correction whose text was rewritten, and reapplies or removes it', async () => {
+test('[R9] the check lists a correction whose text was rewritten, and writes it into the words or removes it', async () => {
   const plan = await mountCorrected('6月底前由王芳负责慰问职工12人次。', { value: 15 })
   const { editor, check } = plan
   const finding = check.text('原来的更正已不适用：目标值 15人次')
@@ -38,7 +37,7 @@ test('[R9] the check lists a correction whose text was rewritten, and reapplies 
   await finding.waitFor()
   expect(await violations(plan.page)).toEqual([])
   await check.button(/^再次采用/u).click()
-  await expectReadings(plan, '15人次')
+  await editor.block('6月底前由王芳负责慰问职工15人次。').waitFor()
   await check.text('已改好').waitFor()
   await check.text('已改好').waitFor({ state: 'detached' })
   await expect.poll(() => hasFocus(check.emptyState)).toBe(true)
@@ -62,7 +61,7 @@ test('[R9] the check lists a correction whose text was rewritten, and reapplies 
 test('[R9][T5] online and offline values merge beside a stored correction, and undo reverts only one’s own', async () => {
   const id = await backend().createPlan(withGoal('6月底前由王芳负责举办讲座4场，参加人数达到120人次。'))
   const legacy = await backend().connect(id, 'chair')
-  correctable(legacy.doc)[0]?.setAttribute('fix', '{"owners":["李红"],"was":{"owners":["王芳"]}}')
+  correctable(legacy.doc)[0]?.setAttribute('fixOwners', '{"owners":["李红"],"was":{"owners":["王芳"]}}')
   await legacy.until(() => legacy.acked === legacy.sent)
   const a = await (await mountPath(`/plan/${id}`)).ready()
   const b = await a.openAs('member')

@@ -4,14 +4,15 @@ import * as Y from 'yjs'
 import { presentState } from '../../server/relay/replica/presentState.ts'
 import { exportedBody } from '#shared/documents/export/exportedText.ts'
 import { check } from '#shared/plan/check/check.ts'
-import { type FixFields, parseFix } from '#shared/plan/decisions/fix.ts'
+import { unpackCorrections } from '#shared/plan/decisions/correction.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { COMPARED, contentOf } from '#shared/text/digest.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
+import { storedFigures } from '#shared/upgrade/text/corrections/stored.ts'
 import { FIRST_SEED, sampled } from '../harness/cases.ts'
-import { correctable, correctIn, mergedDoc } from '../harness/correcting.ts'
+import { correctable, correctIn, type FixFields, mergedDoc } from '../harness/correcting.ts'
 import { testId } from '../harness/ids.ts'
 
 const SOURCE =
@@ -75,8 +76,7 @@ test('[P4][R9] concurrent corrections and edits give the same reading in any mer
       expect(read(one.front, one.blocks).plan).toEqual(one.plan)
       // A lapsed correction stays on its block, so that it can be reapplied.
       for (const { kind, block } of one.findings)
-        if (kind === 'fix-lapsed')
-          expect(parseFix(one.blocks.find(({ id }) => id === block)?.fix)).not.toEqual({})
+        if (kind === 'fix-lapsed') expect(one.blocks.find(({ id }) => id === block)?.fix).toBeTruthy()
     }),
     { numRuns: sampled(50, 150) },
   )
@@ -97,87 +97,11 @@ test('[R9][W20] a reader’s copy and an exported file read the same, and have n
       expect(copy.plan).toEqual(plan)
       expect(copy.findings.filter(({ kind }) => kind === 'fix-lapsed')).toEqual([])
       const metrics = copy.blocks
-        .flatMap(({ fix }) => parseFix(fix).figures ?? [])
-        .map(({ was }) => was?.metric)
+        .flatMap(({ fix }) => storedFigures(unpackCorrections(fix)))
+        .map(({ figure }) => figure.was?.metric)
       const present = [undefined, ...plan.goals.map(({ metric }) => metric)]
       expect(metrics.filter((metric) => !present.includes(metric))).toEqual([])
     }
   })
   await fc.assert(history, { seed: FIRST_SEED, numRuns: sampled(60, 500) })
-})
-
-test('[R9][W20] the oldest form of corrections loses what lapsed or was replaced, and keeps the rest', () => {
-  const doc = new Y.Doc()
-  const { front, blocks } = readSource(SOURCE, testId)
-  writeBlocks(doc, front, blocks)
-  const item = correctable(doc).at(-1) ?? expect.fail()
-  item.setAttribute(
-    'fix',
-    JSON.stringify({ owners: ['赵敏'], was: { owners: ['钱进'] }, months: [7], pending: true }),
-  )
-  item.setAttribute('fixMonths', JSON.stringify({ months: [8] }))
-  expect(exportedBody(doc).at(-1)?.attrs).toMatchObject({
-    fix: '{"pending":true}',
-    fixMonths: '{"months":[8]}',
-  })
-})
-
-const MANY_FIGURES =
-  '2026年工作计划\n一、工作目标\n1、举办培训4期，参训人数达到120人次，编印简报4期，新建小家3个，慰问职工12人次。\n二、月程安排\n四月份：\n1、每周检查食堂，约2万元'
-const FIGURES = 5
-/** The fields to correct: each figure, the deadline and the owners of the goal, and four of the item. */
-const targets = [
-  ...Array.from({ length: FIGURES }, (_, at) => ({ node: 0, at, field: 'value' as const })),
-  { node: 0, at: 0, field: 'deadline' as const },
-  { node: 0, at: 0, field: 'owners' as const },
-  { node: 1, at: 0, field: 'owners' as const },
-  { node: 1, at: 0, field: 'recurrence' as const },
-  { node: 1, at: 0, field: 'amount' as const },
-  { node: 1, at: 0, field: 'part' as const },
-]
-type Target = (typeof targets)[number]
-/** Derives a field's value from a random number. */
-const VALUES: Record<Target['field'], (number: number) => FixFields> = {
-  value: (number) => ({ value: 1_000 + number }),
-  deadline: (number) => ({ deadline: { month: 1 + (number % 12), part: null } }),
-  owners: (number) => ({ owners: [`赵${number}`] }),
-  recurrence: (number) => ({ recurrence: { every: 'month', text: `每月${number}日` } }),
-  amount: (number) => ({ amount: { value: 1_000 + number, unit: '元' } }),
-  part: (number) => ({ part: number % 2 === 0 ? 'late' : 'mid' }),
-}
-
-/** A corrected amount keeps the text's comparator (约). */
-const expectedReading = ({ amount, ...fields }: FixFields): object =>
-  amount == null ? fields : { ...fields, amount: { comparator: 'about', valueMax: null, ...amount } }
-
-test('[R9] concurrent corrections of different fields all apply', () => {
-  const one = fc.record({ target: fc.constantFrom(...targets), number: fc.nat(99) })
-  fc.assert(
-    fc.property(fc.array(fc.array(one, { maxLength: 6 }), { minLength: 2, maxLength: 4 }), (members) => {
-      const seed = new Y.Doc()
-      const { front, blocks } = readSource(MANY_FIGURES, testId)
-      writeBlocks(seed, front, blocks)
-      const docs = members.map((corrections) => {
-        const doc = mergedDoc(seed)
-        for (const { target, number } of corrections)
-          correctIn(doc, correctable(doc)[target.node], VALUES[target.field](number), target.at)
-        return doc
-      })
-      const { plan, findings } = readingOf(mergedDoc(...docs))
-      expect(plan.goals.length).toBe(FIGURES)
-      expect(findings.filter(({ kind }) => kind === 'fix-lapsed')).toEqual([])
-      for (const target of targets) {
-        const last = members.flatMap(
-          (corrections) => corrections.findLast((own) => own.target === target) ?? [],
-        )
-        const actual = target.node === 0 ? plan.goals[target.at] : plan.monthly[0]
-        const wanted = last.map(
-          ({ number }) => expect.objectContaining(expectedReading(VALUES[target.field](number))) as unknown,
-        )
-        if (wanted.length === 0) expect(actual?.fixed).not.toContain(target.field)
-        else expect(wanted).toContainEqual(actual)
-      }
-    }),
-    { numRuns: sampled(40, 100) },
-  )
 })

@@ -8,6 +8,7 @@ import { readSource } from '#shared/reading/reader/source.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { fixOf } from '../harness/correcting.ts'
 import { sampled } from '../harness/cases.ts'
 import { testId } from '../harness/ids.ts'
 
@@ -94,9 +95,7 @@ const CHANGES: Edit['change'][] = [
   (block, to) => [{ ...block, text: to % 2 === 0 ? '奖励600010000元' : '完成35项' }],
   (block, to) => [{ ...block, kind: 'heading', level: ([0, 1, 2, 3, 4] as const)[to % 5] ?? 0 }],
   (block, to) => [{ ...block, kind: to % 2 === 0 ? 'paragraph' : 'goal' }],
-  (block, to) => [
-    { ...block, fix: to % 3 === 0 ? null : JSON.stringify({ value: to, months: [(to % 12) + 1] }) },
-  ],
+  (block, to) => [{ ...block, fix: to % 3 === 0 ? null : fixOf({ value: to, months: [(to % 12) + 1] }) }],
   // A merge duplicates a block.
   (block, to, text) => [block, to % 2 === 0 ? { ...block, text } : block],
   // Insert a table; edit a cell.

@@ -1,9 +1,9 @@
 /** Items that come under another month's heading: she drags or pastes them, or retypes the heading. */
 import type { Node } from '@tiptap/pm/model'
 import { Transform } from '@tiptap/pm/transform'
-import { withoutFields } from '#shared/plan/decisions/fix.ts'
-import { fixChanges, fixIn } from '#shared/plan/decisions/fixAttributes.ts'
+import { packCorrections, removalOf } from '#shared/plan/decisions/correction.ts'
 import { langOf } from '#shared/plan/blocks/lang.ts'
+import { correctionsOf } from '#shared/reading/reader/entries.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { editsOfMove } from '#shared/writing/entries/setFields.ts'
 import { inlineText } from './replaceText.ts'
@@ -21,10 +21,10 @@ export function changeOfMonths(
   months: readonly number[],
 ): { edits: TextEdit[]; attrs: Record<string, unknown> } {
   const text = inlineText(item)
-  const fix = Object.fromEntries(fixChanges(item.attrs, withoutFields(fixIn(item.attrs), ['months', 'part'])))
+  const times = correctionsOf(packCorrections(item.attrs)).filter(({ field }) => field === 'due')
   return {
     edits: editsOfMove(text, monthsOf(item), months, langOf([text])),
-    attrs: { ...fix, months: months.join() },
+    attrs: { ...removalOf(times), months: months.join() },
   }
 }
 

@@ -2,6 +2,7 @@ import type { Node } from '@tiptap/pm/model'
 import { TextSelection } from '@tiptap/pm/state'
 import { Decoration, DecorationSet, type EditorView } from '@tiptap/pm/view'
 import { tailsIn } from '#shared/plan/fields/fields.ts'
+import { isCorrected } from '#shared/plan/decisions/correction.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { type Reading, valueSpans } from '#shared/reading/reader/entries.ts'
 import type { Span } from '#shared/reading/reader/text.ts'
@@ -10,7 +11,6 @@ import { type Chip, goalChips, itemChips } from './chips.ts'
 import { refOf } from './entryRefs.ts'
 import { type EntryRef, LABELLED_AS, markFixTrigger, requestFix } from './fixRequest.ts'
 import { sumDecorations, type SumMark } from './lineMarks.ts'
-import { isCorrected } from './targetWords.ts'
 
 type EntryChip = Chip & { entry: EntryRef }
 

@@ -1,6 +1,6 @@
 import type { FieldName } from '#shared/plan/fields/fields.ts'
 import type { Amount, Goal } from '#shared/plan/plan.ts'
-import { FIX_KEYS } from '#shared/writing/fields/fieldWords.ts'
+import { isCorrected } from '#shared/plan/decisions/correction.ts'
 import { isSymbol, type readingWords } from '../../i18n/readings.ts'
 
 export type ReadingWords = (typeof readingWords)['en']
@@ -39,9 +39,6 @@ export function targetWords(goal: Target, words: ReadingWords): string | null {
 
 /** A sum of money in words: 约3万元, 300元/人. */
 export const amountWords = (amount: Amount, words: ReadingWords): string => targetWords(amount, words) ?? ''
-
-export const isCorrected = ({ fixed }: Pick<Goal, 'fixed'>, name: FieldName): boolean =>
-  FIX_KEYS[name].some((key) => fixed.includes(key))
 
 /** A field as it was typed; null if the text has no words for it, or they were corrected. */
 export const typedWords = (reading: Pick<Goal, 'fixed' | 'words'>, name: FieldName): string | null =>

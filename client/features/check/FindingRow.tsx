@@ -1,6 +1,5 @@
 import type { Editor } from '@tiptap/core'
 import type { Finding } from '#shared/plan/check/check.ts'
-import { parseFix } from '#shared/plan/decisions/fix.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { makeFirstLineTitle, firstLinePosition } from '../../editor/commands/title.ts'
 import { markReviewed, replaceQuote } from '../../editor/draftNotes.ts'
@@ -9,15 +8,14 @@ import { asOneUndo } from '../../editor/yjs/undo.ts'
 import { judge } from '../../editor/commands/judge.ts'
 import { contradictionText } from './contradictions.ts'
 import { findingWords } from './messages.ts'
-import { fieldFormWords } from '../fieldEditor/messages.ts'
+import { currentLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { ReportFinding } from './ReportFinding.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { Button } from '../../ui/Button.tsx'
-import { readingsOfBlock, uncorrectedReadings } from '../fieldEditor/automatic.ts'
 import { formatCorrection } from '../fieldEditor/formatCorrection.ts'
-import { reapplyFix, dropFixes, bestMatchingGoal, moveItemToMonths, removeTwin } from './quickFixes.ts'
+import { moveItemToMonths, removeCorrection, removeTwin, writeCorrection } from './quickFixes.ts'
 import type { TableTarget } from './tableTarget.ts'
 import { writeYear, yearChoices } from './years.ts'
 
@@ -48,7 +46,6 @@ const COLUMNS: Partial<Record<Finding['kind'], 'title' | 'time' | 'owners'>> = {
 /** One finding: a quote that leads to its row or block, details, and quick fixes. */
 export function FindingRow({ finding, typed, editor, onGo, onGoToTable, onFixed }: FindingRowProps) {
   const words = useMessages(findingWords)
-  const fix = useMessages(fieldFormWords)
   const reading = useMessages(readingWords)
   const lang = usePlanLang()
   const { block, quote } = finding
@@ -64,16 +61,7 @@ export function FindingRow({ finding, typed, editor, onGo, onGoToTable, onFixed 
         ? words.festivalIn(reading.month(finding.month), finding.festival, reading.month(finding.right))
         : null
   const lapsed =
-    finding.kind === 'fix-lapsed'
-      ? formatCorrection(
-          finding.fix,
-          readingsOfBlock(typed.plan, block).goals[matchingGoalIndex(typed, finding) ?? 0],
-          {
-            fix,
-            reading,
-          },
-        )
-      : null
+    finding.kind === 'fix-lapsed' ? formatCorrection(finding.correction, currentLanguage()) : null
   if (finding.kind === 'unreported' || finding.kind === 'reported-later' || finding.kind === 'to-confirm')
     return <ReportFinding finding={finding} editor={editor} onGo={onGo} onFixed={onFixed} />
   return (
@@ -131,14 +119,6 @@ export function FindingRow({ finding, typed, editor, onGo, onGoToTable, onFixed 
   )
 }
 
-function matchingGoalIndex(
-  typed: TypedPlanState,
-  { block, fix }: Finding & { kind: 'fix-lapsed' },
-): number | null {
-  const now = parseFix(typed.blocks.find(({ id }) => id === block)?.fix)
-  return bestMatchingGoal(now, fix, uncorrectedReadings(typed, block))
-}
-
 function useQuickFixes(finding: Finding, typed: TypedPlanState, editor: Editor | null): QuickFix[] {
   const words = useMessages(findingWords)
   const reading = useMessages(readingWords)
@@ -184,11 +164,11 @@ function useQuickFixes(finding: Finding, typed: TypedPlanState, editor: Editor |
         ? []
         : [{ name: words.firstLineTitle, run: () => makeFirstLineTitle(editor) }]
     case 'fix-lapsed': {
-      const uncorrected = uncorrectedReadings(typed, block)
-      const drop = { name: words.drop, run: () => dropFixes(editor, block, finding.fix, uncorrected) }
+      const { correction } = finding
+      const drop = { name: words.drop, run: () => removeCorrection(editor, block, correction) }
       // Every goal already has its own correction.
-      if (matchingGoalIndex(typed, finding) === null) return [drop]
-      return [{ name: words.useAgain, run: () => reapplyFix(editor, block, finding.fix, uncorrected) }, drop]
+      if (correction.goal === -1) return [drop]
+      return [{ name: words.useAgain, run: () => writeCorrection(editor, block, correction) }, drop]
     }
     default:
       return []

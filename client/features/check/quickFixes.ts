@@ -1,20 +1,15 @@
 import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import type { Finding } from '#shared/plan/check/check.ts'
-import { type FigureField, lapsedFigures } from '#shared/plan/decisions/figureFix.ts'
-import {
-  correct,
-  type Fix,
-  type FixFields,
-  isSameFigure,
-  type Said,
-  withoutLapsed,
-} from '#shared/plan/decisions/fix.ts'
+import { type Correction, removalOf } from '#shared/plan/decisions/correction.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
+import { langFor } from '#shared/writing/fields/fieldWords.ts'
 import { inlineText, KEEPS_IDS } from '../../editor/commands/replaceText.ts'
 import { runOperations } from '../../editor/commands/write.ts'
-import { currentFix, writeFix } from '../fieldEditor/writeFix.ts'
+import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
+import { formatField } from '../fieldEditor/fieldWords.ts'
+import { saveEntries } from '../fieldEditor/saveEntries.ts'
 
 type PositionedNode = { node: Node; position: number }
 
@@ -63,49 +58,26 @@ export function moveItemToMonths(
   runOperations(editor, [{ type: 'move', entry, months, ...(keepsSentence && { keepsSentence }) }])
 }
 
-/** The index of the goal that best fits a lapsed correction, or null if every goal has its own. */
-export function bestMatchingGoal(
-  current: Fix,
-  lapsed: FixFields,
-  uncorrected: readonly Said[],
-): number | null {
-  const figure = lapsedFigures(current.figures ?? [], uncorrected).find(({ fields }) =>
-    isSameFigure(fields, lapsed),
-  )
-  return figure === undefined ? 0 : figure.heir
+export function removeCorrection(editor: Editor, block: BlockId, correction: Correction): void {
+  const { tr } = editor.state
+  for (const { position } of findBlocks(editor, new Set([block])))
+    for (const name of Object.keys(removalOf([correction]))) tr.setNodeAttribute(position, name, null)
+  editor.view.dispatch(tr)
 }
 
-/** Applies a lapsed correction, unit included, to the block's current text. */
-export function reapplyFix(
-  editor: Editor,
-  block: BlockId,
-  lapsed: FixFields,
-  uncorrected: readonly Said[],
-): void {
-  const current = currentFix(editor, block)
-  const goalIndex = current === null ? null : bestMatchingGoal(current, lapsed, uncorrected)
-  if (current === null || goalIndex === null) return
-  const goal = uncorrected[goalIndex] ?? {}
-  const { comparator, valueMax, unit, ...fields } = lapsed
-  // Omit qualifiers that the text already gives.
-  const qualifiers = Object.entries({ comparator, valueMax, unit }).filter(
-    ([field, value]) =>
-      value !== undefined && (lapsed.value === undefined || goal[field as FigureField] !== value),
-  )
-  const reapplied = { ...fields, ...Object.fromEntries(qualifiers) }
-  writeFix(
+/** Writes a lapsed correction's value into the words, as the form would. Call it inside `asOneUndo`. */
+export function writeCorrection(editor: Editor, block: BlockId, correction: Correction): void {
+  const { field, values, goal } = correction
+  const typed = typedPlanOf(editor.state)
+  const kind = typed?.blocks.find(({ id }) => id === block)?.kind === 'goal' ? 'goal' : 'monthlyItem'
+  const goals = kind === 'goal' ? typed?.plan.goals.filter((one) => one.block === block) : undefined
+  const indexes = goal === undefined ? [...(goals?.keys() ?? [0])] : [goal]
+  const { unwritten } = saveEntries(
     editor,
-    block,
-    correct(withoutLapsed(current, lapsed, uncorrected), reapplied, uncorrected, goalIndex),
+    indexes.map((index) => ({ block, kind, index })),
+    ({ reading, sentence, typed: { plan } }) => ({
+      [field]: formatField(field, { ...reading, time: null, ...values }, langFor(sentence, plan)),
+    }),
   )
-}
-
-export function dropFixes(
-  editor: Editor,
-  block: BlockId,
-  lapsed: FixFields,
-  uncorrected: readonly Said[],
-): void {
-  const current = currentFix(editor, block)
-  if (current !== null) writeFix(editor, block, withoutLapsed(current, lapsed, uncorrected))
+  if (unwritten.length === 0) removeCorrection(editor, block, correction)
 }

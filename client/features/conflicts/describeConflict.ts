@@ -1,14 +1,15 @@
 import { type FieldName, fieldsIn } from '#shared/plan/fields/fields.ts'
-import { parseFix } from '#shared/plan/decisions/fix.ts'
+import { packCorrections } from '#shared/plan/decisions/correction.ts'
 import { parsePage } from '#shared/plan/blocks/layout.ts'
+import { correctionsOf } from '#shared/reading/reader/entries.ts'
 import { sumWords } from '#shared/reading/table/costRows.ts'
 import { type Conflict, CONTEXT_LENGTH, describe } from '#shared/text/merge/merging/conflict.ts'
 import { parsePeriod } from '#shared/text/period.ts'
+import { isFixAttribute } from '#shared/text/roots.ts'
 import { isVerdictKey } from '#shared/text/verdicts.ts'
 import type { SumChoice } from '#shared/writing/merge/sumChoice.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { layoutWords } from '../../editor/messages/layout.ts'
-import { fieldFormWords } from '../fieldEditor/messages.ts'
 import { formatMonths } from '../../i18n/dates.ts'
 import type { Language } from '../../i18n/language.ts'
 import { readingWords } from '../../i18n/readings.ts'
@@ -19,13 +20,6 @@ type Texts = Pick<Conflict, 'base' | 'ours' | 'theirs' | 'before' | 'after'>
 
 const lookUp = (table: Readonly<Record<string, string>>, key: string): string | undefined =>
   Object.hasOwn(table, key) ? table[key] : undefined
-
-function describeCorrection(value: string, language: Language): string {
-  const words = { fix: fieldFormWords[language], reading: readingWords[language] }
-  const { figures = [], ...fields } = parseFix(value)
-  const parts = [...figures.map((figure) => ({ ...figure.was, ...figure })), fields]
-  return words.reading.list(parts.map((part) => formatCorrection(part, undefined, words)).filter(Boolean))
-}
 
 /** The values of a JSON object or list, without keys and syntax. */
 function describeJson(value: string): string {
@@ -42,13 +36,15 @@ function describeValue(topic: string, value: string, language: Language): string
   const [words, editor, reading] = [reviewWords[language], editorWords[language], readingWords[language]]
   const { paragraph, goal, monthlyItem, bulletList, orderedList } = editor
   const types = { paragraph, goal, monthlyItem, bulletList, orderedList, heading: words.heading }
+  if (isFixAttribute(topic)) {
+    const corrections = correctionsOf(packCorrections({ [topic]: value }))
+    return reading.list(corrections.map((one) => formatCorrection(one, language))) || words.automatic
+  }
   switch (topic) {
     case 'position':
       return value === '' ? words.atStart : words.after(value)
     case 'months':
       return reading.list((value.match(/\d+/gu) ?? []).map(Number).map(reading.month))
-    case 'correction':
-      return describeCorrection(value, language) || words.automatic
     case 'verdict':
       return (
         lookUp({ right: words.sumRoles.counted, wrong: words.sumRoles.leftOut }, value) ?? words.sumRoles.none
@@ -147,13 +143,15 @@ export function describeConflict(
   const label = labelOf(conflict)
   if (label !== undefined) return { subject: label, isField: true, base, ours, theirs, before: '', after: '' }
   const { subjects } = reviewWords[language]
-  const topic =
-    field?.startsWith('fix') === true ? 'correction' : isVerdictKey(field ?? '') ? 'verdict' : (field ?? kind)
+  const topic = isVerdictKey(field ?? '') ? 'verdict' : (field ?? kind)
   const lines = describe(conflict.patch?.from ?? []).split('\n')
   const ellipsis = (context: string, edge: 'startsWith' | 'endsWith'): string =>
     context.length >= CONTEXT_LENGTH && !lines.some((line) => line[edge](context)) ? '…' : ''
   return {
-    subject: topic === 'text' && ours !== theirs ? '' : (lookUp(subjects, topic) ?? subjects.format),
+    subject:
+      topic === 'text' && ours !== theirs
+        ? ''
+        : (lookUp(subjects, isFixAttribute(topic) ? 'correction' : topic) ?? subjects.format),
     isField: false,
     base: describeValue(topic, base, language),
     ours: describeValue(topic, ours, language),

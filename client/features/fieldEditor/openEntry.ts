@@ -1,8 +1,9 @@
 /** A goal or an item as it was when its fields were opened. Every save is a change from that. */
+import { isCorrected } from '#shared/plan/decisions/correction.ts'
 import { type FieldName, isBlank } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { budgetWords } from '#shared/reading/budget/total.ts'
-import { type Entry, entryIn, newEntry, wordsOfField } from '#shared/writing/fields/entry.ts'
+import { type Entry, entryIn, newEntry, readingOf, wordsOfField } from '#shared/writing/fields/entry.ts'
 import { titleWordsOf } from '#shared/writing/fields/event.ts'
 import { wordsInRow } from '#shared/writing/fields/row.ts'
 import { langFor } from '#shared/writing/fields/fieldWords.ts'
@@ -10,9 +11,8 @@ import { FIELDS_OF, type Reading } from '#shared/reading/reader/entries.ts'
 import { type Conventions, namesIn } from '#shared/reading/reader/values.ts'
 import { readingAt } from '../../editor/readings/entryRefs.ts'
 import type { EntryRef, NewEntry } from '../../editor/readings/fixRequest.ts'
-import { isCorrected, typedWords } from '../../editor/readings/targetWords.ts'
+import { typedWords } from '../../editor/readings/targetWords.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
-import { uncorrectedReadings } from './automatic.ts'
 import { formatField } from './fieldWords.ts'
 
 export type OpenedField = {
@@ -70,7 +70,7 @@ export function openEntry(typed: TypedPlanState, ref: EntryRef & { adding?: NewE
     return {
       name,
       shown: isBlank(shown) ? '' : shown,
-      automatic: isFixed ? wordsOf(uncorrectedReadings(typed, block)[index]) : null,
+      automatic: isFixed ? wordsOf(readingOf(entry)) : null,
     }
   })
   return {

@@ -1,8 +1,8 @@
 /** What a row shows in its cells besides their words. The data is in `RowNotes`, and the answers in `useRowActions`. */
 import type { ComponentProps, ComponentType } from 'react'
+import { isCorrected } from '#shared/plan/decisions/correction.ts'
 import { FIELD_NAMES } from '#shared/plan/fields/fields.ts'
 import { hasOpenDoubt } from '#shared/questions/doubt.ts'
-import { isCorrected } from '../../editor/readings/targetWords.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { fieldFormWords } from '../fieldEditor/messages.ts'

@@ -49,7 +49,7 @@ export type Block = {
   months?: readonly number[]
   /** Monthly items only, on the first of a month's run: the heading's source characters up to the item's number (三月份：\n); null is the automatic heading. */
   monthHeading?: string | null
-  /** Members' corrections over the reading, only the corrected fields, all as one JSON (shared/plan/decisions/fix.ts); null is none. */
+  /** The stored corrections as one value (shared/plan/decisions/correction.ts); null is none. */
   fix?: string | null
   /** List items only: the list they are in. */
   list?: { ordered: boolean; depth: number; index: number }

@@ -1,9 +1,9 @@
+import { lapsedCorrections } from '#shared/upgrade/text/corrections/corrections.ts'
 import type { Block, Front } from '../blocks/block.ts'
 import { namedDays } from '../calendar/namedDays.ts'
 import type { FieldName } from '../fields/fields.ts'
-import type { FixFields } from '../decisions/fix.ts'
+import { type Correction, unpackCorrections } from '../decisions/correction.ts'
 import type { BlockId } from '../ids.ts'
-import { lapsedFixes } from '../decisions/lapsed.ts'
 import { lunarMonths } from '../calendar/lunar.ts'
 import { maskedYearIn } from './maskedYear.ts'
 import { type BlockLabel, blockLabels, standardNumber, typedNumber } from '../numbering/numbering.ts'
@@ -28,7 +28,7 @@ export type Finding = { block: BlockId; quote: string } & (
   | { kind: 'doubt' }
   /** The text `stated` other words than the `value` of a field. See shared/reading/proofreading/contradictions. */
   | { kind: 'contradiction'; field: FieldName; stated: string[]; value: string; judged: Judged }
-  | { kind: 'fix-lapsed'; fix: FixFields }
+  | { kind: 'fix-lapsed'; correction: Correction }
   /** Only in the last look. */
   | { kind: 'fix-unsaid' }
   | { kind: 'month-outside'; months: number[] }
@@ -255,12 +255,28 @@ function blockFindings(front: Front, blocks: readonly Block[]): Finding[] {
   })
 }
 
+/** Corrections whose words are gone (RULES R9). A duplicated block is reported once. */
+function lapsedFindings({ goals, monthly }: Plan, blocks: readonly Block[]): Finding[] {
+  const corrected = new Map(blocks.filter(({ fix }) => fix).map((block) => [block.id, block]))
+  return [...corrected.values()].flatMap(({ id, kind, text, fix }) => {
+    const rows = [...(kind === 'goal' ? goals : monthly)].filter(
+      (one) => one.block === id && one.source === 'block',
+    )
+    return lapsedCorrections(unpackCorrections(fix), rows).map((correction): Finding => ({
+      kind: 'fix-lapsed',
+      block: id,
+      quote: text,
+      correction,
+    }))
+  })
+}
+
 /** All findings of a plan: in the order of the text within goals, months and blocks. */
 export const check = (plan: Plan, front: Front, blocks: readonly Block[]): Finding[] => [
   ...headFindings(plan, blocks),
   ...maskedYears(blocks),
   ...(front.summary ? [] : staleYears(plan, blocks)),
-  ...lapsedFixes(plan, blocks).map((lapsed) => ({ kind: 'fix-lapsed' as const, ...lapsed })),
+  ...lapsedFindings(plan, blocks),
   ...blockFindings(front, blocks),
   ...listFindings(front, blocks),
   ...itemFindings(plan),

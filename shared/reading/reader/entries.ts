@@ -1,6 +1,6 @@
 /** The goals and items of one block, with their fields and their table. */
 export type { PlanText } from './blockRun.ts'
-export { correctedAmount } from './corrections.ts'
+export { correctableIn, correctionsOf } from './corrections.ts'
 export { sentencesOfBlock } from './dropped.ts'
 export { doubtedField, isDoubtful } from './fields/doubts.ts'
 export { isEventLine } from './fields/eventEntries.ts'

@@ -1,12 +1,12 @@
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { isBlank } from '#shared/plan/fields/fields.ts'
-import type { FixFields } from '#shared/plan/decisions/fix.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { maskedYearIn } from '#shared/plan/check/maskedYear.ts'
 import type { Amount, Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { verdictKey } from '#shared/plan/decisions/verdicts.ts'
 import { hasOwnField, type Reading } from './fields/spans.ts'
+import type { FieldValues } from './fields/values.ts'
 import type { Gap } from './gaps/gap.ts'
 import { gapsOf } from './gaps/gaps.ts'
 import { cellContexts } from './tables/cells.ts'
@@ -149,8 +149,8 @@ export function questionsOf({
     .filter(isOpen)
 }
 
-/** The correction for a chosen reading: 35, 6000-10000. */
-export function fieldsOf(reading: string, { comparator }: Goal): FixFields {
+/** The values of a chosen reading: 35, 6000-10000. */
+export function fieldsOf(reading: string, { comparator }: Goal): FieldValues {
   const [value = null, valueMax = null] = reading.split('-').map(Number)
   if (valueMax !== null) return { comparator: 'range', value, valueMax }
   return { comparator: comparator === 'range' ? '=' : comparator, value, valueMax: null }

@@ -1,10 +1,9 @@
 /** Reads the goals and monthly items of one block. */
 import type { Block, ColumnRole } from '#shared/plan/blocks/block.ts'
-import { parseFix } from '#shared/plan/decisions/fix.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { OwnerAnswer } from '#shared/plan/decisions/ownerAnswers.ts'
 import type { Deadline, Goal, MonthlyItem, Part, SectionKind } from '#shared/plan/plan.ts'
-import { correctGoals, correctItem } from './corrections.ts'
+import { withCorrections } from './corrections.ts'
 import { eventEntries } from './fields/eventEntries.ts'
 import { withNamedOwners } from './fields/namedOwners.ts'
 import type { Placed } from './fields/placed.ts'
@@ -145,7 +144,7 @@ export const readEntries = (block: Block, context: BlockContext): Entries => rea
 
 /** Offsets in the result refer to the text as written, including struck-out characters. */
 export function readBlock(block: LiveBlock, context: BlockContext): BlockReading {
-  const corrected = applyFixes(block, readEntries(block, context).readings)
+  const corrected = withCorrections(block, readEntries(block, context).readings)
   const reading = withSecondDates(block.text + context.below, corrected, context)
   const asWritten = (start: number): number => block.offsets?.[start] ?? start
   const written = block.offsets ? mapStarts(reading, asWritten) : reading
@@ -153,14 +152,6 @@ export function readBlock(block: LiveBlock, context: BlockContext): BlockReading
   if (!mayHaveTwins || !keepsTwins(block, context)) return written
   const targets = mapStarts(findEntries(block, context, false).readings, asWritten).goals
   return { ...written, twins: twinsAmong(written, targets, goalLabelsIn(block.text).map(asWritten)) }
-}
-
-function applyFixes(block: Block, reading: BlockReading): BlockReading {
-  if (!block.fix) return reading
-  const fix = parseFix(block.fix)
-  if (block.kind === 'goal') return { ...reading, goals: correctGoals(reading.goals, fix) }
-  const monthly = reading.monthly.map((item) => (item.source === 'block' ? correctItem(item, fix) : item))
-  return { ...reading, monthly }
 }
 
 /** Marked words replace what the rules read in them. An item block keeps its own item until all of it is marked. */

@@ -1,8 +1,7 @@
 /** Applies the writer's change to a Yjs document, for the editor and the server alike. Formats, images and comments' anchors stay. */
 import * as Y from 'yjs'
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { parseFix } from '#shared/plan/decisions/fix.ts'
-import { fixChanges } from '#shared/plan/decisions/fixAttributes.ts'
+import { unpackCorrections } from '#shared/plan/decisions/correction.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { EXCLUSIVE } from '#shared/text/exclusive.ts'
@@ -10,6 +9,7 @@ import { coveredBy } from '#shared/text/fromDoc.ts'
 import { at } from '#shared/text/merge/node.ts'
 import { SCHEMA_ATTRIBUTES } from '#shared/text/merge/tree.ts'
 import { placeCells } from '#shared/text/placeCells.ts'
+import { isFixAttribute } from '#shared/text/roots.ts'
 import { BODY, NODES } from '#shared/text/schema.ts'
 import { elementOf, nodesOfBlocks } from '#shared/text/toDoc.ts'
 import { writeVerdicts } from '#shared/text/verdicts.ts'
@@ -26,10 +26,15 @@ function elementsOf(blocks: readonly Block[], scratch: Y.Doc): Element[] {
 }
 
 function setAttributes(block: Element, { fix, months, rows, ...plain }: Attributes): void {
+  // Corrections can only be removed.
+  const removed =
+    fix === undefined
+      ? []
+      : Object.keys(block.attrs).filter((name) => isFixAttribute(name) && !(name in unpackCorrections(fix)))
   const changes: [string, unknown][] = [
     ...Object.entries({ ...plain, ...(months && { months: months.join() }) }),
     ...(rows === undefined ? [] : Object.entries({ rowspan: rows > 1 ? rows : null })),
-    ...(fix === undefined ? [] : fixChanges(block.attrs, parseFix(fix))),
+    ...removed.map((name): [string, null] => [name, null]),
   ]
   for (const [name, value] of changes) {
     const usual = SCHEMA_ATTRIBUTES[block.type]?.[name] ?? null

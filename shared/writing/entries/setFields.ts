@@ -1,10 +1,9 @@
 /** Sets an entry's fields, and moves an item to the month of its new time. */
 import { fieldsIn } from '#shared/plan/fields/fields.ts'
-import { corrected, parseFix } from '#shared/plan/decisions/fix.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { enteredKey, verdictKey } from '#shared/plan/decisions/verdicts.ts'
-import { markerLength, overlap, parseField } from '#shared/reading/reader/entries.ts'
+import { correctionsOf, markerLength, overlap, parseField } from '#shared/reading/reader/entries.ts'
 import { isAllYear, monthPhrases } from '#shared/reading/reader/values.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { linesOf, writtenSpan } from './editEntry.ts'
@@ -108,7 +107,7 @@ function timeOfMove(
   const placed = placedOf(withText({ ...entry, months }, entry.text))
   const item = placed && 'months' in placed.reading ? placed.reading : undefined
   const isThere = item?.months.join() === months.join() && (part === undefined || item.part === part)
-  const isCorrected = corrected(parseFix(entry.block.fix), ['months', 'part']).length > 0
+  const isCorrected = correctionsOf(entry.block.fix).some(({ field }) => field === 'due')
   if (isScheduled(entry) && isThere && !isCorrected) return null
   // A month in place of 3月8日 would lose the day, so that sentence stays, and its row points the difference out.
   const isLabelled = fieldsIn(entry.text).some(({ name }) => name === 'due')

@@ -1,17 +1,17 @@
 /** Writes fields where an entry stands. */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { FIELD_NAMES, type FieldName } from '#shared/plan/fields/fields.ts'
-import { parseFix, printFix, withoutFields } from '#shared/plan/decisions/fix.ts'
+import type { FieldName } from '#shared/plan/fields/fields.ts'
+import { packCorrections, removalOf, unpackCorrections } from '#shared/plan/decisions/correction.ts'
 import { ownerKey } from '#shared/plan/decisions/ownerAnswers.ts'
 import { enteredKey, withoutRejected } from '#shared/plan/decisions/verdicts.ts'
-import { kindOf, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
+import { correctionsOf, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
 import { editEntry, linesOf, rewriteCell, writtenSpan } from './editEntry.ts'
 import { entryMark } from '../fields/blockText.ts'
-import { entriesOf, type Entry, readingOf, sentenceOf } from '../fields/entry.ts'
+import { type Entry, ofKind, readingOf, sentenceOf } from '../fields/entry.ts'
 import { type Changes, type Rewrite, rewriteEntry } from '../fields/rewrite.ts'
 import type { RewriteOptions } from '../fields/writeField.ts'
 import { newAnswers } from '../fields/writeOwners.ts'
-import { differingFields, FIX_KEYS, langFor, wordsOfValue } from '../fields/fieldWords.ts'
+import { differingFields, langFor, wordsOfValue } from '../fields/fieldWords.ts'
 import type { Found, WorkingCopy } from '../change/workingCopy.ts'
 
 export function langOfEntry({ first }: WorkingCopy, entry: Entry, what?: string): ReturnType<typeof langFor> {
@@ -21,9 +21,12 @@ export function langOfEntry({ first }: WorkingCopy, entry: Entry, what?: string)
 
 /** The block's stored corrections without those that the new values replace. */
 function remainingFix(entry: Entry, changes: Changes): string | null {
-  const keys = FIELD_NAMES.flatMap((name) => (changes[name] === undefined ? [] : FIX_KEYS[name]))
-  const said = entriesOf(entry).flatMap(({ reading }) => (kindOf(reading) === entry.kind ? reading : []))
-  return printFix(withoutFields(parseFix(entry.block.fix), keys, said, entry.index))
+  const { block, index } = entry
+  const said = ofKind(entry, entry.kind).map(({ reading }) => reading)
+  const replaced = correctionsOf(block.fix, said).filter(
+    ({ field, goal = index }) => changes[field] !== undefined && goal === index,
+  )
+  return packCorrections({ ...unpackCorrections(block.fix), ...removalOf(replaced) })
 }
 
 /** The entries down to the next heading. They may take their time from a paragraph or a heading above. */
@@ -55,7 +58,7 @@ export function writeFields(
   const wider = withAllSharers(copy, entry, tried)
   const result = wider ? rewriteEntry(wider, changes, lang, options) : tried
   const remaining = fix && kind === entry.kind ? remainingFix(entry, changes) : fix
-  const replacesFix = Boolean(fix) && remaining !== printFix(parseFix(fix))
+  const replacesFix = remaining !== fix
   // A corrected deadline or owner held for all goals of the block.
   const others =
     replacesFix && kind === 'goal' ? copy.entriesIn(id).filter((one) => one.index !== entry.index) : []

@@ -1,7 +1,6 @@
 /** Values as the words that give them. */
 import type { FieldName } from '#shared/plan/fields/fields.ts'
-import { FIGURE_FIELDS } from '#shared/plan/decisions/figureFix.ts'
-import type { FixField } from '#shared/plan/decisions/fix.ts'
+import { isCorrected } from '#shared/plan/decisions/correction.ts'
 import { langOf } from '#shared/plan/blocks/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import {
@@ -15,16 +14,6 @@ import {
 import { formatAmount, formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'
 
 type Lang = Plan['lang']
-
-/** The keys of a stored correction that each field covers. */
-export const FIX_KEYS: Record<FieldName, readonly FixField[]> = {
-  target: FIGURE_FIELDS,
-  due: ['deadline', 'months', 'part'],
-  frequency: ['recurrence'],
-  status: ['pending'],
-  owners: ['owners'],
-  budget: ['amount'],
-}
 
 export const UNDECIDED: Record<Lang, string> = { 'zh-Hans': '待定', 'zh-Hant': '待定', en: 'to be decided' }
 
@@ -50,8 +39,7 @@ export const monthsInWords = (
 export function wordsOfValue(reading: Reading, name: FieldName, lang: Lang): string {
   // A cell's figure leaves its unit to the column.
   if (name === 'budget' && reading.amount) return formatAmount(reading.amount, lang)
-  const isCorrected = FIX_KEYS[name].some((key) => reading.fixed.includes(key))
-  const written = isCorrected ? undefined : reading.words?.[name]
+  const written = isCorrected(reading, name) ? undefined : reading.words?.[name]
   if (written !== undefined) return written
   if (name === 'owners') return list(reading.owners, lang)
   if ('metric' in reading) return name === 'due' ? formatDeadline(reading.deadline, lang) : ''

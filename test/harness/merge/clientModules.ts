@@ -31,4 +31,7 @@ export const { saveFields } = await import('../../../client/features/fieldEditor
 export const { renamedOwner, saveEntries } =
   await import('../../../client/features/fieldEditor/saveEntries.ts')
 export const { writeChoice } = await import('../../../client/features/table/review/writeChoice.ts')
+export const { removeCorrection, writeCorrection } =
+  await import('../../../client/features/check/quickFixes.ts')
+export const { formatCorrection } = await import('../../../client/features/fieldEditor/formatCorrection.ts')
 for (const [name] of stubs) Reflect.deleteProperty(globalThis, name)

@@ -1,6 +1,6 @@
 /** What a version shows of a stored draft, as lines that two versions can be compared by. */
 import * as Y from 'yjs'
-import type { Amount, Sum } from '#shared/plan/plan.ts'
+import type { Amount, Plan, Sum } from '#shared/plan/plan.ts'
 import type { TaskRow } from '#shared/reading/table/table.ts'
 import type { Code } from './code.ts'
 
@@ -39,6 +39,16 @@ export function factsOf(code: Code, update: string): string[] {
     ...(stated ? [`stated ${money(stated)}`] : []),
   ]
 }
+
+/** Each goal and item that has a correction, with the values that were corrected. */
+export const correctedRows = ({ goals, monthly }: Plan): object[] =>
+  [...goals, ...monthly]
+    .filter(({ fixed }) => fixed.length > 0)
+    .map((row) =>
+      Object.fromEntries(
+        Object.entries(row).filter(([key]) => ['block', 'quote', ...row.fixed].includes(key)),
+      ),
+    )
 
 /** The lines that only the release has, after a minus, and then those that only today's code has, after a plus. */
 export function differences(released: readonly string[], today: readonly string[]): string[] {

@@ -3,6 +3,7 @@ import { marksAndChips } from '../../../client/editor/readings/readingMarks.ts'
 import { DEFAULT_NUMBERING } from '#shared/plan/blocks/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
+import { fixOf } from '../../harness/correcting.ts'
 
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
@@ -25,7 +26,7 @@ test.each([
 })
 
 test('a correction and an open question get a chip', () => {
-  expect(show('goal', '由王芳负责举办讲座4场。', '{"owners":["李红"]}')).toEqual({
+  expect(show('goal', '由王芳负责举办讲座4场。', fixOf({ owners: ['李红'] }))).toEqual({
     marked: ['4场'],
     chips: 1,
   })

@@ -25,6 +25,7 @@ function answered(source: string, ...choices: number[]): [string[], string[]] {
     writeChoice(author.editor, row, question.choices, choice)
   }
   const typed = typedOf(author)
+  expect(typed.blocks.filter(({ fix }) => fix)).toEqual([])
   return [typed.blocks.slice(2).map(({ text }) => text), asked().questions.map(({ kind }) => kind)]
 }
 

@@ -18,6 +18,7 @@ import { passagesOfDoc } from '#shared/text/passages.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
+import { fixOf } from '../../harness/correcting.ts'
 import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
 import { testId } from '../../harness/ids.ts'
 
@@ -81,7 +82,7 @@ test('characters are spaced so that LibreOffice prints the punctuation after a f
 })
 
 test('a corrected owner is printed, and all corrections survive the round trip', async () => {
-  const fix = JSON.stringify({ owners: ['李红'], part: 'late' })
+  const fix = fixOf({ owners: ['李红'], part: 'late' })
   const doc = docWith({ kind: 'monthlyItem', months: [3], text: '春游', fix })
   const { bytes, losses } = await exportDoc(doc, 'docx', {
     letterhead: '校工会文件',

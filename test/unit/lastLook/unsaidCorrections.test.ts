@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { reviewText } from '#shared/documents/lastLook/lastLook.ts'
-import { correct, type FixFields, printFix } from '#shared/plan/decisions/fix.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
+import { type FixFields, fixOf } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
 import { planOf } from '../../harness/reading.ts'
 
@@ -22,7 +22,7 @@ test.each<['goal' | 'monthlyItem', FixFields, boolean]>([
 ])('the last look lists a correction only if the paper does not say it: %s %o', (kind, fields, isListed) => {
   const { front, blocks } = readSource(PLAN, testId)
   const { goals, monthly } = planOf(PLAN)
-  const fix = printFix(correct({}, fields, kind === 'goal' ? goals : monthly))
+  const fix = fixOf(fields, kind === 'goal' ? goals : monthly)
   const doc = new Y.Doc()
   writeBlocks(
     doc,
@@ -46,7 +46,7 @@ test.each([
 
 test('with the annex, a correction is printed, so the last look lists the sentence that contradicts it', () => {
   const { front, blocks } = readSource(PLAN, testId)
-  const fix = printFix(correct({}, { value: 18 }, planOf(PLAN).goals))
+  const fix = fixOf({ value: 18 }, planOf(PLAN).goals)
   const doc = new Y.Doc()
   writeBlocks(
     doc,

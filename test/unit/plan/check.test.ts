@@ -3,6 +3,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import { check, type FindingKind } from '#shared/plan/check/check.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
+import { fixOf } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
 
 function findingsOf(source: string, change: (blocks: Block[]) => Block[] = (blocks) => blocks) {
@@ -22,7 +23,7 @@ const kinds = (source: string, change?: (blocks: Block[]) => Block[]): FindingKi
 const twice = (blocks: Block[]): Block[] => [...blocks, ...blocks.slice(-1)]
 
 const inMay = (blocks: Block[]): Block[] =>
-  blocks.map((block) => (block.kind === 'monthlyItem' ? { ...block, fix: '{"months":[5]}' } : block))
+  blocks.map((block) => (block.kind === 'monthlyItem' ? { ...block, fix: fixOf({ months: [5] }) } : block))
 
 const twoFigures = (figure: string): string =>
   `2026年工作计划\n一、工作目标\n1、新建基层工会组织20家。\n二、主要措施\n全年新建基层工会组织${figure}家。`

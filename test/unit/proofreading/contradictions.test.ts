@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
-import { correct, printFix } from '#shared/plan/decisions/fix.ts'
 import { verdictKey } from '#shared/plan/decisions/verdicts.ts'
 import { contradictionsOf } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
+import { fixOf } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
 import { importOf } from '../../harness/importing.ts'
 import { entryWith, textOf, written } from '../../harness/operations.ts'
@@ -169,7 +169,7 @@ test('[R16] both being right holds until either value changes', () => {
 
 test('[R16] a stored correction is compared with its sentence once the annex prints it', () => {
   const { front, blocks } = readSource(`${GOALS}慰问职工12人次`, testId)
-  const fix = printFix(correct({}, { value: 18 }, makeReader()(front, blocks).plan.goals))
+  const fix = fixOf({ value: 18 }, makeReader()(front, blocks).plan.goals)
   const corrected = blocks.map((block) => (block.kind === 'goal' ? { ...block, fix } : block))
   expect(inShort({ front, blocks: corrected })).toEqual([])
   expect(inShort({ front: { ...front, fields: 'annex' }, blocks: corrected })).toEqual([

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { check } from '#shared/plan/check/check.ts'
-import { correct, type FixFields, parseFix, printFix, withoutFields } from '#shared/plan/decisions/fix.ts'
+import { packCorrections } from '#shared/plan/decisions/correction.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
+import { fixAttributes, type FixFields } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
 
 const TWO = '举办技能培训4期，参训人数达到120人次，编印简报4期。'
@@ -18,13 +19,14 @@ function figures(corrections: readonly (readonly [at: number, fields: FixFields]
     return { plan: readPlan(front, edited), edited }
   }
   const readings = read(from, null).plan.goals
-  const fix = corrections.reduce((now, [at, fields]) => correct(now, fields, readings, at), parseFix(null))
-  const { plan, edited } = read(text, printFix(fix))
+  const stored = corrections.map(([at, fields]) => fixAttributes(fields, readings, at))
+  const { plan, edited } = read(text, packCorrections(Object.assign({}, ...stored)))
   return {
     values: plan.goals.map(({ value }) => value),
     fixed: plan.goals.map(({ fixed }) => fixed.length > 0),
-    lapsed: check(plan, front, edited).flatMap((one) => (one.kind === 'fix-lapsed' ? [one.fix.value] : [])),
-    fix,
+    lapsed: check(plan, front, edited).flatMap((one) =>
+      one.kind === 'fix-lapsed' ? [one.correction.values.value] : [],
+    ),
   }
 }
 const ALL = [
@@ -64,30 +66,5 @@ describe('[R9] the correction of one figure in a block', () => {
   test('does not move to a neighbour when its goal is deleted', () => {
     const { values, fixed, lapsed } = figures([[2, { value: 6 }]], '举办技能培训4期，参训人数达到120人次。')
     expect([values, fixed, lapsed]).toEqual([[4, 120], [false, false], [6]])
-  })
-  test('can be removed without affecting the others', () => {
-    const readings = [
-      { comparator: '=', value: 4, unit: '期' },
-      { comparator: '=', value: 120, unit: '人次' },
-    ] as const
-    const two = correct(correct({}, { value: 5 }, readings, 0), { value: 150 }, readings, 1)
-    expect(withoutFields(two, ['value'], readings, 0).figures).toMatchObject([{ value: 150 }])
-    expect(withoutFields(withoutFields(two, ['value'], readings, 0), ['value'], readings, 1)).toEqual({})
-  })
-  test('is read from the old single-figure format', () => {
-    const json = '{"value":15,"owners":["李红"],"was":{"figure":["12"]}}'
-    const old = (text: string) =>
-      readPlan(
-        front,
-        blocks.map((block) => (block.kind === 'goal' ? { ...block, text, fix: json } : block)),
-      ).goals.map(({ value, owners, fixed }) => ({ value, owners, fixed }))
-    expect(old('新建小家3个，慰问12人次。')).toEqual([
-      { value: 3, owners: ['李红'], fixed: ['owners'] },
-      { value: 15, owners: ['李红'], fixed: ['value', 'owners'] },
-    ])
-    expect(old('慰问18人次。')[0]?.value).toBe(18)
-    expect(parseFix('{"comparator":"<=","was":{"figure":["3-5"]}}').figures).toEqual([
-      { comparator: '<=', slot: expect.any(Number) as unknown, was: { value: 3, valueMax: 5 } },
-    ])
   })
 })

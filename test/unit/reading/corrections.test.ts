@@ -1,27 +1,26 @@
 import { describe, expect, test } from 'vitest'
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { check } from '#shared/plan/check/check.ts'
-import { correct, type FixFields, parseFix, printFix } from '#shared/plan/decisions/fix.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
+import { type FixFields, fixOf } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
 
 const { front, blocks } = readSource(
   '2026年工作计划\n一、工作目标\n1、6月底前由王芳负责慰问12人次。\n二、月程安排\n四月份：\n1、5月中旬召开座谈会（待定）',
   testId,
 )
-const SLOT: unknown = expect.any(Number)
 type Kind = 'goal' | 'monthlyItem'
 const readingOf = (plan: Plan, kind: Kind) => (kind === 'goal' ? plan.goals : plan.monthly)
 
 /** The plan after a block is corrected and its text is then replaced. */
 function after(kind: Kind, fields: FixFields, text: string) {
-  const fix = printFix(correct({}, fields, readingOf(readPlan(front, blocks), kind)))
+  const fix = fixOf(fields, readingOf(readPlan(front, blocks), kind))
   const edited = blocks.map((block): Block => (block.kind === kind ? { ...block, fix, text } : block))
   const plan = readPlan(front, edited)
   const lapsed = check(plan, front, edited).flatMap((finding) =>
-    finding.kind === 'fix-lapsed' ? [finding.fix] : [],
+    finding.kind === 'fix-lapsed' ? [finding.correction.values] : [],
   )
   return { reading: readingOf(plan, kind), goals: plan.goals, monthly: plan.monthly, lapsed }
 }
@@ -83,32 +82,31 @@ describe('[R9] a correction', () => {
     (_name, fields, around, gone) => {
       const first = around.replace('五', '').replace('约', '')
       const { item } = itemReading(first)
-      const fix = printFix(correct({}, fields, item === undefined ? [] : [item]))
+      const fix = fixOf(fields, item === undefined ? [] : [item])
       expect(itemReading(first, fix).item).toMatchObject({ ...fields, fixed: Object.keys(fields) })
       expect(itemReading(around, fix).item).toMatchObject(fields)
       const lapsed = itemReading(gone, fix)
       expect(lapsed.item).toMatchObject({ fixed: [] })
-      expect(lapsed.findings).toContainEqual(expect.objectContaining({ kind: 'fix-lapsed', fix: fields }))
+      expect(lapsed.findings).toContainEqual(expect.objectContaining({ kind: 'fix-lapsed' }))
     },
   )
   test('of an amount is a range with two ends and a single amount with one', () => {
     const words = '慰问，经费约2000—3000元'
     const range = { value: 2000, valueMax: 3500, unit: '元' }
     const single = { value: 2500, unit: '元' }
-    const [fixedRange, fixedSingle] = [range, single].map((amount) => correct({}, { amount }, []))
-    expect(itemReading(words, printFix(fixedRange ?? {})).item?.amount).toEqual({
+    expect(itemReading(words, fixOf({ amount: range })).item?.amount).toEqual({
       comparator: 'range',
       ...range,
     })
     const one = { comparator: '=', valueMax: null, ...single }
-    expect(itemReading(words, printFix(fixedSingle ?? {})).item?.amount).toEqual(one)
+    expect(itemReading(words, fixOf({ amount: single })).item?.amount).toEqual(one)
   })
   test('of an amount keeps the text’s comparator unless it sets one', () => {
     const bounds = [{ comparator: '<=' }, { comparator: '=' }, {}] as const
     expect(
       bounds.map((bound) => {
-        const fix = correct({}, { amount: { ...bound, value: 3000, unit: '元' } }, [])
-        return itemReading('慰问，经费约3000元', printFix(fix)).item?.amount?.comparator
+        const fix = fixOf({ amount: { ...bound, value: 3000, unit: '元' } })
+        return itemReading('慰问，经费约3000元', fix).item?.amount?.comparator
       }),
     ).toEqual(['<=', '=', 'about'])
   })
@@ -127,22 +125,31 @@ describe('[R9] a correction', () => {
     expect(after('goal', { value: 15 }, '6月底前由王芳负责慰问15人次。').lapsed).toEqual([])
   })
   test('without a recorded original reading never lapses', () => {
-    const owner = correct({}, { owners: ['李红'] }, [{ owners: [] }])
-    expect(owner).toEqual({ owners: ['李红'] })
-    const old = blocks.map((block) => (block.kind === 'goal' ? { ...block, fix: '{"value":15}' } : block))
+    const old = blocks.map((block) =>
+      block.kind === 'goal' ? { ...block, fix: fixOf({ value: 15 }) } : block,
+    )
     const words = old.map((block) => (block.kind === 'goal' ? { ...block, text: '慰问18人次' } : block))
     expect(readPlan(front, words).goals[0]?.value).toBe(15)
   })
-  test('made later does not revive a lapsed one', () => {
-    const before = correct({}, { value: 15 }, [{ comparator: '=', value: 12 }])
-    const now = correct(before, { unit: '户' }, [{ comparator: '=', value: 18 }])
-    expect(now).toEqual({
-      figures: [{ unit: '户', slot: SLOT, was: { comparator: '=', value: 18, unit: null } }],
-    })
+  test('of an amount keeps a rate, unless it gives another figure as the total', () => {
+    const amounts = [300, 9000].map(
+      (value) => itemReading('慰问（经费：300元/人）', fixOf({ amount: { value, unit: '元' } })).item?.amount,
+    )
+    expect(amounts.map((amount) => [amount?.value, amount?.per])).toEqual([
+      [300, '人'],
+      [9000, undefined],
+    ])
   })
-  test('is read even if another client stored a malformed original reading', () => {
-    expect(parseFix('{"value":15,"was":{"figure":7}}')).toEqual({})
-    expect(parseFix('{"value":15,"was":{}}')).toEqual({ figures: [{ value: 15, slot: SLOT }] })
-    expect(parseFix('{"figures":7}')).toEqual({})
-  })
+  test.each(['{', '{"figures":7}', '{"figures":[{"value":15,"was":7}]}'])(
+    'that is stored as %s corrects nothing',
+    (json) => {
+      const fix = JSON.stringify({ fixFigure0: json })
+      expect(
+        readPlan(
+          front,
+          blocks.map((block) => ({ ...block, fix })),
+        ),
+      ).toEqual(readPlan(front, blocks))
+    },
+  )
 })

@@ -4,6 +4,7 @@ import { isoDate, monthIndex } from '#shared/plan/calendar/days.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { namesIn } from '#shared/reading/reader/values/people.ts'
+import { fixOf } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
 import { planOf } from '../../harness/reading.ts'
 
@@ -99,7 +100,7 @@ describe('labelled fields', () => {
       '2027年工作计划\n一、月程安排\n三月份：\n春游（责任人：督查组 周强）',
       testId,
     )
-    const fix = '{"owners":["李红"],"was":{"owners":["督查组 周强"]}}'
+    const fix = fixOf({ owners: ['李红'] }, [{ owners: ['督查组 周强'] }])
     const { monthly } = readPlan(
       front,
       blocks.map((block) => ({ ...block, fix })),

@@ -1,13 +1,14 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { correct, printFix } from '#shared/plan/decisions/fix.ts'
+import { packCorrections } from '#shared/plan/decisions/correction.ts'
 import { BlockId } from '#shared/plan/ids.ts'
-import { fieldsOf, questionsOf } from '#shared/reading/reader/questions.ts'
+import { questionsOf } from '#shared/reading/reader/questions.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { readSkipped, writeSkipped } from '../../../client/lib/skipped.ts'
 import { yearChoices } from '../../../client/features/check/years.ts'
 import { summarise } from '#shared/reading/reader/summarise.ts'
+import { fixAttributes, fixOf } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
 
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
@@ -53,8 +54,8 @@ describe('the reader’s questions', () => {
     const [, second] = questions()
     if (second?.kind !== 'doubt') throw new Error('the sample is misread')
     const parsed = readPlan(front, undated).goals.filter(({ block }) => block === second.block)
-    const before = correct({}, fieldsOf('3-5', second.entry), parsed, 0)
-    const fix = printFix(before)
+    const before = fixAttributes({ comparator: 'range', value: 3, valueMax: 5 }, parsed)
+    const fix = packCorrections(before)
     const fixed = undated.map((block) => (block.id === second.block ? { ...block, fix } : block))
     const goal = readPlan(front, fixed).goals.find(({ block }) => block === second.block)
     expect(goal).toMatchObject({ comparator: 'range', value: 3, valueMax: 5, unit: '项', doubt: null })
@@ -62,7 +63,7 @@ describe('the reader’s questions', () => {
     expect(doubts.slice(1)).toEqual([['编印简报46期', ['46', '4-6']]])
     const [, third] = questions(fixed)
     if (third?.kind !== 'doubt') throw new Error('the sample is misread')
-    const both = printFix(correct(before, fieldsOf('4-6', third.entry), parsed, 1))
+    const both = packCorrections({ ...before, ...fixAttributes({ value: 4, valueMax: 6 }, parsed, 1) })
     const settled = undated.map((block) => (block.id === second.block ? { ...block, fix: both } : block))
     expect(
       readPlan(front, settled).goals.flatMap(({ block, value, valueMax, doubt }) =>
@@ -80,7 +81,7 @@ describe('the reader’s questions', () => {
       questionsOf({ plan: readPlan(source.front, text), blocks: text }).map(({ kind }) => kind)
     expect(questionKinds(source.blocks)).toEqual(['amount'])
     const parsed = readPlan(source.front, source.blocks).monthly
-    const fix = printFix(correct({}, { amount: { value: 600_010_000, unit: '元' } }, parsed))
+    const fix = fixOf({ amount: { value: 600_010_000, unit: '元' } }, parsed)
     expect(
       questionKinds(source.blocks.map((block) => (block.kind === 'monthlyItem' ? { ...block, fix } : block))),
     ).toEqual([])
@@ -132,7 +133,7 @@ describe('the reader’s questions', () => {
   it('are resolved by confirming the written value', () => {
     const [first] = questions()
     if (first?.kind !== 'doubt') throw new Error('the sample is misread')
-    const fix = printFix(correct({}, fieldsOf('600010000', first.entry), [first.entry]))
+    const fix = fixOf({ value: 600_010_000 }, [first.entry])
     const fixed = undated.map((block) => (block.id === first.block ? { ...block, fix } : block))
     expect(questions(fixed).map(({ quote }) => quote)).not.toContain(first.quote)
   })

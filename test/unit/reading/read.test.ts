@@ -9,6 +9,7 @@ import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
+import { fixOf } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
 
 const read = (source: string): Plan => {
@@ -91,8 +92,8 @@ describe('a whole plan', () => {
         blocks.map((block) => (block.kind === 'monthlyItem' ? { ...block, fix } : block)),
       ).monthly.map(({ months, part }) => ({ months, part }))
     expect(monthly(null)).toEqual([{ months: [5], part: 'mid' }])
-    expect(monthly('{"months":[6]}')).toEqual([{ months: [6], part: 'mid' }])
-    expect(monthly('{"months":"nonsense"}')).toEqual(monthly(null))
+    expect(monthly(fixOf({ months: [6] }))).toEqual([{ months: [6], part: 'mid' }])
+    expect(monthly(fixOf({ months: [13] }))).toEqual(monthly(null))
     const plain = readSource('2026年工作计划\n一、月程安排\n四月份：\n1、召开座谈会', testId)
     expect(readPlan(plain.front, plain.blocks).monthly[0]?.months).toEqual([4])
   })
@@ -102,7 +103,7 @@ describe('a whole plan', () => {
       '2026年工作计划\n一、工作目标\n1、新建小家3个，培训骨干20名。',
       testId,
     )
-    const fix = '{"value":5,"deadline":{"month":6,"part":null},"owners":["李红"]}'
+    const fix = fixOf({ value: 5, deadline: { month: 6, part: null }, owners: ['李红'] })
     const { goals } = readPlan(
       front,
       blocks.map((block) => (block.kind === 'goal' ? { ...block, fix } : block)),

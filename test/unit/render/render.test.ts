@@ -16,6 +16,7 @@ import {
   paragraph,
   row,
 } from '../../fixtures/formattedPlan.ts'
+import { fixAttributes, type FixFields } from '../../harness/correcting.ts'
 
 const textBlocks = (doc: Y.Doc) => [...walk(renderDocument(doc).blocks)].filter((block) => 'runs' in block)
 
@@ -64,7 +65,7 @@ test('a plan without a title line prints its name', () => {
   expect(textBlocks(doc).map(blockText)).toEqual(['工会计划', '正文。'])
 })
 
-test.each([
+test.each<[string, FixFields & { was?: Partial<FixFields> }, string]>([
   ['王芳带队春游，经费3000元', { owners: ['王芳'], amount: { value: 3000, unit: '元' } }, ''],
   ['春游，经费13000元', { amount: { value: 3000, unit: '元' } }, '（经费：3000元）'],
   ['春游', { amount: { value: 2, valueMax: 3, unit: '万元' } }, '（经费：2—3万元）'],
@@ -75,8 +76,10 @@ test.each([
     { owners: ['Ann'], amount: { comparator: 'about', value: 90, unit: 'yuan' } },
     ' (Owner: Ann; Budget: about 90 yuan)',
   ],
-])('the note after "%s" corrected with %j is "%s"', (text, fix, note) => {
-  const doc = docOfNodes([node('monthlyItem', { months: '3', fix: JSON.stringify(fix) }, text)])
+])('the note after "%s" corrected with %j is "%s"', (text, { was, ...fix }, note) => {
+  const doc = docOfNodes([
+    node('monthlyItem', { months: '3', ...fixAttributes(fix, [{ owners: was?.owners ?? [] }]) }, text),
+  ])
   expect(textBlocks(doc)[0]?.note).toBe(note)
 })
 

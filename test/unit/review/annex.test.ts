@@ -26,6 +26,7 @@ import {
   TITLE,
   type XmlEdit,
 } from '../../harness/annexFile.ts'
+import { fixOf } from '../../harness/correcting.ts'
 import { editPart, ReviewedPlan } from '../../harness/wordReview.ts'
 
 const TEXT = storedText(annexDoc())
@@ -358,7 +359,7 @@ describe('an edited owner', () => {
 
   test('is a comment if a stored correction would override its words', async () => {
     const { front, blocks } = blocksOfDoc(annexDoc())
-    const fix = JSON.stringify({ owners: ['孙丽'] })
+    const fix = fixOf({ owners: ['孙丽'] })
     const doc = new Y.Doc()
     writeBlocks(
       doc,

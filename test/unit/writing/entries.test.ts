@@ -5,6 +5,7 @@ import { questionsOf } from '#shared/reading/reader/questions.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
+import { fixOf } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
 import { entryWith, linesIn, rowsIn, textOf, written } from '../../harness/operations.ts'
 
@@ -291,7 +292,7 @@ describe('[R11] verdicts', () => {
 test('[R4] a new value replaces one goal’s stored correction, and the other goal keeps its own', () => {
   const plain = textOf('2027年工作计划\n一、工作目标\n1、建成书屋2个，建成驿站3个。')
   const blocks = plain.blocks.map((block) =>
-    block.kind === 'goal' ? { ...block, fix: '{"owners":["王某"]}' } : block,
+    block.kind === 'goal' ? { ...block, fix: fixOf({ owners: ['王某'] }) } : block,
   )
   const text = readText({ front: plain.front, blocks })
   const { goals } = written(text, {

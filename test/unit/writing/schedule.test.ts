@@ -3,6 +3,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import type { AddEntry, MoveItem } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
+import { fixOf } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
 import { entryWith, linesIn, rowsIn, textOf, written } from '../../harness/operations.ts'
 
@@ -69,14 +70,14 @@ describe('[T4] moving an item block', () => {
   })
 
   test('[R4] replaces a stored correction of its month, and keeps the others', () => {
-    const text = withBlock(scheduleOf(SCHEDULE), '座谈', { fix: '{"months":[2],"owners":["王某"]}' })
+    const text = withBlock(scheduleOf(SCHEDULE), '座谈', { fix: fixOf({ months: [2], owners: ['王某'] }) })
     expect(text.plan.monthly[2]?.months).toEqual([2])
     const item = moved(text, '座谈', { months: [5] }).plan.monthly.at(-1)
     expect(item).toMatchObject({ quote: '座谈', months: [5], owners: ['王某'], fixed: ['owners'] })
   })
 
   test('takes unreadable corrections for none', () => {
-    const text = withBlock(scheduleOf(SCHEDULE), '座谈', { fix: '[1' })
+    const text = withBlock(scheduleOf(SCHEDULE), '座谈', { fix: JSON.stringify({ fixMonths: '[1' }) })
     expect(moved(text, '座谈', { months: [5] }).plan.monthly.at(-1)?.quote).toBe('座谈')
   })
 

@@ -1,8 +1,7 @@
 import type { Editor } from '@tiptap/core'
-import { correct, type FixFields, sumFix } from '#shared/plan/decisions/fix.ts'
 import { asReadKey, lostDashKey } from '#shared/plan/decisions/verdicts.ts'
 import { type EntryQuestion, fieldsOf } from '#shared/questions/choices.ts'
-import { hasValues, type Reading } from '#shared/reading/reader/entries.ts'
+import { type FieldValues, hasValues, type Reading } from '#shared/reading/reader/entries.ts'
 import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { langFor } from '#shared/writing/fields/fieldWords.ts'
 import { applyToEditor } from '../../../editor/commands/write.ts'
@@ -11,14 +10,12 @@ import type { EntryRef } from '../../../editor/readings/fixRequest.ts'
 import { typedPlanOf } from '../../../editor/readings/typedPlan.ts'
 import { bindingOf } from '../../../editor/yjs/binding.ts'
 import { asOneUndo } from '../../../editor/yjs/undo.ts'
-import { uncorrectedReadings } from '../../fieldEditor/automatic.ts'
 import { formatField } from '../../fieldEditor/fieldWords.ts'
 import { saveEntries } from '../../fieldEditor/saveEntries.ts'
-import { currentFix, writeFix } from '../../fieldEditor/writeFix.ts'
 
 /** The values of a question's choices: figures, months, or the amount as it was read. */
-function valuesOfChoices(question: EntryQuestion): FixFields[] {
-  if (question.kind === 'amount') return [{ amount: sumFix(question.amount) }]
+function valuesOfChoices(question: EntryQuestion): FieldValues[] {
+  if (question.kind === 'amount') return [{ amount: question.amount }]
   if (question.kind === 'months') return question.choices.map((months) => ({ months: [...months] }))
   return question.choices.map((choice) => fieldsOf(choice, question.entry))
 }
@@ -44,10 +41,10 @@ const keepAsRead = (editor: Editor, entry: Reading): void =>
 
 /**
  * Answers a question about the editor's current text, in one undo step. Another value is written into the text, as
- * the form would. A goal or item block confirms the value that it has by a stored correction, and prose by a verdict.
+ * the form would. A value that is still in doubt then is confirmed by a verdict.
  */
 export function writeChoice(editor: Editor, ref: EntryRef, question: EntryQuestion, choice: number): void {
-  const { block, kind, entry } = question
+  const { kind, entry } = question
   const chosen = valuesOfChoices(question)[choice]
   if (chosen === undefined) return
   noteLostDash(editor, entry)
@@ -58,11 +55,8 @@ export function writeChoice(editor: Editor, ref: EntryRef, question: EntryQuesti
       saveEntries(editor, [ref], ({ sentence, typed }) => ({
         [name]: formatField(name, { ...entry, time: null, ...values }, langFor(sentence, typed.plan)),
       }))
-    const [typed, fix] = [typedPlanOf(editor.state), currentFix(editor, block)]
+    const typed = typedPlanOf(editor.state)
     const now = typed && readingAt(typed.plan, ref)
-    if (!now?.doubt || typed?.isWordsOnly) return
-    if (now.source === 'prose') keepAsRead(editor, now)
-    else if (typed && fix)
-      writeFix(editor, block, correct(fix, chosen, uncorrectedReadings(typed, block), ref.index))
+    if (now?.doubt && !typed?.isWordsOnly) keepAsRead(editor, now)
   })
 }

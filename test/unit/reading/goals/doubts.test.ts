@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { goalsIn } from '#shared/reading/reader/goals/goals.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
+import { fixOf } from '../../../harness/correcting.ts'
 import { testId } from '../../../harness/ids.ts'
 
 const GLUED = '奖励职工600010000元。'
@@ -23,9 +24,9 @@ describe('[R5] a two-digit figure', () => {
     expect(doubts(['完成调研35项。', '新建小家3个。'])).toEqual([null, null])
   })
   test('stays doubted after a member corrects the other figure', () => {
-    expect(doubts(['完成调研35项。', GLUED], '{"value":6000,"valueMax":10000,"comparator":"range"}')).toEqual(
-      [['lost-dash', '35', '3-5'], null],
-    )
+    expect(
+      doubts(['完成调研35项。', GLUED], fixOf({ value: 6000, valueMax: 10_000, comparator: 'range' })),
+    ).toEqual([['lost-dash', '35', '3-5'], null])
   })
   test.each([
     '完成调研53项。',

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { correct, printFix } from '#shared/plan/decisions/fix.ts'
 import { questionsOf } from '#shared/reading/reader/questions.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
+import { fixOf } from '../../../harness/correcting.ts'
 import { testId } from '../../../harness/ids.ts'
 import { headingsOf, itemsOf, planOf } from '../../../harness/reading.ts'
 
@@ -91,9 +91,7 @@ describe('[R5] a number that could be either', () => {
     ])
     const corrected = blocks.map((block) => {
       const items = readPlan(front, blocks).monthly.filter((item) => item.block === block.id)
-      return block.id === questions[0]?.block
-        ? { ...block, fix: printFix(correct({}, { months: [4] }, items)) }
-        : block
+      return block.id === questions[0]?.block ? { ...block, fix: fixOf({ months: [4] }, items) } : block
     })
     const plan = readPlan(front, corrected)
     expect(plan.monthly.map(({ months, doubt }) => [months.join(), doubt === null])).toEqual([

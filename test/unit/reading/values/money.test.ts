@@ -1,7 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { parseFix, printFix, sumFix } from '#shared/plan/decisions/fix.ts'
 import type { Amount, MonthlyItem } from '#shared/plan/plan.ts'
-import { correctedAmount } from '#shared/reading/reader/corrections.ts'
 import { questionsOf } from '#shared/reading/reader/questions.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
@@ -145,13 +143,6 @@ describe('in a cell under 经费（万元）', () => {
       reason: 'two-sums',
       readings: ['300元', '0.8'],
     }))
-})
-
-test('a correction keeps a rate, unless it gives another figure as the total', () => {
-  const rate: Amount = { comparator: '=', value: 300, valueMax: null, unit: '元', per: '人' }
-  expect(correctedAmount(null, parseFix(printFix({ amount: sumFix(rate) })).amount)).toEqual(rate)
-  expect(correctedAmount(rate, { value: 300, unit: '元' })).toEqual(rate)
-  expect(show(correctedAmount(rate, { value: 9000, unit: '元' }))).toBe('= 9000 元')
 })
 
 test.each(['经费3000元加运费500元', '经费600010000元'])(
