@@ -18,6 +18,7 @@ import { Addresses } from './input/addresses.ts'
 import { TidyLists } from './input/tidyLists.ts'
 import { Indent } from './format/indent.ts'
 import { imageNode } from './image/imageNode.ts'
+import { CutLines } from './paste/cutLines.ts'
 import { newBlockId } from './schema/ids.ts'
 import { ListKeys } from './input/listKeys.ts'
 import { ChunkedLayout } from './layout/chunks.ts'
@@ -134,6 +135,7 @@ export const extensionsOf = (
   TypedPlan.configure({ front: () => frontOf(session.doc), isWordsOnly }),
   KeepPeriod,
   TidyLists,
+  CutLines,
   ListKeys,
   Addresses,
   Search,

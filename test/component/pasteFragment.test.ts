@@ -96,6 +96,42 @@ test.each([
   },
 )
 
+test('[T4] a line keeps its id when it is cut and pasted, or dragged as words, and a copy gets another', async () => {
+  const plan = await mount(PLAN)
+  const { editor, page } = plan
+  const idsOf = (words: string): Promise<unknown[]> =>
+    editor.block(words).evaluateAll((blocks) => blocks.map((block) => block.getAttribute('data-id')))
+  const [id] = await idsOf('走访老职工')
+  expect(id).toBeTypeOf('string')
+  await editor.selectAfter('', '走访老职工。')
+  const cut = await editor.copy('ControlOrMeta+x')
+  await editor.clickEnd('慰问一线')
+  await plan.press('Enter')
+  await editor.paste(cut)
+  await expect.poll(() => idsOf('走访老职工')).toEqual([id])
+
+  await editor.selectAfter('', '走访老职工。')
+  const { x, y } = await page.evaluate(
+    () => getSelection()?.getRangeAt(0).getBoundingClientRect().toJSON() as DOMRect,
+  )
+  await page.mouse.move(x + 20, y + 8)
+  await page.mouse.down()
+  await page.mouse.move(x + 30, y, { steps: 3 })
+  await editor.items().nth(1).hover()
+  await page.mouse.up()
+  await expect.poll(async () => (await items(plan))[1]).toContain('走访老职工。')
+  expect(await idsOf('走访老职工')).toEqual([id])
+
+  await editor.selectAfter('', '走访老职工。')
+  const copied = await editor.copy()
+  await plan.press('Backspace')
+  await editor.clickEnd('慰问一线')
+  await plan.press('Enter')
+  await editor.paste(copied)
+  await expect.poll(async () => (await items(plan))[3]).toBe('6 走访老职工。')
+  expect(await idsOf('走访老职工')).not.toEqual([id])
+})
+
 test('[soak] an item cut with the line end before it joins the month where it is pasted', async () => {
   const plan = await mount(PLAN)
   const { editor } = plan

@@ -14,6 +14,7 @@ test('suggestions show whole figures, mark a moved item, and name the entry and 
   await comments.thread('讲座').shows('举办讲座，经费：8000元 → 7000元')
   await expect.poll(() => comments.thread('讲座').changes.allInnerTexts()).toEqual(['8,000元', '7,000元'])
 
+  const id = await editor.block('组织健步走').getAttribute('data-id')
   await suggesting.start()
   await editor.selectAfter('', '组织健步走')
   const words = await editor.copy('ControlOrMeta+x')
@@ -30,6 +31,7 @@ test('suggestions show whole figures, mark a moved item, and name the entry and 
   await expect
     .poll(async () => (await editor.lines()).slice(-3))
     .toEqual(['走访困难职工', '组织健步走', '开展读书会'])
+  expect(await editor.block('组织健步走').getAttribute('data-id')).toBe(id)
 })
 
 test('a conflict over an owner names the item and the field, and both owners can be kept', async () => {

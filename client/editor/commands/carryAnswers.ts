@@ -4,10 +4,12 @@ import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { type EditorState, Plugin, PluginKey, type Transaction } from '@tiptap/pm/state'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import type { Block } from '#shared/plan/blocks/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { FRONT } from '#shared/text/schema.ts'
 import { carryAnswers, isAnswered, type Source } from '#shared/writing/answers/carry.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
+import { changedIds } from '../paste/cutLines.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { bindingOf, undoManagerOf } from '../yjs/binding.ts'
 import { labelledTextOf, readerOf, typedBlock } from '../readings/typedPlan.ts'
@@ -33,14 +35,21 @@ function answerCarrier(editor: Editor): Plugin {
     if (transaction.docChanged && !isChangeOrigin(transaction) && !isTyping(transaction))
       states.set(transaction, [editor.state, nextState])
   }
-  const onEdit = ({ transaction }: EditorEvents['transaction']): void => {
+  const onEdit = ({ transaction, appendedTransactions }: EditorEvents['transaction']): void => {
     const [own, doc, reader] = [states.get(transaction), bindingOf(editor.state)?.doc, readerOf(editor.state)]
     if (!own || !doc || !reader) return
     // The editor's copy of the front matter follows a moment later.
     const front = frontOf(doc)
-    const [before, after] = own.map(labelledTextOf)
-    if (!before || !after || after.isWordsOnly) return
+    const [old, after] = own.map(labelledTextOf)
+    if (!old || !after || after.isWordsOnly) return
     const texts = new Map(after.blocks.map(({ id, text }) => [id, text]))
+    // The block that a cut line left has only got another id. Its answers went with that line.
+    const ids = new Map(appendedTransactions.flatMap((one) => [...changedIds(one)]))
+    const renamed = (block: Block): Block => {
+      const id = ids.get(block.id) as BlockId
+      return texts.get(id) === block.text ? { ...block, id } : block
+    }
+    const before = ids.size === 0 ? old : { ...old, blocks: old.blocks.map(renamed) }
     const isKept = ({ id, text }: Block): boolean => texts.get(id) === text
     if (removed.length === 0 && before.blocks.filter((block) => isAnswered(block, front)).every(isKept))
       return

@@ -18,7 +18,7 @@ import {
   textMarker,
 } from '../commands/listLines.ts'
 import { afterBrackets } from './brackets.ts'
-import { forgetReadLines, newLinesOf, trackLine } from './newLines.ts'
+import { followIds, forgetReadLines, newLinesOf, trackLine } from './newLines.ts'
 import { singlesOf } from './tidyLists.ts'
 
 /** Whether the next block is another line of the same list, under the same month heading. */
@@ -190,8 +190,9 @@ const markerRule = (editor: Editor): InputRule =>
 
 export const ListKeys = Extension.create({
   name: 'listKeys',
-  onTransaction({ transaction }) {
+  onTransaction({ transaction, appendedTransactions }) {
     trackLine(this.editor, transaction)
+    for (const appended of appendedTransactions) followIds(this.editor, appended)
   },
   addInputRules() {
     return [headingRule(this.editor), markerRule(this.editor)]

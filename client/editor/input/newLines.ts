@@ -5,6 +5,7 @@ import type { Transaction } from '@tiptap/pm/state'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { NewLine } from '#shared/reading/typing/parts.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
+import { changedIds } from '../paste/cutLines.ts'
 import { isParagraph, SUPPLIES_NUMBERS } from '../commands/listLines.ts'
 
 /**
@@ -31,6 +32,15 @@ export const hasNoWords = (node: Node, line?: NewLine): boolean =>
 export function forgetReadLines(editor: Editor): void {
   const lines = newLinesOf(editor)
   for (const [id, { state }] of lines) if (state === 'read') lines.delete(id)
+}
+
+/** Follows the lines to which a paste has given other ids. */
+export function followIds(editor: Editor, transaction: Transaction): void {
+  const lines = newLinesOf(editor)
+  const ids = [...changedIds(transaction)]
+  const moved = ids.map(([old, id]) => [id, lines.get(old)] as const)
+  for (const id of ids.flat()) lines.delete(id)
+  for (const [id, line] of moved) if (line) lines.set(id, line)
 }
 
 /** Follows her edits of the line at the cursor. */

@@ -6,6 +6,7 @@ import { NODES } from '#shared/text/schema.ts'
 import { monthsOf, withMonths } from '../commands/months.ts'
 import { isItem, isListEntry, isListLine, isParagraph, PLACE, textMarker } from '../commands/listLines.ts'
 import { newBlockId } from '../schema/ids.ts'
+import { noteReworded } from './cutLines.ts'
 import { dispatch, insertLines, type Line, linesOf, pasteEntries } from './entries.ts'
 import { insertNodes } from './insertBlocks.ts'
 
@@ -65,6 +66,7 @@ function pasteOwnLines(editor: Editor, nodes: readonly Node[]): boolean {
   if (hasMonths || !copied.every(isLine)) return false
   const lines = copied.flatMap((node): Line[] => {
     const entry = entryBeside(parent, node)
+    if (entry) noteReworded(editor.state, node, entry)
     return entry ? [{ content: entry.content, entry }] : linesOf([node])
   })
   if (isWhole || lines.length > 1)

@@ -144,7 +144,7 @@ export class HeadlessEditor {
   cut(): Slice {
     const { content, openStart, openEnd } = this.view.state.selection.content()
     this.announce('cut', this.view.state.selection.content())
-    this.view.dispatch(this.view.state.tr.deleteSelection())
+    this.view.dispatch(this.view.state.tr.deleteSelection().setMeta('uiEvent', 'cut'))
     const nodes = content.content.map((node) => node.type.create({ ...node.attrs, id: null }, node.content))
     return new Slice(Fragment.from(nodes), openStart, openEnd)
   }
@@ -161,7 +161,7 @@ export class HeadlessEditor {
       typeof pasted === 'string'
         ? readPasted(editor, { text: pasted, html: '' }, slice)
         : pasteFragment(editor, slice.content.content, { isOwn: true, isStructured: false })
-    if (read === false) view.dispatch(view.state.tr.replaceSelection(slice))
+    if (read === false) view.dispatch(view.state.tr.replaceSelection(slice).setMeta('uiEvent', 'paste'))
     else if (read !== true) insertBlocks(editor, read)
   }
 
