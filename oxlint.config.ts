@@ -18,7 +18,7 @@ const LAYERS: Record<string, string> = {
   'shared/record': 'reminders+search .+adoption+consultation+progress',
   'shared/reading': 'proofreading paper table budget inputs typing render reader',
   'shared/reading/reader': '. gaps lines sums repairs fields tables items goals front phrases values text',
-  'shared/writing': 'import merge doc requests .+costs+answers+entries+schedule+change fields',
+  'shared/writing': 'import merge doc requests .+costs+decisions+entries+schedule+change fields',
   'shared/text': 'merge .',
   'shared/text/merge': 'applying merging matching .',
   'shared/plugins/year': 'export+binder+routes summary nextYear view progress',
@@ -27,10 +27,15 @@ const LAYERS: Record<string, string> = {
 }
 
 /** The modules of `shared/reading/reader` that other code may import. All but the first two only pass on what it needs. */
-const READER_MODULES = 'read matchRows answers entries frontMatter gaps lines sums text values'
+const READER_MODULES = 'read matchRows decisions entries frontMatter gaps lines sums text values'
 
 /** The only files that import `shared/upgrade`, whatever their layer: there, stored data enters. */
 const UPGRADE_ENTRIES = [
+  // A draft's decisions: in its document, in a JSON export, and where they meet its words
+  'shared/text/frontValues.ts',
+  'shared/text/writersEntries.ts',
+  'shared/reading/inputs/planJson.ts',
+  'shared/reading/reader/followDecisions.ts',
   // Events
   'shared/record/events.ts',
   // Frozen plans

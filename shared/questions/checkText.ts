@@ -16,6 +16,8 @@ import { withNotes } from '#shared/text/withNotes.ts'
 
 export type CheckedText = {
   plan: Plan
+  /** With the decisions as they apply to the present words. */
+  front: Front
   contradictions: readonly Contradiction[]
   findings: readonly Finding[]
   proofs: readonly ProofFinding[]
@@ -32,7 +34,8 @@ export function checkText(
   const findings = check(plan, front, blocks)
   return {
     plan,
-    contradictions: contradictionsOf({ ...reading, front }, members),
+    front: reading.front,
+    contradictions: contradictionsOf(reading, members),
     findings: doc ? withNotes(findings, doc, { plan, blocks }) : findings,
     proofs: proofread({ plan, blocks, labels: blockLabels(front, blocks) }).filter(
       ({ key }) => !(doc && isIgnored(doc, key)),

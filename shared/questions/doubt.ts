@@ -1,5 +1,5 @@
 /** Asks about a value that can be read in several ways: 完成调研35项 may be 3—5项. */
-import { asReadKey } from '#shared/plan/decisions/verdicts.ts'
+import { readingDecision } from '#shared/plan/decisions/parts.ts'
 import type { Entry } from '#shared/reading/budget/total.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
 import { choicesOf } from './choices.ts'
@@ -22,4 +22,4 @@ export function doubtQuestions(
 }
 
 export const doubtAnswers = ({ entry, choices }: QuestionOf<'doubt'>): Answer[] =>
-  choices ? [] : [{ name: 'asShown', change: confirming(asReadKey(entry)) }]
+  choices ? [] : [{ name: 'asShown', change: confirming(readingDecision(entry)) }]

@@ -2,8 +2,8 @@
 import type { Finding } from '#shared/plan/check/check.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { maskedYearIn } from '#shared/plan/check/maskedYear.ts'
-import type { Amount, MonthlyItem } from '#shared/plan/plan.ts'
-import { verdictKey } from '#shared/plan/decisions/verdicts.ts'
+import type { Amount } from '#shared/plan/plan.ts'
+import { isRightAsRead } from '#shared/plan/decisions/parts.ts'
 import type { ProofFinding } from '#shared/reading/proofreading/finding.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
 import { excessOf, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
@@ -37,10 +37,6 @@ function withOneYearPerMask(findings: readonly Finding[]): Finding[] {
 
 const isAboutMonth = ({ kind }: Finding): boolean => kind === 'month-differs' || kind === 'festival-month'
 
-/** The verdict with which a page of 0.8 or earlier confirmed an item's months. */
-const monthKey = ({ block, title, task, months }: MonthlyItem): string =>
-  verdictKey({ block, quote: title ?? task, metric: `months ${months.join()}` })
-
 /** Leaves out the findings that a question covers. */
 export function placesToCheck(
   text: ReadPlan & { isFrozen?: boolean | undefined },
@@ -61,7 +57,7 @@ export function placesToCheck(
   const isMonthKept = (finding: Finding): boolean =>
     isAboutMonth(finding) &&
     text.plan.monthly.some(
-      (item) => item.block === finding.block && text.front?.verdicts?.[monthKey(item)] === 'right',
+      (item) => item.block === finding.block && isRightAsRead(item, text.front?.decisions),
     )
   const isAsked = ({ kind, block }: Finding): boolean =>
     kind === 'doubt' ? !text.front?.summary : kind.startsWith('goal-no-') && offered.has(block)

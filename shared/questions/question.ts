@@ -6,6 +6,8 @@ import type { Entry } from '#shared/reading/budget/total.ts'
 import type { Span } from '#shared/reading/reader/text.ts'
 import type { Change } from '#shared/writing/change/change.ts'
 import type { EntryRef, Operation } from '#shared/writing/operations.ts'
+import type { Decision } from '#shared/plan/decisions/decision.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import type { EntryQuestion } from './choices.ts'
 
 export type ReadPlan = { plan: Plan; blocks: readonly Block[]; front?: Front | undefined }
@@ -34,8 +36,12 @@ export type Question =
       /** The words beside it may name a currency that the reader does not know. */
       isForeign: boolean
     })
-  /** A total whose `parts` come to another sum. `kept` says that it is right: by a role, or for a working by a verdict. */
-  | (SumPlace & { kind: 'wrong-total'; parts: Amount; kept: { as: 'stated' | 'subtotal' } | { key: string } })
+  /** A total whose `parts` come to another sum. `kept` says that it is right: by a role, or for a working by a decision. */
+  | (SumPlace & {
+      kind: 'wrong-total'
+      parts: Amount
+      kept: { as: 'stated' | 'subtotal' } | { decision: Decision }
+    })
   /** Whether the costs include the budgets of the goals and items. */
   | (Place & { kind: 'combination' })
   /** Whether a row is the one that she had dropped. */
@@ -51,7 +57,7 @@ export type Answer = {
   words?: string
 } & ({ operation: Operation } | { change: Change })
 
-export const confirming = (...keys: string[]): Change => ({
+export const confirming = (...decisions: Decision[]): Change => ({
   steps: [],
-  verdicts: Object.fromEntries(keys.map((key) => [key, 'right'])),
+  decisions: decisionsOf(decisions),
 })

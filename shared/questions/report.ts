@@ -22,9 +22,9 @@ export function checkReport(
   language?: Plan['lang'],
   stored?: PlanFacts & { doc: Y.Doc },
 ): ReportEntry[] {
-  const { plan, contradictions, ...found } = checkText(text, stored?.doc, stored?.members)
+  const { plan, front, contradictions, ...found } = checkText(text, stored?.doc, stored?.members)
   const { overspending, questions, findings, proofs } = placesToCheck(
-    { ...text, plan, isFrozen: stored?.isFrozen },
+    { ...text, plan, front, isFrozen: stored?.isFrozen },
     [...contradictions, ...found.findings],
     found.proofs,
   )

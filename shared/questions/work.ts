@@ -1,6 +1,6 @@
 /** Asks whether a row is work, if she had dropped one in its line and the line has since changed beyond recognition. */
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
-import { asReadKey } from '#shared/plan/decisions/verdicts.ts'
+import { readingDecision } from '#shared/plan/decisions/parts.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
 import { entryPlace } from './entryPlace.ts'
 import { type Answer, confirming, type QuestionOf } from './question.ts'
@@ -12,5 +12,5 @@ export const workQuestions = ({ rows }: TaskTable): QuestionOf<'work'>[] =>
 
 export const workAnswers = ({ entry, ref }: QuestionOf<'work'>): Answer[] => [
   { name: 'drop', operation: { type: 'drop', entry: ref } },
-  { name: 'keepRow', change: confirming(asReadKey(entry)) },
+  { name: 'keepRow', change: confirming(readingDecision(entry)) },
 ]

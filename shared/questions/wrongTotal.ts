@@ -1,6 +1,6 @@
 /** Asks about a total that its parts do not add up to, and about the wrong result of a working: 20张×40元=900元. */
 import type { Sum } from '#shared/plan/plan.ts'
-import { verdictKey } from '#shared/plan/decisions/verdicts.ts'
+import { areWordsRight, type Quoted, wordsDecision } from '#shared/plan/decisions/parts.ts'
 import { wrongTotals } from '#shared/reading/budget/total.ts'
 import { lineSums } from '#shared/reading/reader/sums.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
@@ -15,8 +15,8 @@ import { placeSums } from './sumPlaces.ts'
 type WrongTotal = QuestionOf<'wrong-total'>
 type Mismatch = Pick<WrongTotal, 'sum' | 'parts' | 'kept'>
 
-/** Deciding that a sum counts says nothing about its arithmetic, so that has its own verdict. */
-const workingKey = (working: Sum): string => verdictKey({ ...working, metric: 'working' })
+/** Deciding that a sum counts says nothing about its arithmetic, so that has its own decision. */
+const workingWords = (working: Sum): Quoted => ({ ...working, metric: 'working' })
 
 /** Only a counted sum can make the total wrong. */
 function wrongWorkings({ blocks, front }: ReadPlan, { rows, costs }: TaskTable): Mismatch[] {
@@ -32,8 +32,8 @@ function wrongWorkings({ blocks, front }: ReadPlan, { rows, costs }: TaskTable):
     lineSums(block).flatMap(({ sum, wrongResult }): Mismatch[] =>
       wrongResult &&
       counted.get(block.id)?.some(({ amount }) => amount?.value === sum.amount.value) &&
-      front?.verdicts?.[workingKey(sum)] !== 'right'
-        ? [{ ...wrongResult, kept: { key: workingKey(sum) } }]
+      !areWordsRight(workingWords(sum), front?.decisions)
+        ? [{ ...wrongResult, kept: { decision: wordsDecision(workingWords(sum)) } }]
         : [],
     ),
   )
@@ -54,13 +54,13 @@ export function wrongTotalQuestions(text: ReadPlan, table: TaskTable): WrongTota
 
 export function wrongTotalAnswers({ block, sum, parts, kept }: WrongTotal, read: ReadText): Answer[] {
   const keep: Answer =
-    'key' in kept
-      ? { name: 'keepTotal', change: confirming(kept.key) }
+    'decision' in kept
+      ? { name: 'keepTotal', change: confirming(kept.decision) }
       : { name: 'keepTotal', operation: { type: 'sum', sum, as: kept.as } }
   const [from, to] = [sum.start, sum.start + sum.quote.length]
   // Struck words inside the figure leave no one range to replace.
   if (read.blocks.find(({ id }) => id === block)?.text.slice(from, to) !== sum.quote) return [keep]
   const text = (parts.valueMax === null && withValue(sum, parts.value)) || showAmount(parts, read.plan.lang)
   const edit = balanceEdit(read, sum) ?? { type: 'edit', block, from, to, text }
-  return [{ name: 'correctTotal', change: { steps: [edit], verdicts: {} } }, keep]
+  return [{ name: 'correctTotal', change: { steps: [edit], decisions: {} } }, keep]
 }

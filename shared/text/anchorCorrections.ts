@@ -1,5 +1,5 @@
 /**
- * Reads the anchor corrections in stored plans. Each is a verdict that names which of equal words are a comment's own,
+ * Reads the anchor corrections in stored plans. Each is a decision that names which of equal words are a comment's own,
  * or says that they are gone. None is written any more, and stored positions (anchorPositions.ts) overrule them.
  */
 import type * as Y from 'yjs'
@@ -9,17 +9,13 @@ import type { Anchor } from './anchorSchema.ts'
 import type { SearchText } from './findQuote.ts'
 import { endsWith, type Occurrence, occurrencesOf } from './occurrences.ts'
 import type { SpotSpan } from './passages.ts'
-import { readVerdicts } from './verdicts.ts'
+import type { DecisionAbout } from '#shared/plan/decisions/decision.ts'
+import { allAbout } from '#shared/plan/decisions/decisions.ts'
+import { readDecisions } from './decisions.ts'
 
-const COMMENTED = 'commented '
+type Correction = DecisionAbout<'anchor'>
 
-export const isCorrection = (key: string): boolean => key.startsWith(COMMENTED)
-
-/** The keys of all corrections. */
-export const correctionsOf = (doc: Y.Doc): string[] =>
-  Object.keys(readVerdicts(doc) ?? {}).filter(isCorrection)
-
-const prefixOf = ({ from, to }: Anchor): string => `${COMMENTED}${hashOf(`${from} ${to}`).toString(36)}_`
+export const correctionsOf = (doc: Y.Doc): Correction[] => allAbout('anchor', readDecisions(doc))
 
 const nameOf = (all: readonly Occurrence[], one: Occurrence): string =>
   `${hashOf(one.block).toString(36)}_${all.filter(({ block }) => block === one.block).indexOf(one)}`
@@ -29,17 +25,19 @@ export function resolveCorrected(
   text: SearchText,
   anchor: Anchor,
   held: SpotSpan | null,
-  corrections: readonly string[],
+  corrections: readonly Correction[],
 ): ResolvedAnchor {
-  const prefix = prefixOf(anchor)
-  const keys = corrections.flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []))
-  const all = keys.length === 0 ? [] : occurrencesOf(text, anchor)
+  const hash = hashOf(`${anchor.from} ${anchor.to}`).toString(36)
+  const stored = corrections.filter((one) => one.anchor === hash)
+  const all = stored.length === 0 ? [] : occurrencesOf(text, anchor)
+  const isNamed = (one: Occurrence, as: Correction['is']): boolean =>
+    stored.some(({ is, place }) => is === as && place === nameOf(all, one))
   // Two members who worked apart may each have named one.
-  const [own, second] = all.filter((one) => keys.includes(`own_${nameOf(all, one)}`))
+  const [own, second] = all.filter((one) => isNamed(one, 'own'))
   if (own && !second) return { kind: 'range', block: own.block, from: own.from, to: own.to, changed: false }
   // Words that are gone can come back in their own block, as by a restore, but are not the occurrence that is named.
-  const others = keys.some((key) => key.startsWith('gone'))
-    ? all.filter((one) => one.block !== anchor.block || keys.includes(`gone_${nameOf(all, one)}`))
+  const others = stored.some(({ is }) => is === 'gone')
+    ? all.filter((one) => one.block !== anchor.block || isNamed(one, 'gone'))
     : []
   return resolveAnchor(text, anchor, held, (span) => others.some((one) => endsWith(one, span)))
 }

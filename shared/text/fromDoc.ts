@@ -21,8 +21,9 @@ import { isSameReadAs, parseReadAs, READ_AS, type ReadAs } from '#shared/plan/bl
 import { SummaryRef } from '#shared/plan/blocks/summaryRef.ts'
 import { placeCells } from './placeCells.ts'
 import { parsePeriod } from './period.ts'
-import { BODY, FRONT, NODE_DEPTH, NODES } from './schema.ts'
-import { verdictsIn } from './verdicts.ts'
+import { BODY, NODE_DEPTH, NODES } from './schema.ts'
+import { decisionsIn } from './decisions.ts'
+import { frontValuesOf } from './frontValues.ts'
 
 const Text = z.string().nullable().catch(null)
 const Months = z
@@ -50,12 +51,12 @@ const json = (value: unknown): unknown => {
 }
 
 /** The data outside the body; an absent or unreadable field has its default. */
-export const frontOf = (doc: Y.Doc): Front => frontOfValues(Object.fromEntries(doc.getMap(FRONT).entries()))
+export const frontOf = (doc: Y.Doc): Front => frontOfValues(frontValuesOf(doc))
 
 export function frontOfValues(values: Readonly<Record<string, unknown>>): Front {
   const map = new Map(Object.entries(values))
   const summary = map.has('summary') && SummaryRef.safeParse(json(map.get('summary'))).data
-  const verdicts = verdictsIn(map)
+  const decisions = decisionsIn(values)
   const fields = FIELD_PLACEMENTS.find((placement) => placement === map.get('fields'))
   return {
     title: Text.parse(map.get('title') ?? null),
@@ -68,7 +69,7 @@ export function frontOfValues(values: Readonly<Record<string, unknown>>): Front 
     ...(map.get('annexForm') === 'compact' && { annexForm: 'compact' }),
     ...(map.get('annexVersion') === '2' && { annexVersion: 2 }),
     ...(summary && { summary }),
-    ...(verdicts && { verdicts }),
+    ...(decisions && { decisions }),
   }
 }
 

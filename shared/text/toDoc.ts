@@ -12,7 +12,7 @@ import {
 import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { mayLink } from './mayLink.ts'
 import { ATTRIBUTES, BODY, FRONT, LINK, NODES } from './schema.ts'
-import { writeVerdicts } from './verdicts.ts'
+import { writeDecisions } from './decisions.ts'
 
 /** A node of the editor as plain JSON, as TipTap takes and gives it. */
 export type NodeJson = {
@@ -222,7 +222,7 @@ export function writeBlocks(
   doc.transact(() => {
     writeFront(doc, front)
     if (front.summary) doc.getMap(FRONT).set('summary', JSON.stringify(front.summary))
-    writeVerdicts(doc, front.verdicts ?? {})
+    writeDecisions(doc, front.decisions ?? {})
     doc.getXmlFragment(BODY).insert(0, nodes.map(elementOf))
   })
 }

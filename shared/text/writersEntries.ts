@@ -1,20 +1,25 @@
 /** The entries of the `front` map that can keep words which the text has lost. Only writers get them (RULES W20). */
 import * as Y from 'yjs'
-import { ownerAnswersOf } from '#shared/plan/decisions/ownerAnswers.ts'
-import { givenName, namesOf } from '#shared/plan/decisions/nameKeys.ts'
-import { BODY } from './roots.ts'
+import { givenName } from '#shared/plan/decisions/owners.ts'
+import { isDecisionKey } from './decisionKeys.ts'
+import { nameInVerdictKey } from '#shared/upgrade/front/verdictKeys.ts'
+import { BODY, FRONT } from './roots.ts'
 
 /** Begins the key that others get in such an entry's place. */
 export const BLANK_KEY = 'blank.'
 
 /** Fact warnings and draft notes, of any version. */
 const NOTE = /^(?:fact|note)\./u
-const VERDICT = /^verdict\.\d+\./u
 
-/** The people whom a verdict's key names. */
-function namesIn(key: string): string[] {
-  const verdicts = { [key.replace(VERDICT, '')]: 'right' as const }
-  return [...namesOf(verdicts), ...[...ownerAnswersOf(verdicts).values()].flat().map(({ name }) => name)]
+/** The person whom a decision names. It is not validated, so that the relay's workers start without loading zod. */
+function nameIn(key: string, value: unknown): string | undefined {
+  if (!isDecisionKey(key)) return nameInVerdictKey(key)
+  try {
+    const { name } = JSON.parse(String(value)) as { name?: unknown }
+    return typeof name === 'string' ? name : undefined
+  } catch {
+    return undefined
+  }
 }
 
 function wordsOf(doc: Y.Doc): string {
@@ -25,9 +30,18 @@ function wordsOf(doc: Y.Doc): string {
     .join('')
 }
 
-/** Tells such entries by their key: writers' notes, and answers about somebody whom the text no longer names. */
-export function writersEntriesOf(doc: Y.Doc): (key: string) => boolean {
+/** Tells the people whom the text no longer names. */
+export function goneNamesOf(doc: Y.Doc): (name: string) => boolean {
   let words: string | undefined
-  const isGone = (name: string): boolean => !(words ??= wordsOf(doc)).includes(givenName(name))
-  return (key) => key.startsWith(BLANK_KEY) || NOTE.test(key) || namesIn(key).some(isGone)
+  return (name) => !(words ??= wordsOf(doc)).includes(givenName(name))
+}
+
+/** Tells such entries by their key: writers' notes, and decisions about somebody whom the text no longer names. */
+export function writersEntriesOf(doc: Y.Doc): (key: string) => boolean {
+  const [front, isGone] = [doc.getMap(FRONT), goneNamesOf(doc)]
+  return (key) => {
+    if (key.startsWith(BLANK_KEY) || NOTE.test(key)) return true
+    const name = nameIn(key, front.get(key))
+    return name !== undefined && isGone(name)
+  }
 }

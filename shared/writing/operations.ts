@@ -139,5 +139,5 @@ export type Refusal =
   | 'noSuchField'
   /** The text cannot hold that order, as for sentences in different sections. */
   | 'fixedOrder'
-  /** The operation needs a verdict or a mark, and a suggestion carries only words. */
+  /** The operation needs a decision or a mark, and a suggestion carries only words. */
   | 'notSuggestible'

@@ -25,7 +25,7 @@ import type { WorkingCopy } from './change/workingCopy.ts'
 
 type OnRow = Extract<Operation, { entry: object }>
 
-/** The operations whose result is a verdict or a mark. */
+/** The operations whose result is a decision or a mark. */
 const BEYOND_WORDS: ReadonlySet<Operation['type']> = new Set([
   'drop',
   'kind',
@@ -66,7 +66,7 @@ function onEntry(
   if (ref.span && (operation.type === 'delete' || operation.type === 'drop')) {
     const prose = entryIn(copy.first, ref)
     if (prose === null) return 'gone'
-    // A drop is only a verdict, which `write` adds.
+    // A drop is only a decision, which `write` adds.
     if (operation.type === 'delete') deleteProse(copy, prose, ref.span)
     return null
   }

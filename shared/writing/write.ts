@@ -1,12 +1,11 @@
 /** The writer's entry: a text and a list of operations in, a change out. It is pure, so new ids are passed in. */
-import { isResolvedKey } from '#shared/plan/decisions/answers.ts'
+import { changedSince, decide, type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { pinned, reachesParts } from '#shared/plan/decisions/lines.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { COSTS_INCLUDE_ENTRIES, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { balanceLines } from '#shared/reading/reader/sums.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
-import { pickVerdicts, wordVerdicts } from './answers/hold.ts'
-import { heldByChange } from './answers/written.ts'
+import { recordChange } from './decisions/recordChange.ts'
 import { applyToText, type Change, type Text } from './change/change.ts'
 import { balanceSteps } from './costs/balance.ts'
 import { fillsLine } from './costs/costWords.ts'
@@ -20,7 +19,7 @@ import { moveToMonthRow } from './schedule/monthRows.ts'
 import type { Operation, Passage, Refusal, RowRef, SetFields } from './operations.ts'
 import { run } from './run.ts'
 import { renumberRows } from './schedule/serials.ts'
-import { renameVerdicts, verdictsAfter } from './answers/verdicts.ts'
+import { renameNotes, decisionsAfter } from './decisions/ofEntries.ts'
 import { type ExpectedSum, type ReadText, WorkingCopy } from './change/workingCopy.ts'
 
 export type Written = {
@@ -71,15 +70,15 @@ function inWritingOrder(copy: WorkingCopy, operations: readonly Operation[]): [n
 export const readText = (text: Text): ReadText => ({ ...text, ...makeReader()(text.front, text.blocks) })
 
 /**
- * Brings the balance lines up to date, and returns the verdict that they need. It comes last, because the change's
- * other `verdicts` decide what counts.
+ * Brings the balance lines up to date, and returns the decision that they need. It comes last, because the change's
+ * other `decisions` decide what counts.
  */
 function followBalance(
   copy: WorkingCopy,
   written: readonly Operation[],
-  stored: Verdicts,
-  verdicts: Verdicts,
-): Verdicts {
+  stored: Decisions,
+  decisions: Decisions,
+): Decisions {
   const { first, blocks } = copy
   const adding = written.filter(
     (one) => (one.type === 'budget' || (one.type === 'add' && one.kind === 'cost')) && one.addsUp,
@@ -87,8 +86,8 @@ function followBalance(
   if (written.length === 0 || adding.length + balanceLines(first.plan).length === 0) return {}
   // Costs that the text had before may still repeat the tasks.
   const isFirstCost = first.plan.costs === undefined && adding.some(({ type }) => type === 'add')
-  const answer: Verdicts = isFirstCost ? { [COSTS_INCLUDE_ENTRIES]: 'wrong' } : {}
-  const front = { ...first.front, verdicts: { ...stored, ...answer, ...verdicts } }
+  const answer: Decisions = decisionsOf(isFirstCost ? [{ about: 'costs', includeEntries: false }] : [])
+  const front = { ...first.front, decisions: { ...stored, ...answer, ...decisions } }
   const text = { ...first, blocks, ...first.reread(front, blocks) }
   for (const step of balanceSteps(text, [first.plan], copy.newId, { addsMissing: adding.length > 0 }))
     copy.apply(step)
@@ -97,17 +96,17 @@ function followBalance(
 
 /**
  * Writes the operations that are not `refused` yet, and adds to those. Null if one turned out wrong only at the end.
- * `stored` has the lines' answers, which `copy` has as verdicts on their words.
+ * `stored` are the text's decisions, which `copy` has `pinned` to its words.
  */
 function changeOf(
   copy: WorkingCopy,
   operations: readonly Operation[],
   refused: Map<number, Refusal>,
-  stored: Verdicts,
-  hold: typeof heldByChange,
+  stored: Decisions,
+  record: typeof recordChange,
 ): Change | null {
   const causes = new Map<ExpectedSum, number>()
-  const answers: Verdicts = {}
+  const answers: Decisions = {}
   for (const [index, operation] of inWritingOrder(copy, operations)) {
     const { length } = copy.expectedSums
     if (refused.has(index)) continue
@@ -117,57 +116,51 @@ function changeOf(
       return refusal === null
     })
     for (const sum of copy.expectedSums.slice(length)) causes.set(sum, index)
-    if (isWritten) Object.assign(answers, renameVerdicts(copy, operation))
+    if (isWritten) Object.assign(answers, renameNotes(copy, operation))
     if (isWritten && operation.type === 'costsInclude')
-      answers[COSTS_INCLUDE_ENTRIES] = operation.entries ? 'right' : 'wrong'
+      decide(answers, { about: 'costs', includeEntries: operation.entries })
     if (isWritten && operation.type === 'drop' && operation.entry.kind !== 'cost' && operation.entry.span)
       Object.assign(answers, dropProse(copy.first, operation.entry.block, operation.entry.span))
   }
   const firstDerived = copy.steps.length
   followTotals(copy)
   renumberRows(copy)
-  const ofEntries = verdictsAfter(copy)
+  const ofEntries = decisionsAfter(copy)
   const sums = settleSums(copy, ofEntries)
   for (const [sum, refusal] of sums.refused) refused.set(causes.get(sum) ?? 0, refusal)
   if (sums.refused.size > 0) return null
-  const verdicts = { ...ofEntries, ...sums.verdicts, ...answers }
+  const decisions = { ...ofEntries, ...sums.decisions, ...answers }
   const written = operations.filter((_, index) => !refused.has(index))
-  const isNew = (key: string, all: Verdicts): boolean => stored[key] !== all[key]
-  const held = hold(
-    copy,
-    written,
-    stored,
-    pickVerdicts(verdicts, (key) => isNew(key, verdicts)),
-  )
-  const all = { ...followBalance(copy, written, stored, { ...verdicts, ...held }), ...verdicts }
+  const held = record(copy, written, stored, changedSince(stored, decisions))
+  const all = { ...followBalance(copy, written, stored, { ...decisions, ...held }), ...decisions }
   const { steps } = copy
   return {
     steps,
-    verdicts: { ...pickVerdicts(all, (key) => isNew(key, all)), ...held },
+    decisions: { ...changedSince(stored, all), ...held },
     ...(firstDerived < steps.length && { firstDerived }),
   }
 }
 
 function writeWith(
-  hold: typeof heldByChange,
+  record: typeof recordChange,
   text: ReadText,
   operations: readonly Operation[],
   newId: () => BlockId,
 ): Written {
   const refused = new Map<number, Refusal>()
-  const { verdicts: stored } = text.front
-  const hasAnswers = stored !== undefined && Object.keys(stored).some(isResolvedKey)
-  const first = hasAnswers ? { ...text, front: { ...text.front, verdicts: wordVerdicts(stored) } } : text
+  const { decisions: stored } = text.front
+  const isFollowed = Object.values(stored ?? {}).some(reachesParts)
+  const first = isFollowed ? { ...text, front: { ...text.front, decisions: pinned(stored) } } : text
   for (;;) {
-    const change = changeOf(new WorkingCopy(first, newId), operations, refused, stored ?? {}, hold)
+    const change = changeOf(new WorkingCopy(first, newId), operations, refused, stored ?? {}, record)
     if (change !== null) return { change, refused }
   }
 }
 
 export const write = (text: ReadText, operations: readonly Operation[], newId: () => BlockId): Written =>
-  writeWith(heldByChange, text, operations, newId)
+  writeWith(recordChange, text, operations, newId)
 
-/** Writes one step of a merge, which ties the answers to their lines itself, at its end (merge/heldAnswers.ts). */
+/** Writes one step of a merge, which records the lines itself, at its end (merge/lineDecisions.ts). */
 export const writeInMerge = (
   text: ReadText,
   operations: readonly Operation[],

@@ -85,7 +85,7 @@ export function positionsIn(wrapped: Schema, known: Known = {}, isNested = false
   )
 }
 
-/** The body with these items at the position. A record's keys have two words, as those of verdicts must. */
+/** The body with these items at the position. A record's keys have two words, as those of decisions must. */
 export const bodyWith = ({ container, around }: Position, items: unknown[]): unknown =>
   around(
     container instanceof z.ZodArray ? items : Object.fromEntries(items.map((item, at) => [`k ${at}`, item])),

@@ -1,8 +1,8 @@
 /** Random edits, moves and merges of answered lines, checked against what their authors said. */
 import { expect } from 'vitest'
-import { isHeldKey } from '#shared/plan/decisions/answers.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
+import { printDecision } from '#shared/plan/decisions/decisions.ts'
 import { undoManagerOf } from '../../client/editor/yjs/binding.ts'
 import {
   answerLine,
@@ -237,7 +237,7 @@ class Script {
         const role = roleOf(text, figure).replace('entry', 'cost')
         if (one.hasShared && role === 'asked: reworded') delete one.answer
         else if (answer) expect(role, name).toBe(answer)
-        else expect(text.front.verdicts && role === 'leftOut', name).toBeFalsy()
+        else expect(text.front.decisions && role === 'leftOut', name).toBeFalsy()
         if (!answer && !isShared && !one.hasShared) expect(role, name).not.toBe('cost')
         continue
       }
@@ -253,11 +253,9 @@ class Script {
 
   describe(): string {
     const { blocks, front } = blocksOfDoc(this.page.doc)
-    const answers = Object.entries(front.verdicts ?? {}).filter(
-      ([key, one]) => isHeldKey(key) && one === 'right',
-    )
+    const decisions = Object.values(front.decisions ?? {})
     const lines = blocks.slice(this.words.head.length).map(({ id, kind, text, marks = [] }) => {
-      const own = answers.flatMap(([key]) => (key.startsWith(`${id} `) ? key.split('_')[1] : []))
+      const own = decisions.flatMap((one) => ('block' in one && one.block === id ? printDecision(one) : []))
       return `${kind} ${text} [${own.join()}] ${marks.map(({ from, to }) => `${from}-${to}`).join()}`
     })
     return [...this.log, '', ...lines].join('\n')

@@ -193,7 +193,7 @@ scenario({
       expect(seenIn(readText(applyToText(text, change))), story).toEqual(seenIn(after))
       expectWordsKept(text, operations, after, story)
 
-      if (change.steps.length === 0 && Object.keys(change.verdicts).length === 0) continue
+      if (change.steps.length === 0 && Object.keys(change.decisions).length === 0) continue
       editor.commands.undo()
       expect(blocksOfDoc(doc), story).toEqual(before)
       editor.commands.redo()

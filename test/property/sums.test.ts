@@ -1,6 +1,8 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { SUM_ROLES, sumVerdicts } from '#shared/plan/decisions/verdicts.ts'
+import { SUM_ROLES } from '#shared/plan/decisions/decision.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { sumDecision } from '#shared/plan/decisions/parts.ts'
 import { type Entry, totalBudget } from '#shared/reading/budget/total.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { sumsIn } from '#shared/reading/reader/values/proseSums.ts'
@@ -129,7 +131,9 @@ test('[R14] a sum gets the role that a member gives it, and every other sum stil
       const sums = [...(plan.costs ?? []), ...(plan.budget?.leftOut ?? []), ...(plan.budget?.subtotals ?? [])]
       const sum = sums[pick % sums.length]
       fc.pre(sum !== undefined)
-      const after = rolesIn(readText({ front: { ...front, verdicts: sumVerdicts(sum, role) }, blocks }))
+      const after = rolesIn(
+        readText({ front: { ...front, decisions: decisionsOf([sumDecision(sum, role)]) }, blocks }),
+      )
       expect(after.filter(({ roles }) => roles.length !== 1)).toEqual([])
       for (const { roles } of after.filter(({ words }) => words === sum.quote)) expect(roles).toEqual([role])
     }),

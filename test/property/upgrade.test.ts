@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { scenario } from '../harness/cases.ts'
 import { releasedJson, releasedPath } from '../harness/released.ts'
+import { type Backlog, mergeDifferences, randomBacklog } from '../harness/upgrade/backlogs.ts'
 import { LAST_RELEASE, releasedCode, todaysCode } from '../harness/upgrade/code.ts'
 import { plansIn, randomDraft } from '../harness/upgrade/drafts.ts'
 import { Report } from '../harness/upgrade/report.ts'
@@ -18,6 +19,16 @@ test.each(['4cc5ad1', '2ca0a5b', 'c2f5698'] as const)(
   },
 )
 
+test('[O5] a 0.9 laptop’s backlog merges into an upgraded plan as the same edits of today do', () => {
+  const backlogs: Backlog[] = releasedJson('c2f5698', 'backlogs.json')
+  const compared = backlogs.flatMap((one) => {
+    const lines = mergeDifferences(today, one)
+    return lines ? { seed: one.seed, lines } : []
+  })
+  expect(compared.filter(({ lines }) => lines.length > 0)).toEqual([])
+  expect(compared.length).toBeGreaterThan(backlogs.length * 0.8)
+})
+
 // Only the soak names a folder of plans, so CI needs no git history.
 if (GONGNI_PLANS !== undefined) {
   const released = await releasedCode(GONGNI_RELEASE)
@@ -33,6 +44,13 @@ if (GONGNI_PLANS !== undefined) {
       if (GONGNI_CASES === '1') console.log(draft.edits.map((edit) => JSON.stringify(edit)).join('\n'))
       report.add(draft)
     },
+  })
+
+  scenario({
+    title: `backlogs of ${GONGNI_RELEASE} merge`,
+    test: 1,
+    soak: 25 * plans.length,
+    run: (seed) => expect(mergeDifferences(today, randomBacklog(released, plans, seed)) ?? []).toEqual([]),
   })
 
   test(`[O5] no row, sum or total differs from ${GONGNI_RELEASE}`, () => {

@@ -4,7 +4,7 @@ import { loadProgress } from '../../server/plugins/year/progress/loadProgress.ts
 import { readRecordState } from '../../server/store/record/recordState.ts'
 import { verifyBundle } from '#shared/documents/bundle/verify.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { contradictionsOf } from '#shared/reading/proofreading/contradictions/contradictions.ts'
+import { checkText } from '#shared/questions/checkText.ts'
 import { openQuestions } from '#shared/questions/questions.ts'
 import { READING } from '#shared/record/progress/baseline.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
@@ -57,7 +57,9 @@ test.each(['decided', 'english'])(
     const { doc } = await releasedApp().store.texts.load(plan)
     expect(factsIn(doc)).toEqual(expected.facts[plan])
     const text = readText(blocksOfDoc(doc))
-    expect([...openQuestions(text), ...contradictionsOf(text)].map(({ kind }) => kind)).toEqual(
+    expect(
+      [...openQuestions(text), ...checkText(blocksOfDoc(doc)).contradictions].map(({ kind }) => kind),
+    ).toEqual(
       // The table no longer offers lines.
       expected.questions[plan].filter((kind: string) => kind !== 'lines'),
     )

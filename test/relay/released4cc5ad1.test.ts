@@ -8,6 +8,9 @@ import { READING } from '#shared/record/progress/baseline.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { TypedPlan } from '#shared/wire/routes/typedPlan.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { applyChoice } from '#shared/writing/merge/resolve.ts'
+import { sumChoiceOf } from '#shared/writing/merge/sumChoice.ts'
 import { readText } from '#shared/writing/write.ts'
 import { readReviewedFile } from '#shared/documents/review/reviewedFile.ts'
 import { reviewItems } from '#shared/documents/review/review.ts'
@@ -99,7 +102,29 @@ test('[O5] the drafts of 4cc5ad1 keep their decisions, scoped labels and open co
     ],
   })
   const { conflicts } = expected.responses[`/plans/${plans.conflicts}/plan`].plan
-  expect((await typed(plans.conflicts)).conflicts).toMatchObject(conflicts)
+  // Those about a verdict are now about a typed decision.
+  const kept = conflicts.map((one: { id: string; field: string | null }) =>
+    one.field?.startsWith('verdict.') ? { id: one.id } : one,
+  )
+  expect((await typed(plans.conflicts)).conflicts).toMatchObject(kept)
+})
+
+test('[L7][O5] her dismissal of a sum that the chair counted in 4cc5ad1 can still be chosen', async () => {
+  const { server } = await releasedChair()
+  const doc = await storedDoc(server, plans.conflicts)
+  const { conflicts } = await withStore(server, (store) => readRecordState(store, plans.conflicts))
+  const choices = [...conflicts.values()].flatMap((conflict) => {
+    const choice = sumChoiceOf(readTree(doc), conflict)
+    return choice ? { conflict, ...choice } : []
+  })
+  expect(choices.map(({ sum, theirs, ours }) => [sum.title, theirs, ours])).toEqual([
+    ['上级补助', 'counted', null],
+    ['上级补助', 'counted', 'leftOut'],
+  ])
+  expect(choices.map(({ conflict }) => applyChoice(doc, conflict, 'ours'))).toEqual(['applied', 'applied'])
+  expect(readText(blocksOfDoc(doc)).plan.budget?.leftOut).toContainEqual(
+    expect.objectContaining({ title: '上级补助', isDecided: true }),
+  )
 })
 
 test('[O5] a plan that 4cc5ad1 adopted keeps a cost’s title and a 小计 that a draft now reads differently', async () => {

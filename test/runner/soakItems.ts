@@ -161,7 +161,7 @@ export const ITEMS: readonly Item[] = [
     name: 'upgrades',
     what: 'drafts that the last release edited at random, opened with today’s code',
     files: ['property/upgrade'],
-    scenarios: 1,
+    scenarios: 2,
     weight: 6,
   },
   {

@@ -7,7 +7,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { FRONT } from '#shared/text/schema.ts'
-import { carryAnswers, isAnswered, type Source } from '#shared/writing/answers/carry.ts'
+import { carryAnswers, isAnswered, type Source } from '#shared/writing/decisions/carry.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import { changedIds } from '../paste/cutLines.ts'
 import { newBlockId } from '../schema/ids.ts'
@@ -57,7 +57,7 @@ function answerCarrier(editor: Editor): Plugin {
       reader.read({ ...before, front }),
       reader.read({ ...after, front }),
       removed,
-      front.verdicts,
+      front.decisions,
     )
     // A long cut is kept whole.
     removed = carried.removed.filter(({ text }, at) => at < MAX_REMOVED || text === carried.removed[0]?.text)

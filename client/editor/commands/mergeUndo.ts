@@ -57,7 +57,7 @@ export const reverseByMerge: Reverse = (doc, step) => {
     write: () => writeTree(doc, tree),
     left: () => {
       if (conflicts.length > 0) return rowsLeft(before, after, doc)
-      // A verdict that a merge has stored under new words looks like a colleague's, and is no conflict.
+      // A decision that a merge has stored under new words looks like a colleague's, and is no conflict.
       const left =
         changedKeys(step.before.front, step.after.front).length > 0 ? rowsLeft(before, after, doc) : []
       return left.length > 0 ? left : null

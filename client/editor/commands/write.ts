@@ -27,7 +27,7 @@ function selectNewEntry(editor: Editor, steps: readonly Step[]): void {
 export function applyToEditor(editor: Editor, change: Change): void {
   const doc = bindingOf(editor.state)?.doc
   if (doc === undefined) throw new Error('The editor has no document')
-  if (Object.keys(change.verdicts).length > 0) undoManagerOf(editor.state)?.addToScope(doc.getMap(FRONT))
+  if (Object.keys(change.decisions).length > 0) undoManagerOf(editor.state)?.addToScope(doc.getMap(FRONT))
   asOneUndo(
     editor,
     () => editDirectly(editor, doc, () => applyToDoc(doc, change, newBlockId)),

@@ -3,10 +3,11 @@ import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import type { Transaction } from '@tiptap/pm/state'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { opensNothingKey } from '#shared/plan/decisions/verdicts.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { areWordsRight, type Quoted, wordsDecision } from '#shared/plan/decisions/parts.ts'
+import { writeDecisions } from '#shared/text/decisions.ts'
 import { monthsAlone, openingOf } from '#shared/reading/typing/opening.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'
 import { bindingOf } from '../yjs/binding.ts'
 import { isItem, isParagraph, textMarker } from '../commands/listLines.ts'
@@ -15,13 +16,17 @@ import { newLinesOf } from './newLines.ts'
 const idOf = (node: Node): BlockId => node.attrs['id'] as BlockId
 
 /** The marker is left out, because renumbering changes it. */
-const keyOf = (node: Node): string =>
-  opensNothingKey({ block: idOf(node), quote: node.textContent.slice(textMarker(node).length) })
+const openingWords = (node: Node): Quoted => ({
+  block: idOf(node),
+  quote: node.textContent.slice(textMarker(node).length),
+  metric: 'opensNothing',
+})
 
 /** Stores that the line is to stay what it is while it has these words. */
 export function refuseOpening({ state }: Editor, node: Node): void {
-  const [doc, key] = [bindingOf(state)?.doc, keyOf(node)]
-  if (doc && !labelledTextOf(state)?.front.verdicts?.[key]) writeVerdicts(doc, { [key]: 'right' })
+  const [doc, words] = [bindingOf(state)?.doc, openingWords(node)]
+  if (doc && !areWordsRight(words, labelledTextOf(state)?.front.decisions))
+    writeDecisions(doc, decisionsOf([wordsDecision(words)]))
 }
 
 /** Gives the reader each older line that she has edited and left, if it opens something that she has not refused. */
@@ -40,7 +45,9 @@ export function findOpeners(editor: Editor, unfinished: unknown): void {
       if (node.type.name !== NODES.heading && (line.node.type.name === NODES.heading || openingOf(text, id)))
         refuseOpening(editor, node)
     } else if (line?.state !== 'typed') {
-      const opening = text.front.verdicts?.[keyOf(node)] ? null : openingOf(text, id, below)
+      const opening = areWordsRight(openingWords(node), text.front.decisions)
+        ? null
+        : openingOf(text, id, below)
       if (opening) tracked.set(id, { ...opening, node, state: 'typed' })
       // A heading without a number may be known only by the line that she is typing below it.
       else if (!next || nextId !== unfinished) tracked.delete(id)

@@ -15,7 +15,7 @@ export type Action = 'undo' | 'redo'
 function isRewritten({ state }: Editor, doc: Y.Doc, step: Step, { before, after }: TextStep): boolean {
   const { isOverwritten, isOrphaned } = new UndoPreview(doc, step)
   if (isOverwritten || isOrphaned) return true
-  // A verdict is stored under its row's words, so a merge may have stored it again.
+  // A decision names its row's words, so a merge may have stored it again.
   if (JSON.stringify(before.front) !== JSON.stringify(after.front)) return !after.body.eq(state.doc)
   const [old, now] = [new Set(before.body.children), state.doc.children]
   return after.body.children.some((node) => !old.has(node) && !now.some((other) => other.eq(node)))

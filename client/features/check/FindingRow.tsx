@@ -5,7 +5,7 @@ import { makeFirstLineTitle, firstLinePosition } from '../../editor/commands/tit
 import { markReviewed, replaceQuote } from '../../editor/draftNotes.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
-import { judge } from '../../editor/commands/judge.ts'
+import { confirmWords } from '../../editor/commands/confirmWords.ts'
 import { contradictionText } from './contradictions.ts'
 import { findingWords } from './messages.ts'
 import { currentLanguage } from '../../i18n/language.ts'
@@ -141,7 +141,7 @@ function useQuickFixes(finding: Finding, typed: TypedPlanState, editor: Editor |
       ]
     }
     case 'contradiction':
-      return [{ name: words.bothRight, run: () => judge(editor, [finding.judged], 'right') }]
+      return [{ name: words.bothRight, run: () => confirmWords(editor, finding.judged) }]
     case 'masked-year':
       return yearChoices(finding.quote, typed).map((year) => ({
         name: words.changeTo(year),

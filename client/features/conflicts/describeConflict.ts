@@ -6,7 +6,10 @@ import { sumWords } from '#shared/reading/table/costRows.ts'
 import { type Conflict, CONTEXT_LENGTH, describe } from '#shared/text/merge/merging/conflict.ts'
 import { parsePeriod } from '#shared/text/period.ts'
 import { isFixAttribute } from '#shared/text/roots.ts'
-import { isVerdictKey } from '#shared/text/verdicts.ts'
+import type { Decision, SumRole } from '#shared/plan/decisions/decision.ts'
+import { isDrop } from '#shared/plan/decisions/parts.ts'
+import { isDecisionKey } from '#shared/text/decisionKeys.ts'
+import { decisionAt } from '#shared/text/decisions.ts'
 import type { SumChoice } from '#shared/writing/merge/sumChoice.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { layoutWords } from '../../editor/messages/layout.ts'
@@ -32,7 +35,19 @@ function describeJson(value: string): string {
   }
 }
 
-function describeValue(topic: string, value: string, language: Language): string {
+/** Whether a decision makes something count. */
+function roleIn(decision: Decision | undefined): SumRole | null {
+  if (decision === undefined) return null
+  if (decision.about === 'sum') return decision.role
+  if (decision.about === 'line') return decision.is && (decision.is === 'plain' ? 'leftOut' : 'counted')
+  const isNo =
+    isDrop(decision) ||
+    ('includeEntries' in decision && !decision.includeEntries) ||
+    ('isGiven' in decision && !decision.isGiven)
+  return isNo ? 'leftOut' : 'counted'
+}
+
+function describeValue(topic: string, field: string, value: string, language: Language): string {
   const [words, editor, reading] = [reviewWords[language], editorWords[language], readingWords[language]]
   const { paragraph, goal, monthlyItem, bulletList, orderedList } = editor
   const types = { paragraph, goal, monthlyItem, bulletList, orderedList, heading: words.heading }
@@ -45,10 +60,8 @@ function describeValue(topic: string, value: string, language: Language): string
       return value === '' ? words.atStart : words.after(value)
     case 'months':
       return reading.list((value.match(/\d+/gu) ?? []).map(Number).map(reading.month))
-    case 'verdict':
-      return (
-        lookUp({ right: words.sumRoles.counted, wrong: words.sumRoles.leftOut }, value) ?? words.sumRoles.none
-      )
+    case 'decision':
+      return words.sumRoles[roleIn(decisionAt(field, value)) ?? 'none']
     case 'type':
       return lookUp(types, value) ?? value
     case 'list':
@@ -143,7 +156,7 @@ export function describeConflict(
   const label = labelOf(conflict)
   if (label !== undefined) return { subject: label, isField: true, base, ours, theirs, before: '', after: '' }
   const { subjects } = reviewWords[language]
-  const topic = isVerdictKey(field ?? '') ? 'verdict' : (field ?? kind)
+  const topic = isDecisionKey(field ?? '') ? 'decision' : (field ?? kind)
   const lines = describe(conflict.patch?.from ?? []).split('\n')
   const ellipsis = (context: string, edge: 'startsWith' | 'endsWith'): string =>
     context.length >= CONTEXT_LENGTH && !lines.some((line) => line[edge](context)) ? '…' : ''
@@ -153,9 +166,9 @@ export function describeConflict(
         ? ''
         : (lookUp(subjects, isFixAttribute(topic) ? 'correction' : topic) ?? subjects.format),
     isField: false,
-    base: describeValue(topic, base, language),
-    ours: describeValue(topic, ours, language),
-    theirs: describeValue(topic, theirs, language),
+    base: describeValue(topic, field ?? '', base, language),
+    ours: describeValue(topic, field ?? '', ours, language),
+    theirs: describeValue(topic, field ?? '', theirs, language),
     before: ellipsis(before, 'startsWith') + before,
     after: after + ellipsis(after, 'endsWith'),
   }

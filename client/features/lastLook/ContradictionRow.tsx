@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Contradiction } from '#shared/reading/proofreading/contradictions/contradictions.ts'
-import { judge } from '../../editor/commands/judge.ts'
+import { confirmWords } from '../../editor/commands/confirmWords.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { contradictionText } from '../check/contradictions.ts'
 import { findingWords } from '../check/messages.ts'
@@ -31,7 +31,7 @@ export function ContradictionRow({ contradictions, editor, onGo, edit }: Props) 
         editor?.isEditable
           ? {
               name: words.bothRight,
-              run: () => edit(() => judge(editor, [one.judged], 'right'), words.keptBoth),
+              run: () => edit(() => confirmWords(editor, one.judged), words.keptBoth),
             }
           : undefined
       }

@@ -19,7 +19,7 @@ export type CellNotesProps = {
   row: ShownRow
   notes: RowNotes
   editable: boolean
-  /** False in a private copy, whose verdicts would reach nobody. */
+  /** False in a private copy, whose decisions would reach nobody. */
   canJudge: boolean
 }
 
@@ -34,7 +34,7 @@ function Questions({ notes: { questions = [] }, editable, canJudge }: CellNotesP
   return questions.map((question) => {
     const { key } = question
     const all = editable ? buttonsOf(question) : []
-    const offered = all.filter(({ isVerdict }) => canJudge || !isVerdict)
+    const offered = all.filter(({ isDecision }) => canJudge || !isDecision)
     const asksSum = question.kind === 'sum' && words.decide(question.sum.quote)
     const text = questionText(question)
     return (

@@ -33,7 +33,7 @@ type GridState = {
   groupThreads: ThreadsByGroup
   /** The months of each row's bar. There are none where the groups are the months. */
   strip: readonly number[]
-  /** False in a private copy, whose verdicts would reach nobody. */
+  /** False in a private copy, whose decisions would reach nobody. */
   canJudge: boolean
   hasMenu: boolean
   /** Null for a reader. */

@@ -1,4 +1,4 @@
-/** What the total depends on and only the author knows. The answers are verdicts, so 建议模式 cannot give them. */
+/** What the total depends on and only the author knows. The answers are decisions, so 建议模式 cannot give them. */
 import { useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { Amount } from '#shared/plan/plan.ts'

@@ -6,7 +6,7 @@ import { changedKeys, sameList, sameNode } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { FRONT } from '#shared/text/roots.ts'
-import { isVerdictKey } from '#shared/text/verdicts.ts'
+import { isDecisionKey } from '#shared/text/decisionKeys.ts'
 import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { followsWords } from '#shared/text/period.ts'
 import { itemsSince, type Written } from '../yjs/structStore.ts'
@@ -34,11 +34,11 @@ export function mergeBacklog(
   const known = lastReading.get(ours)?.()
   const theirs = readTree(base)
   const { tree, conflicts } = mergePlans(baseTree, readTree(ours), theirs, known)
-  // A conflict may store verdicts for its other choice, which are no merged edit.
+  // A conflict may store decisions for its other choice, which are no merged edit.
   const hasMerged =
     !sameList(tree.body, theirs.body, sameNode) ||
     changedKeys(tree.front, theirs.front).some(
-      (key) => !followsWords(key, tree.front[key]) && (conflicts.length === 0 || !isVerdictKey(key)),
+      (key) => !followsWords(key, tree.front[key]) && (conflicts.length === 0 || !isDecisionKey(key)),
     )
   const written = conflicts.length === 0 ? [] : itemsSince(base, baseClocks)
   const commented = [base, ours].some(hasStoredPositions) ? [base, ours].map(commentedText) : []

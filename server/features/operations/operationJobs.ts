@@ -131,7 +131,7 @@ export function suggest(request: Suggesting): Suggestions {
     new CurrentText(current),
     base,
     readTree(doc).body,
-    written.change.verdicts,
+    written.change.decisions,
   ).map(
     ({ content, contested }) =>
       PlanEventBody.parse({

@@ -4,15 +4,18 @@ import type { Front } from '#shared/plan/blocks/block.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
 import { validateNodes } from '#shared/text/validateNodes.ts'
-import { writersEntriesOf } from '#shared/text/writersEntries.ts'
+import { goneNamesOf } from '#shared/text/writersEntries.ts'
+import { filterDecisions } from '#shared/plan/decisions/decisions.ts'
 import { standingCorrections } from './standingCorrections.ts'
 
 /** Without answers about somebody whom the text no longer names. */
 export function exportedFront(doc: Y.Doc, front: Front): Front {
-  if (front.verdicts === undefined) return front
-  const isLeftOut = writersEntriesOf(doc)
-  const verdicts = Object.entries(front.verdicts).filter(([key]) => !isLeftOut(key))
-  return { ...front, verdicts: Object.fromEntries(verdicts) }
+  if (front.decisions === undefined) return front
+  const isGone = goneNamesOf(doc)
+  return {
+    ...front,
+    decisions: filterDecisions(front.decisions, (one) => !('name' in one && isGone(one.name))),
+  }
 }
 
 export function exportedBody(doc: Y.Doc): NodeJson[] {

@@ -90,9 +90,10 @@ const hasRow = ({ kind }: { kind: string }): boolean => OWN_ROW.has(kind) || FAC
 /** `meetingDate` is an ISO date, and `members` are people's names. */
 export function reviewText(doc: Y.Doc, meetingDate: string, members: readonly string[] = []): TextReview {
   const frozen = frozenPlanOf(doc)
-  const { front, blocks } = blocksOfDoc(doc)
+  const stored = blocksOfDoc(doc)
+  const { blocks } = stored
   // The frozen plan's offsets are in the whole text, and the checks need them in the block.
-  const { plan, contradictions, findings: checked, proofs } = checkText({ front, blocks }, doc, members)
+  const { plan, front, contradictions, findings: checked, proofs } = checkText(stored, doc, members)
   const table = taskTableOf(plan, withoutStruck(blocks))
   const places = placesToCheck({ plan, blocks, front }, [...contradictions, ...checked], proofs, table)
   // The annex prints corrections, so there only a sentence can disagree with one.

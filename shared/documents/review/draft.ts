@@ -12,7 +12,8 @@ import { monthsOf } from '#shared/text/merge/outline.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { holdsWords } from '#shared/text/passages.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { readVerdicts } from '#shared/text/verdicts.ts'
+import { changedSince } from '#shared/plan/decisions/decisions.ts'
+import { readDecisions } from '#shared/text/decisions.ts'
 import { CurrentText } from './currentText.ts'
 import { hashId } from './stamp.ts'
 import { suggestionKey, suggestionsFor } from './suggest.ts'
@@ -70,9 +71,8 @@ export function draftEvents(
       one.resolved || one.author !== author ? [] : suggestionKey(one),
     ),
   )
-  const known = readVerdicts(doc) ?? {}
-  const renames = Object.entries(readVerdicts(draft.doc) ?? {}).filter(([key]) => !(key in known))
-  return suggestionsFor(new CurrentText(doc), draft.base, wantedOf(draft), Object.fromEntries(renames))
+  const renames = changedSince(readDecisions(doc), readDecisions(draft.doc))
+  return suggestionsFor(new CurrentText(doc), draft.base, wantedOf(draft), renames)
     .filter(({ content }) => !open.has(suggestionKey(content)))
     .map(({ content, contested }) => ({
       id: EventId.parse(hashId(draft.id, content)),

@@ -1,7 +1,7 @@
 /** The one builder of suggestions. A source says which text it started from, and which it wants. */
 import { strToU8 } from 'fflate'
 import { MAX_COMMENT_LENGTH, MAX_JSON_BYTES } from '#shared/plan/validation/limits.ts'
-import type { Verdicts } from '#shared/plan/decisions/verdicts.ts'
+import type { Decisions } from '#shared/plan/decisions/decisions.ts'
 import { suggestedText, type Thread } from '#shared/record/threads.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
@@ -111,7 +111,7 @@ export function* suggestChanges(
   current: CurrentText,
   base: readonly Node[],
   wanted: readonly Node[],
-  renames?: Verdicts,
+  renames?: Decisions,
 ): Generator<{ change: Change; suggestions: Suggested[] }> {
   for (const change of divideByRows(base, withoutListConversions(base, wanted), renames))
     if (isShown(change)) yield { change, suggestions: suggestionsOf(current, change) }

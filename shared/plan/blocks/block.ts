@@ -6,7 +6,7 @@ import type { Mark } from './marks.ts'
 import type { Masthead } from './masthead.ts'
 import type { StoredPeriod } from './storedPeriod.ts'
 import type { SummaryRef } from './summaryRef.ts'
-import type { Verdicts } from '../decisions/verdicts.ts'
+import type { Decisions } from '../decisions/decisions.ts'
 
 /**
  * A plan's text as plain data: one Block per text block, flat, in document order.
@@ -104,7 +104,7 @@ export type Front = Masthead & {
   /** Absent in a plan. Set only when the document is created. */
   summary?: SummaryRef | undefined
   /** Absent when there are none. */
-  verdicts?: Verdicts | undefined
+  decisions?: Decisions | undefined
 }
 
 /** The annex of a new plan. */

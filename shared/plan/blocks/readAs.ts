@@ -24,3 +24,7 @@ export const parseReadAs = (attributes: unknown): ReadAs | undefined =>
 export const MARKED = 'source'
 
 export const isMarked = ({ fixed }: { fixed: readonly string[] }): boolean => fixed.includes(MARKED)
+
+/** Whether the rules alone found a goal or an item, and no member made it one as a block or by marking it. */
+export const isGuessed = (entry: { source: string; fixed: string[] }): boolean =>
+  entry.source === 'prose' && !isMarked(entry)

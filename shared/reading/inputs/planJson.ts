@@ -9,11 +9,13 @@ import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/blocks/masthead.ts'
 import { READ_AS } from '#shared/plan/blocks/readAs.ts'
 import { StoredPeriod } from '#shared/plan/blocks/storedPeriod.ts'
 import { SummaryRef } from '#shared/plan/blocks/summaryRef.ts'
-import { Verdicts } from '#shared/plan/decisions/verdicts.ts'
+import { Decision } from '#shared/plan/decisions/decision.ts'
+import { decisionsOf, hasDecisions } from '#shared/plan/decisions/decisions.ts'
 import { blocksOfNodes, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
 import { NODES, TEXT_SCHEMA, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
 import { validateNodes } from '#shared/text/validateNodes.ts'
+import { decisionsFromVerdicts } from '#shared/upgrade/front/verdictKeys.ts'
 
 /** `version` is that of this envelope, `schema` that of the nodes in `body`. */
 export const JSON_HEADER = { format: 'gongni-plan', version: 1, schema: TEXT_SCHEMA } as const
@@ -40,7 +42,9 @@ export const PlanFile = z.strictObject({
     annexForm: z.literal('compact').optional(),
     annexVersion: z.literal(2).optional(),
     summary: SummaryRef.optional(),
-    verdicts: Verdicts.optional(),
+    decisions: z.record(z.string(), Decision).optional(),
+    /** Only shared/upgrade reads these. */
+    verdicts: z.record(z.string(), z.enum(['right', 'wrong'])).optional(),
   }),
   /** ProseMirror nodes, as in shared/text/validateNodes.ts. */
   body: z.array(z.unknown()),
@@ -104,5 +108,8 @@ export function readPlanJson(text: string): JsonResult {
       return { ok: false, why: 'invalid-json', at: `files[${index}]` }
     files.set(embedded.hash, image)
   }
-  return { ok: true, content: { ...contentOfNodes(file.data.front, nodes), files } }
+  const { verdicts = {}, decisions: stored = {}, ...rest } = file.data.front
+  const decisions = decisionsOf([...decisionsFromVerdicts(verdicts), ...Object.values(stored)])
+  const front = hasDecisions(decisions) ? { ...rest, decisions } : rest
+  return { ok: true, content: { ...contentOfNodes(front, nodes), files } }
 }

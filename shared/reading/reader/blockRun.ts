@@ -3,7 +3,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import { tailsIn, withoutScoped } from '#shared/plan/fields/fields.ts'
 import { memoize } from '#shared/plan/lib/memoize.ts'
 import { type BlockLabel, typedNumber } from '#shared/plan/numbering/numbering.ts'
-import type { OwnerAnswers } from '#shared/plan/decisions/ownerAnswers.ts'
+import type { OwnerAnswers } from '#shared/plan/decisions/owners.ts'
 import type { Deadline, Goal, MonthlyItem, Part, Section, SectionKind } from '#shared/plan/plan.ts'
 import { fieldLinesBelow } from './fields/readFields.ts'
 import {

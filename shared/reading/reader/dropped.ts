@@ -1,12 +1,8 @@
-/** The words that members took out of the task table. A frozen plan has no verdicts, so the typed plan lists them. */
+/** The words that members took out of the task table. A frozen plan has no decisions, so the typed plan lists them. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { Dropped } from '#shared/plan/plan.ts'
-import {
-  droppedSentenceKey,
-  SENTENCE,
-  type Verdicts,
-  withoutRejected,
-} from '#shared/plan/decisions/verdicts.ts'
+import { decidedBlocks, decisionOn, type Decisions } from '#shared/plan/decisions/decisions.ts'
+import { rowState, sentenceDecision } from '#shared/plan/decisions/parts.ts'
 import type { Reading } from './fields/spans.ts'
 import { markerLength } from './items/proseTask.ts'
 import { sentencesIn, type Span } from './text/clauses.ts'
@@ -22,18 +18,15 @@ export const sentencesOfBlock = ({ id: block, text }: Block): (Dropped & Span)[]
 export function droppedIn(
   entries: readonly Reading[],
   blocks: readonly Block[],
-  verdicts: Verdicts,
+  decisions: Decisions,
 ): Dropped[] {
-  const keys = Object.keys(verdicts)
-  const judged = new Set(keys.map((key) => key.split(' ')[0]))
-  const withSentence = new Set(keys.map((key) => key.split(SENTENCE)[0]))
-  const rejected = entries.filter(
-    (one) => judged.has(one.block) && withoutRejected([one], verdicts).length === 0,
-  )
+  const decided = decidedBlocks(decisions)
+  const withSentence = decidedBlocks(decisions, ({ about }) => about === 'sentence')
+  const rejected = entries.filter((one) => decided.has(one.block) && rowState(one, decisions) === 'dropped')
   const sentences = blocks
     .filter(({ id }) => withSentence.has(id))
     .flatMap(sentencesOfBlock)
-    .filter((one) => verdicts[droppedSentenceKey(one)] === 'right')
+    .filter((one) => decisionOn(sentenceDecision(one), decisions))
   return [...rejected, ...sentences].map((one) => ({
     block: one.block,
     quote: one.quote,

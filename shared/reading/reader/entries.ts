@@ -31,7 +31,6 @@ export {
   parseField,
   valuesIn,
 } from './fields/values.ts'
-export { formerRejections } from './formerRejections.ts'
 export { keptPeriod, usualPeriod, withBasis } from './front/keptPeriod.ts'
 export { conventionsOf } from './phrases/conventions.ts'
 export { COMMITMENT } from './goals/englishGoals.ts'

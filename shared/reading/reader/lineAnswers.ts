@@ -1,19 +1,16 @@
 /** A line that a member made a goal or a task stays one, however much of it is retyped. */
-import { hasAnswer } from '#shared/plan/decisions/answers.ts'
+import { allAbout, type Decisions } from '#shared/plan/decisions/decisions.ts'
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Mark } from '#shared/plan/blocks/marks.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { READ_AS, type ReadAs } from '#shared/plan/blocks/readAs.ts'
-import type { Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { overlap } from './fields/spans.ts'
 import { markerLength } from './items/proseTask.ts'
 import { sentencesIn, type Span } from './text/clauses.ts'
 
 type EntryMark = Mark & ReadAs
 type Kind = 'goal' | 'item'
-
-const KINDS: readonly Kind[] = ['goal', 'item']
 
 export const entryMarksOf = ({ marks = [] }: Block): EntryMark[] =>
   marks.flatMap((mark) => (mark.name === READ_AS && mark.as !== 'checked' ? mark : []))
@@ -52,15 +49,24 @@ const MARKED = {
   item: memoizeWeak((block: Block) => withLineMark(block, 'item')),
 }
 
-const hasLineAnswers = memoizeWeak((verdicts: Verdicts): boolean =>
-  Object.keys(verdicts).some((key) => / is_(?:goal|item)$/u.test(key)),
+const kindsByBlock = memoizeWeak(
+  (decisions: Decisions): ReadonlyMap<string, Kind> =>
+    new Map(
+      allAbout('line', decisions).flatMap(({ block, is }) =>
+        is === 'goal' || is === 'item' ? [[block, is]] : [],
+      ),
+    ),
 )
 
-/** Extends the mark of each answered line over the words that were retyped or added. */
-export function withLineAnswers<T extends Block>(blocks: T[], verdicts: Verdicts | undefined): (T | Block)[] {
-  if (verdicts === undefined || !hasLineAnswers(verdicts)) return blocks
+/** Extends the mark of each such line over the words that were retyped or added. */
+export function withLineAnswers<T extends Block>(
+  blocks: T[],
+  decisions: Decisions | undefined,
+): (T | Block)[] {
+  const kinds = decisions && kindsByBlock(decisions)
+  if (!kinds?.size) return blocks
   return blocks.map((block) => {
-    const kind = KINDS.find((one) => hasAnswer(verdicts, block.id, one))
+    const kind = kinds.get(block.id)
     return kind ? MARKED[kind](block) : block
   })
 }

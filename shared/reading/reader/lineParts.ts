@@ -1,11 +1,13 @@
-/** The sums and rows of a line, and which stored answer is about which of them (RULES R19). */
-import type { PartAnswer } from '#shared/plan/decisions/answers.ts'
+/** The sums and rows of a line, and which of them a stored decision is about (RULES R19). */
+import type { Reason, SeenPart } from '#shared/plan/decisions/decision.ts'
+import { decisionOn, type Decisions } from '#shared/plan/decisions/decisions.ts'
+import { isLasting, type Seen } from '#shared/plan/decisions/lines.ts'
+import { type PartRef, refOf, refOfSum, withoutYears } from '#shared/plan/decisions/parts.ts'
 import { tailsIn } from '#shared/plan/fields/fields.ts'
 import { digestOf } from '#shared/plan/lib/hash.ts'
 import { times } from '#shared/plan/numbering/numerals.ts'
 import { ceilingOf, type Sum } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
-import { withoutYears } from '#shared/plan/decisions/verdicts.ts'
 import { kindOf, overlap, type Reading, sentenceAround } from './fields/spans.ts'
 import { matchRowsWithEvidence } from './matchRows.ts'
 import type { BlockReading } from './readBlock.ts'
@@ -14,12 +16,13 @@ import { toSimplified } from './text/toSimplified.ts'
 import { figuresIn } from './values/figures.ts'
 import { sumsIn } from './values/proseSums.ts'
 
-type Hashed = Pick<PartAnswer, 'title' | 'values' | 'shape'> & { name: string }
+type Hashed = Omit<SeenPart, 'basis'> & { block: string; name: string }
 export type SumPart = Hashed & { sum: Sum; line: Line }
 export type RowPart = Hashed & { entry: Reading }
 export type Part = SumPart | RowPart
 
-const hashed = (name: string, values: string, shape = ''): Hashed => ({
+const hashed = (ref: PartRef, name: string, values: string, shape = ''): Hashed => ({
+  ...ref,
   name,
   title: digestOf(withoutYears(name)),
   values: digestOf(values),
@@ -34,7 +37,11 @@ export function sumParts(
   const parts = lines.flatMap((line) =>
     line.sums
       .filter(({ sum }) => isWanted(sum.block))
-      .map(({ sum, shape }) => ({ ...hashed(sum.title, String(ceilingOf(sum.amount)), shape), sum, line })),
+      .map(({ sum, shape }) => ({
+        ...hashed(refOfSum(sum), sum.title, String(ceilingOf(sum.amount)), shape),
+        sum,
+        line,
+      })),
   )
   return Map.groupBy(parts, ({ sum }) => sum.block)
 }
@@ -49,31 +56,36 @@ export const rowParts = ({
     const title = entry.title ?? entry.quote
     // A row without values must not be recognised by them.
     const values = `${kindOf(entry)} ${JSON.stringify(entry.words) ?? title}`
-    return { ...hashed(title, values, isMarked(entry) ? kindOf(entry) : ''), entry }
+    return { ...hashed(refOf(entry), title, values, isMarked(entry) ? kindOf(entry) : ''), entry }
   })
 
-export const isAboutRow = ({ answer }: PartAnswer): boolean => answer === 'dropped' || answer === 'row'
+export const decisionOf = (part: Part, decisions: Decisions): Seen['decision'] => {
+  const ref = { block: part.block, part: part.part }
+  return 'sum' in part
+    ? decisionOn({ about: 'sum', ...ref }, decisions)
+    : decisionOn({ about: 'row', ...ref }, decisions)
+}
 
-export const isAnswer = ({ answer, basis }: PartAnswer): boolean =>
-  (answer !== 'sum' && answer !== 'row') || basis !== ''
+/** The others are recorded only to tell these from them. */
+export const isDecided = ({ decision, basis }: Seen): boolean => isLasting(decision) || basis !== ''
 
-const idOf = ({ title, values }: Pick<PartAnswer, 'title' | 'values'>): string => `${title} ${values}`
+const idOf = ({ title, values }: Pick<SeenPart, 'title' | 'values'>): string => `${title} ${values}`
 
-export const hasSameWords = (stored: PartAnswer, part: Part): boolean => idOf(stored) === idOf(part)
+export const hasSameWords = (seen: Seen, part: Part): boolean => idOf(seen) === idOf(part)
 
 export type Followed<T> = {
-  answers: Map<T, PartAnswer>
-  /** The answers that found no sum or row, while the line has one that is `unsure`. */
-  lost: PartAnswer[]
+  seenAs: Map<T, Seen>
+  /** The decided parts that were not found again, while the line has one that is `unsure`. */
+  lost: Seen[]
   unsure: T[]
 }
 
-/** The only sum or row of a line is always the one that was answered. Among several, its title or its values must show it. */
-export function follow<T extends Part>(stored: readonly PartAnswer[], parts: readonly T[]): Followed<T> {
+/** The only sum or row of a line is always the one that was seen. Among several, its title or its values must show it. */
+export function followParts<T extends Part>(seen: readonly Seen[], parts: readonly T[]): Followed<T> {
   const names = new Map(parts.map(({ title, name }) => [title, name]))
-  // Two members may each have stored the line at the same time.
-  const before = Array.from(Map.groupBy(stored, idOf).values()).flatMap((same) => {
-    const one = same.find(isAnswer) ?? same[0]
+  // A merge may have joined two records of the line.
+  const before = Array.from(Map.groupBy(seen, idOf).values()).flatMap((same) => {
+    const one = same.find(isDecided) ?? same[0]
     return one ? { one, cells: { title: names.get(one.title) ?? '', budget: one.values } } : []
   })
   const after = Array.from(Map.groupBy(parts, idOf).values(), (same) => ({
@@ -81,20 +93,20 @@ export function follow<T extends Part>(stored: readonly PartAnswer[], parts: rea
     cells: { title: same[0]?.name ?? '', budget: same[0]?.values ?? '' },
   }))
   const isAlone = before.length === 1 && after.length === 1
-  const answers = new Map<T, PartAnswer>()
-  const known = new Set(stored.map(idOf))
+  const seenAs = new Map<T, Seen>()
+  const known = new Set(seen.map(idOf))
   const changed = parts.filter((part) => !known.has(idOf(part)))
   for (const [{ same, cells }, { old, by }] of matchRowsWithEvidence(before, after)) {
     // A title such as 本项经费 proves nothing, if its figure now has another title.
     const { values } = old.one
     const isContested = cells.budget !== values && changed.some((part) => part.values === values)
     if (isAlone || by === 'cells' || (by === 'title' && !isContested))
-      for (const part of same) answers.set(part, old.one)
+      for (const part of same) seenAs.set(part, old.one)
   }
-  const found = new Set(answers.values())
-  const lost = before.map(({ one }) => one).filter((one) => isAnswer(one) && !found.has(one))
-  const unsure = lost.length === 0 ? [] : parts.filter((part) => !answers.has(part))
-  return { answers, lost: unsure.length === 0 ? [] : lost, unsure }
+  const found = new Set(seenAs.values())
+  const lost = before.map(({ one }) => one).filter((one) => isDecided(one) && !found.has(one))
+  const unsure = lost.length === 0 ? [] : parts.filter((part) => !seenAs.has(part))
+  return { seenAs, lost: unsure.length === 0 ? [] : lost, unsure }
 }
 
 /** A sum's table row, or its sentence up to any semicolon outside its own labels. */
@@ -129,7 +141,7 @@ export function basisOf(part: SumPart): string {
 }
 
 /** Whether the rate or the count has changed since she entered this total, and no longer gives it. */
-export function isOutdated({ basis }: PartAnswer, part: SumPart): boolean {
+function isOutdated({ basis }: Seen, part: SumPart): boolean {
   if (basis === '' || [basis, ''].includes(basisOf(part))) return false
   const { rates, figures } = figuresBeside(part)
   // A figure that was deleted contradicts nothing.
@@ -137,16 +149,17 @@ export function isOutdated({ basis }: PartAnswer, part: SumPart): boolean {
   return !rates.some((rate) => figures.some((count) => times(rate, count) === part.sum.amount.value))
 }
 
-/** The same for all the sums and rows of a line. */
-export const answersOf = (stored: readonly PartAnswer[], parts: readonly Part[]): Map<Part, PartAnswer> =>
-  new Map(
-    [true, false].flatMap((isRow) => {
-      const own = stored.filter((one) => isAboutRow(one) === isRow)
-      return [
-        ...follow(
-          own,
-          parts.filter((part) => 'entry' in part === isRow),
-        ).answers,
-      ]
-    }),
-  )
+/** Why a counted sum that now looks like this is asked about again. */
+const NO_LONGER_A_COST: Partial<Record<string, Reason>> = {
+  income: 'now-income',
+  past: 'past',
+  rate: 'rate',
+  partial: 'partial',
+}
+
+/** Why the decision about a sum does not hold any more, although the sum is known; undefined if it holds. */
+export function lapseOf(seen: Seen, part: SumPart): Reason | undefined {
+  if (isOutdated(seen, part)) return 'outdated-total'
+  const isCounted = seen.decision?.about === 'sum' && seen.decision.role === 'counted'
+  return isCounted && seen.shape !== part.shape ? NO_LONGER_A_COST[part.shape] : undefined
+}

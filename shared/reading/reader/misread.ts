@@ -1,17 +1,12 @@
 /**
  * Leaves out the entries whose words read as work or as a target, but which their place or their sum shows to be none.
- * Earlier releases listed them, so one stays if a member confirmed it or gave it a value.
+ * One stays if a member confirmed it or gave it a value.
  */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { FIELD_NAMES } from '#shared/plan/fields/fields.ts'
+import { isGuessed } from '#shared/plan/blocks/readAs.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import {
-  asReadKey,
-  enteredKey,
-  isRejectable,
-  verdictKey,
-  type Verdicts,
-} from '#shared/plan/decisions/verdicts.ts'
+import type { Decisions } from '#shared/plan/decisions/decisions.ts'
+import { isVouchedFor } from '#shared/plan/decisions/parts.ts'
 import type { Reading } from './fields/spans.ts'
 import { drawnUpAt } from './items/drawnUp.ts'
 import { isPriceOfEach } from './goals/money.ts'
@@ -22,20 +17,16 @@ export function withoutMisread(
   plan: Plan,
   blocks: readonly Block[],
   isEntered: (entry: Reading) => boolean,
-  verdicts: Verdicts = {},
+  decisions: Decisions = {},
 ): Plan {
   const { goals, monthly } = plan
-  const isConfirmed = (entry: Reading): boolean =>
-    isEntered(entry) ||
-    [verdictKey(entry), asReadKey(entry), ...FIELD_NAMES.map((field) => enteredKey(entry, field))].some(
-      (key) => verdicts[key] === 'right',
-    )
+  const isConfirmed = (entry: Reading): boolean => isEntered(entry) || isVouchedFor(entry, decisions)
   const misread = new Set<Reading>(
     [
       ...goals.filter(isPriceOfEach),
       ...drawnUpAt(monthly, blocks),
       ...repeatedInRules(monthly, blocks),
-    ].filter((entry) => isRejectable(entry) && !isConfirmed(entry)),
+    ].filter((entry) => isGuessed(entry) && !isConfirmed(entry)),
   )
   if (misread.size === 0) return plan
   const isKept = (entry: Reading): boolean => !misread.has(entry)

@@ -4,7 +4,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { maskedYearIn } from '#shared/plan/check/maskedYear.ts'
 import type { Amount, Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
-import { verdictKey } from '#shared/plan/decisions/verdicts.ts'
+import { rowState } from '#shared/plan/decisions/parts.ts'
 import { hasOwnField, type Reading } from './fields/spans.ts'
 import type { FieldValues } from './fields/values.ts'
 import type { Gap } from './gaps/gap.ts'
@@ -32,7 +32,7 @@ export type EntryQuestion = Place &
 
 /**
  * A place that `gongni check` lists and `gongni read` counts. The screen has its own list (shared/questions).
- * - `prose`: a goal or item found in running text. A verdict or a field of its own confirms it.
+ * - `prose`: a goal or item found in running text. A decision or a field of its own confirms it.
  * - `cell`: the same in a table that is not a schedule.
  * - `tasks`: the same for several items in one block.
  * - `column`, `lines`, `figures`, `unread`: a table or run that should have given data (gaps/gap.ts).
@@ -134,7 +134,7 @@ export function questionsOf({
   const schedules = new Set(Array.from(cellContexts(withoutStruck(blocks)).keys(), ({ id }) => id))
   const gaps = Map.groupBy(gapsOf(plan, blocks, front), ({ block }) => block)
   const isOpen = (question: Question): boolean =>
-    !('found' in question) || question.found.some((one) => front?.verdicts?.[verdictKey(one)] === undefined)
+    !('found' in question) || question.found.some((one) => !rowState(one, front?.decisions))
   return [...new Map(blocks.map((block) => [block.id, block])).values()]
     .flatMap((block) => [
       ...yearQuestions(block),

@@ -8,24 +8,23 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { langOfBlocks } from '#shared/plan/blocks/lang.ts'
 import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { type BlockLabel, blockLabels, memoizedBlockLabels } from '#shared/plan/numbering/numbering.ts'
-import { ownerAnswersOf } from '#shared/plan/decisions/ownerAnswers.ts'
-import type { MonthlyItem, Period, Plan, Section } from '#shared/plan/plan.ts'
+import { allAbout, decidedBlocks, type Decisions } from '#shared/plan/decisions/decisions.ts'
+import { ownerAnswersOf } from '#shared/plan/decisions/owners.ts'
 import {
-  askedKey,
-  asReadKey,
-  judgedBlocks,
-  notesLostDash,
-  rejectedBlocks,
-  verdictKey,
-  type Verdicts,
-  withoutRejected,
-} from '#shared/plan/decisions/verdicts.ts'
+  isDrop,
+  isRightAsRead,
+  reasonToAsk,
+  refOf,
+  rowState,
+  withoutDropped,
+} from '#shared/plan/decisions/parts.ts'
+import type { MonthlyItem, Period, Plan, Section } from '#shared/plan/plan.ts'
 import { type BlockRun, type PlanText, readRun, type SectionCounts } from './blockRun.ts'
 import { droppedIn } from './dropped.ts'
 import { withEnteredTargets } from './enteredTargets.ts'
 import { withDates } from './entryDates.ts'
 import { hasOwnField, type Reading } from './fields/spans.ts'
-import { formerRejections } from './formerRejections.ts'
+import { followDecisions } from './followDecisions.ts'
 import { issuedOn, frontMatterLines, signedOnIn, titleOf } from './front/front.ts'
 import { keptPeriod, wholePeriod } from './front/keptPeriod.ts'
 import { periodSources } from './front/periodSources.ts'
@@ -34,7 +33,6 @@ import { datesOneEvent, periodIn, scheduleOf } from './front/period.ts'
 import { reviewRange } from './front/review.ts'
 import { doubtLostDashes } from './goals/doubts.ts'
 import { dropPastGoals } from './goals/tense.ts'
-import { withHeldAnswers } from './heldAnswers.ts'
 import { withLineAnswers } from './lineAnswers.ts'
 import { linesWithSums } from './sums/lines.ts'
 import { applyPeriod } from './items/applyPeriod.ts'
@@ -105,24 +103,6 @@ const concat = <T>(lists: readonly (readonly T[])[]): T[] => ([] as T[]).concat(
 /** Reads a run, or takes it from a cache. */
 type RunReader = (range: readonly [number, number], startState: ReaderState) => BlockRun
 
-/** The rejections that earlier releases stored under other words. */
-function formerVerdicts(
-  { verdicts = {} }: Front,
-  { rejected }: PlanText,
-  runs: readonly BlockRun[],
-  textOf: (entry: Pick<Reading, 'block'>) => string,
-): Verdicts {
-  if (rejected.size === 0) return {}
-  const entries = runs.flatMap((run) =>
-    [...run.goals, ...run.monthly].filter(({ block }) => rejected.has(block)),
-  )
-  const former = Array.from(
-    Map.groupBy(entries, ({ block }) => block),
-    ([block, own]) => formerRejections(own, textOf({ block }), verdicts),
-  )
-  return Object.assign({}, ...former)
-}
-
 function withoutTwins(plan: Plan, twins: readonly Twin[]): Plan {
   if (twins.length === 0) return plan
   const places = new Set(twins.map(({ goal }) => `${goal.block} ${goal.start}`))
@@ -130,8 +110,8 @@ function withoutTwins(plan: Plan, twins: readonly Twin[]): Plan {
 }
 
 /** A row that may be one that a member dropped is asked about. Another doubt is a question already. */
-const withLostAnswer = <T extends Reading>(entry: T, verdicts: Verdicts): T =>
-  entry.doubt === null && askedKey(entry, 'reworded') in verdicts && !(asReadKey(entry) in verdicts)
+const withLostAnswer = <T extends Reading>(entry: T, decisions: Decisions): T =>
+  entry.doubt === null && reasonToAsk(refOf(entry), decisions) && !isRightAsRead(entry, decisions)
     ? { ...entry, doubt: { reason: 'reworded', readings: [] } }
     : entry
 
@@ -153,7 +133,7 @@ function periodOf(front: Front, title: string | null, text: PlanText, runs: read
   return wholePeriod(read, title, schedule)
 }
 
-/** The `front` that it returns also has the verdicts that the lines' answers give. */
+/** The `front` that it returns also has the decisions as they apply to the present words. */
 function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan; front: Front } {
   const { blocks, labels, cells, review } = text
   const { currency } = text.conventions
@@ -169,8 +149,8 @@ function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan
   const title = stored.title ?? (titleLine === null ? null : titleOf(titleLine))
   const lines = frontMatterLines(blocks, (block) => cells.has(block))
   const period = periodOf(stored, title, text, runs)
-  let texts: ReadonlyMap<BlockId, string> | undefined
-  const textOf = (entry: Pick<Reading, 'block'>): string =>
+  let texts: ReadonlyMap<string, string> | undefined
+  const textOf = (entry: { block: string }): string =>
     (texts ??= new Map(blocks.map(({ id, text }) => [id, text]))).get(entry.block) ?? ''
   // What the author gave a field is planned work, whatever its words say about time.
   const isEntered = (entry: Reading): boolean =>
@@ -184,23 +164,22 @@ function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan
   const monthly = concat(runs.map((run) => applyPeriod(run.monthly, period, isInTable, isEntered))).map(
     (item) => withCurrency(item, currency),
   )
-  const hasLostDash = runs.some((run) => run.hasLostDash) || notesLostDash(stored.verdicts)
+  const hasLostDash = runs.some((run) => run.hasLostDash) || allAbout('lostDash', stored.decisions).length > 0
   const outline = {
     period,
     sections: markSchedules(sections, mergeCounts(runs)),
     ...(review && { review: blocks.slice(review.from, review.to).map(({ id }) => id) }),
   }
-  const held = stored.verdicts && withHeldAnswers(stored.verdicts, runs, () => linesWithSums(outline, text))
-  const front = held === stored.verdicts ? stored : { ...stored, verdicts: held }
-  const answered = judgedBlocks(front === stored ? undefined : held)
-  const former = formerVerdicts(front, text, runs, textOf)
-  const verdicts = front.verdicts && { ...former, ...front.verdicts }
+  const found = { runs, textOf, lines: () => linesWithSums(outline, text) }
+  const decisions = stored.decisions && followDecisions(stored.decisions, found)
+  const front = decisions === stored.decisions ? stored : { ...stored, decisions }
+  const asked = decidedBlocks(front === stored ? undefined : decisions, ({ about }) => about === 'question')
   const settled = <T extends Reading>(entries: T[]): T[] =>
-    withoutRejected(entries, verdicts).map((one) => {
+    withoutDropped(entries, decisions).map((one) => {
       const own = one.doubt === null ? one : withoutSettledDoubt(one, textOf(one), front)
-      return held && answered.has(one.block) ? withLostAnswer(own, held) : own
+      return decisions && asked.has(one.block) ? withLostAnswer(own, decisions) : own
     })
-  const dropped = verdicts ? droppedIn([...goals, ...monthly], blocks, verdicts) : []
+  const dropped = decisions ? droppedIn([...goals, ...monthly], blocks, decisions) : []
   const plan = {
     lang: langOfBlocks(blocks),
     title,
@@ -212,37 +191,33 @@ function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan
       signedOnIn(frontMatterLines(blocks, (block) => cells.has(block) || startsRow(block))) ??
       issuedOn(title, lines),
     sections: outline.sections,
-    goals: withEnteredTargets(settled(hasLostDash ? doubtLostDashes(goals) : goals), verdicts),
+    goals: withEnteredTargets(settled(hasLostDash ? doubtLostDashes(goals) : goals), decisions),
     monthly: settled(flagAmbiguousMonths(monthly, blocks, labels)),
     ...(dropped.length > 0 && { dropped }),
     ...(outline.review && { review: outline.review }),
     // A summary's dates and figures are results, not commitments.
     ...(front.summary && { goals: [], monthly: [] }),
   }
-  const all = withoutMisread(withDates(plan, text), blocks, isEntered, front.verdicts)
-  const isConfirmed = (item: MonthlyItem): boolean =>
-    isEntered(item) || front.verdicts?.[verdictKey(item)] === 'right'
+  const all = withoutMisread(withDates(plan, text), blocks, isEntered, front.decisions)
+  const isConfirmed = (item: MonthlyItem): boolean => isEntered(item) || rowState(item, decisions) === 'kept'
   const dated =
     cells.size === 0 ? all : { ...all, monthly: withoutTableNotes(all.monthly, isInTable, isConfirmed) }
   if (front.summary) return { plan: dated, front }
-  const twins = concat(runs.map((run) => run.twins))
-  const plain = withSums(withoutTwins(dated, twins), text, front.verdicts)
-  const hidden = twins.filter((twin) => !isKeptTwin(twin, plain, verdicts ?? {}, former))
-  const isPlain = hidden.length === twins.length
-  return { plan: isPlain ? plain : withSums(withoutTwins(dated, hidden), text, front.verdicts), front }
+  const hidden = concat(runs.map((run) => run.twins)).filter((twin) => !isKeptTwin(twin, decisions))
+  return { plan: withSums(withoutTwins(dated, hidden), text, decisions), front }
 }
 
 /** Reads the whole plan from scratch. */
 export function readPlan(front: Front, written: readonly Block[], read = readBlock): Plan {
-  const blocks = withLineAnswers(withoutStruck(written), front.verdicts)
+  const blocks = withLineAnswers(withoutStruck(written), front.decisions)
   const conventions = conventionsOf(blocks, front.period)
   const text = {
     blocks,
     conventions,
     labels: blockLabels(front, written),
     review: front.summary ? null : reviewRange(blocks),
-    rejected: rejectedBlocks(front.verdicts),
-    ownerAnswers: ownerAnswersOf(front.verdicts),
+    rejected: decidedBlocks(front.decisions, isDrop),
+    ownerAnswers: ownerAnswersOf(front.decisions),
     duplicates: duplicatesIn(blocks),
     cells: cellContexts(blocks, conventions),
   }
@@ -323,7 +298,7 @@ function readSources(
 
 export type PlanReading = {
   plan: Plan
-  /** As it was given, with the verdicts that the lines' answers give to their present words. */
+  /** As it was given, with each line's decisions also on its present words. */
   front: Front
   labels: readonly BlockLabel[]
   text: PlanText
@@ -358,7 +333,7 @@ export function makeReader(
   const labelsOf = memoizedBlockLabels()
   let last: { text: PlanText; runs: Map<number, CachedRun> } | null = null
   return function reread(front, written) {
-    const blocks = withLineAnswers(withoutStruck(written), front.verdicts)
+    const blocks = withLineAnswers(withoutStruck(written), front.decisions)
     const labels = labelsOf(front, written)
     // The same labels array means the same blocks in the same order; only their text can differ.
     const review = front.summary ? null : reviewRange(blocks)
@@ -370,8 +345,8 @@ export function makeReader(
       labels,
       review,
       conventions,
-      rejected: rejectedBlocks(front.verdicts),
-      ownerAnswers: ownerAnswersOf(front.verdicts),
+      rejected: decidedBlocks(front.decisions, isDrop),
+      ownerAnswers: ownerAnswersOf(front.decisions),
       duplicates: previous?.text.duplicates ?? duplicatesIn(blocks),
       cells:
         previous !== null && hasSameCells(previous.text.blocks, blocks)

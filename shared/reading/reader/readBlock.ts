@@ -1,7 +1,7 @@
 /** Reads the goals and monthly items of one block. */
 import type { Block, ColumnRole } from '#shared/plan/blocks/block.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import type { OwnerAnswer } from '#shared/plan/decisions/ownerAnswers.ts'
+import type { OwnerAnswer } from '#shared/plan/decisions/owners.ts'
 import type { Deadline, Goal, MonthlyItem, Part, SectionKind } from '#shared/plan/plan.ts'
 import { withCorrections } from './corrections.ts'
 import { eventEntries } from './fields/eventEntries.ts'

@@ -1,8 +1,8 @@
-/** An entered value draws no question, so a field in brackets settles the doubt about it. So does a verdict. */
+/** An entered value draws no question, so a field in brackets settles the doubt about it. So does a member's decision. */
 import type { Front } from '#shared/plan/blocks/block.ts'
 import type { FieldName } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { asReadKey } from '#shared/plan/decisions/verdicts.ts'
+import { isRightAsRead } from '#shared/plan/decisions/parts.ts'
 import { hasOwnField, type Reading } from './fields/spans.ts'
 import { DOUBTED } from './fields/doubts.ts'
 
@@ -23,7 +23,7 @@ function settlingField(entry: Reading, { fields }: Front): FieldName | null {
 const undoubted = memoizeWeak((entry: Reading): Reading => ({ ...entry, doubt: null }))
 
 export function withoutSettledDoubt<T extends Reading>(entry: T, text: string, front: Front): T {
-  if (entry.doubt && front.verdicts?.[asReadKey(entry)] === 'right') return undoubted(entry) as T
+  if (entry.doubt && isRightAsRead(entry, front.decisions)) return undoubted(entry) as T
   const field = settlingField(entry, front)
   return field !== null && hasOwnField(text, entry, field) ? (undoubted(entry) as T) : entry
 }

@@ -1,12 +1,12 @@
 /**
- * A twin is a goal that only counts the object of a task: the 一间 of 年底前建好一间休息室. It gives no row. Earlier
- * releases listed it beside its item, so it stays where a member dropped that item or gave the goal a value.
+ * A twin is a goal that only counts the object of a task: the 一间 of 年底前建好一间休息室. It gives no row,
+ * unless a member has kept it or given it a value.
  */
 import { tailsIn } from '#shared/plan/fields/fields.ts'
-import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { decidedRole, isRejectable, verdictKey, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
+import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
+import type { Decisions } from '#shared/plan/decisions/decisions.ts'
+import { rowState } from '#shared/plan/decisions/parts.ts'
 import { overlap, quoteSpan } from './fields/spans.ts'
-import { startsWithSeason } from './items/seasonalItems.ts'
 
 /** `end` is where the block's next entry starts, so a label or a sum before it is about the twin. */
 export type Twin = { goal: Goal; item: MonthlyItem; end: number; hasOwnLabel: boolean }
@@ -38,28 +38,5 @@ export function twinsAmong(
   })
 }
 
-/** Dropping a sentence's only row also decides its sum. So a decided sum shows that the member saw no twin. */
-function hasDecidedSum({ item, end }: Twin, { costs = [], budget }: Plan, verdicts: Verdicts): boolean {
-  return [
-    ...costs,
-    ...(budget?.leftOut ?? []),
-    ...(budget?.subtotals ?? []),
-    ...(budget?.stated ? [budget.stated] : []),
-  ].some(
-    (sum) =>
-      sum.block === item.block &&
-      item.start <= sum.start &&
-      sum.start < end &&
-      decidedRole(sum, verdicts) !== undefined,
-  )
-}
-
-/** Whether a twin has a row. `plan` is read without any twin, and `former` are its `formerRejections`. */
-export function isKeptTwin(twin: Twin, plan: Plan, verdicts: Verdicts, former: Verdicts): boolean {
-  const { goal, item, hasOwnLabel } = twin
-  if (hasOwnLabel || verdicts[verdictKey(goal)] === 'right') return true
-  if (!isRejectable(item)) return false
-  // Only 0.8 listed the twin of a season's item, and it stored its verdicts under other words.
-  if (startsWithSeason(item.quote)) return former[verdictKey(item)] === 'wrong'
-  return verdicts[verdictKey(item)] === 'wrong' && !hasDecidedSum(twin, plan, verdicts)
-}
+export const isKeptTwin = ({ goal, hasOwnLabel }: Twin, decisions: Decisions | undefined): boolean =>
+  hasOwnLabel || rowState(goal, decisions) === 'kept'

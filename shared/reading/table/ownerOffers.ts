@@ -1,8 +1,7 @@
 /** The people whom the sentence of a row without an owner names (RULES R17). They are offered, and never read. */
-import { isGiven, ownerAnswersOf } from '#shared/plan/decisions/ownerAnswers.ts'
+import type { Decisions } from '#shared/plan/decisions/decisions.ts'
+import { givenName, ownerAnswersOf } from '#shared/plan/decisions/owners.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { givenName } from '#shared/plan/decisions/nameKeys.ts'
-import type { Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { nameFinder, subjectsOfWill } from '../reader/values.ts'
 import { maskFields, overlap, quoteSpan, rowOfAnswer, sentenceAround } from '../reader/entries.ts'
 import type { TableBlock, TaskRow } from './table.ts'
@@ -40,19 +39,19 @@ export function ownerOffers(
   plan: Plan,
   blocks: readonly TableBlock[],
   rows: readonly TaskRow[],
-  { members, verdicts }: { members: readonly string[]; verdicts?: Verdicts | undefined },
+  { members, decisions }: { members: readonly string[]; decisions?: Decisions | undefined },
 ): Map<string, string[]> {
-  const answers = ownerAnswersOf(verdicts)
+  const answers = ownerAnswersOf(decisions)
   // An owner whose answer has lapsed is offered again.
   const given = [...answers.values()]
     .flat()
-    .filter(isGiven)
+    .filter(({ isGiven }) => isGiven)
     .map(({ name }) => name)
   const findKnown = nameFinder(plan, members, given)
   const rowsOf = Map.groupBy(rows, ({ block }) => block)
   const isWithdrawn = ({ entry }: TaskRow, { id, text }: TableBlock): boolean => {
     const entries = rowsOf.get(id)?.map((one) => one.entry) ?? []
-    return answers.get(id)?.some((one) => !isGiven(one) && rowOfAnswer(text, entries, one) === entry) ?? false
+    return answers.get(id)?.some((one) => !one.isGiven && rowOfAnswer(text, entries, one) === entry) ?? false
   }
   const full = fullNames([...members, ...given, ...rows.flatMap(({ entry }) => entry.owners)])
   const byId = new Map(blocks.map((block) => [block.id, block]))

@@ -1,7 +1,7 @@
 /** A row's title without the words that its other columns repeat. */
 import type { Front } from '#shared/plan/blocks/block.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { givenName } from '#shared/plan/decisions/nameKeys.ts'
+import { givenName } from '#shared/plan/decisions/owners.ts'
 import { firstCompactTitle } from '#shared/upgrade/frozen/annexTitle.ts'
 import { EVENT_VERBS, PHRASES } from '../reader/entries.ts'
 import { BUDGET_WORD, NAMES_BUDGET, ROLES, TOTAL } from '../reader/values.ts'

@@ -28,7 +28,7 @@ export type Place = z.infer<typeof Place>
 const TaskTime = z.object({ title: z.string(), from: z.string().nullable(), to: z.string().nullable() })
 export type TaskTime = z.infer<typeof TaskTime>
 
-/** What only the whole table, Yjs ids or verdicts showed about the tasks in a change's cells or blocks (tasksInCells.ts). */
+/** What only the whole table, Yjs ids or decisions showed about the tasks in a change's cells or blocks (tasksInCells.ts). */
 const Tasks = z.object({
   /** Their titles that another cell had too. A task with any other title can be followed into another cell. */
   repeated: z.array(z.string()),

@@ -5,6 +5,7 @@ import { containerItem, firstItem } from '../yjsInternals.ts'
 import { flattenLists } from './lists.ts'
 import { encodeMarks } from './marks.ts'
 import { appendRun, type Attrs, HARD_BREAK, type Node, type Run } from './node.ts'
+import { upgradeFront } from '../frontValues.ts'
 
 /** A snapshot of a document, with its lists flattened. */
 export type Tree = { front: Attrs; body: readonly Node[] }
@@ -70,8 +71,10 @@ export function readElement(element: Y.XmlElement, depth = 1): Node {
 }
 
 /** Without comments' positions. They name one document's items, so they are neither merged nor copied. */
-export const readFront = (doc: Y.Doc): Attrs =>
+export const storedFront = (doc: Y.Doc): Attrs =>
   Object.fromEntries(Object.entries(doc.getMap(FRONT).toJSON()).filter(([key]) => !isPositionsKey(key)))
+
+export const readFront = (doc: Y.Doc): Attrs => upgradeFront(storedFront(doc))
 
 export function readTree(doc: Y.Doc): Tree {
   const elements = doc

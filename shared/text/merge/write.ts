@@ -19,7 +19,7 @@ import {
 } from './node.ts'
 import { byIdentity } from './pair.ts'
 import { marksPerUnit } from './tokens.ts'
-import { readElement, readFront, readText, type Tree } from './tree.ts'
+import { readElement, storedFront, readText, type Tree } from './tree.ts'
 
 const TEXT = '#text'
 const MAX_EDIT_LENGTH = 1000
@@ -122,7 +122,7 @@ function writeChildren(parent: Y.XmlFragment, wanted: readonly Node[]): void {
 export function writeTree(doc: Y.Doc, tree: Tree): void {
   doc.transact(() => {
     const front = doc.getMap(FRONT)
-    for (const key of changedKeys(readFront(doc), tree.front)) {
+    for (const key of changedKeys(storedFront(doc), tree.front)) {
       if (tree.front[key] === undefined) front.delete(key)
       else front.set(key, tree.front[key])
     }

@@ -1,4 +1,5 @@
 import type { PlanEventBody } from '#shared/record/subjects.ts'
+import { withoutVerdicts } from './conflicts.ts'
 import { HELD_REPEATS } from '../readings.ts'
 import type { Step } from '../step.ts'
 
@@ -11,5 +12,14 @@ export const EVENT_UPGRADES: readonly Step<PlanEventBody>[] = [
       body.kind === 'year-closed' && (body.reading ?? 0) < HELD_REPEATS
         ? { ...body, addsRepeats: true }
         : body,
+  },
+  {
+    name: 'a conflict’s verdicts become typed decisions',
+    writtenUpTo: '0.9',
+    up(body) {
+      if (body.kind !== 'conflict-opened') return body
+      const conflict = withoutVerdicts(body.conflict)
+      return conflict === body.conflict ? body : { ...body, conflict }
+    },
   },
 ]

@@ -3,7 +3,7 @@ import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { cut, joinMarkedText, type Mark, type MarkedText, type MarkType } from '#shared/plan/blocks/marks.ts'
 import { READ_AS, type ReadAs } from '#shared/plan/blocks/readAs.ts'
-import type { Verdicts } from '#shared/plan/decisions/verdicts.ts'
+import { type Decisions, hasDecisions } from '#shared/plan/decisions/decisions.ts'
 import { withItem, withItemBeside, withoutBlock, withoutRow, withRow, withRowBeside } from './blockLists.ts'
 import { withMark, withWords } from '../fields/blockText.ts'
 
@@ -32,10 +32,10 @@ export type Step =
   /** A cell that is merged with the rows below moves down to the next. */
   | { type: 'removeRow'; block: BlockId; row: number }
 
-/** The steps apply in order. The verdicts are added to the text's. */
+/** The steps apply in order. The decisions are added to the text's. */
 export type Change = {
   steps: readonly Step[]
-  verdicts: Verdicts
+  decisions: Decisions
   /** From this index on, the steps only make totals and row numbers follow the others. Absent if none does. */
   firstDerived?: number
 }
@@ -115,10 +115,10 @@ export function applyStep(
 }
 
 /** The text after a change that was made for it. */
-export function applyToText({ front, blocks }: Text, { steps, verdicts }: Change): Text {
-  const isJudged = Object.keys(verdicts).length > 0
+export function applyToText({ front, blocks }: Text, { steps, decisions }: Change): Text {
+  const isDecided = hasDecisions(decisions)
   return {
-    front: isJudged ? { ...front, verdicts: { ...front.verdicts, ...verdicts } } : front,
+    front: isDecided ? { ...front, decisions: { ...front.decisions, ...decisions } } : front,
     blocks: steps.reduce((all, step) => applyStep(all, step), blocks),
   }
 }

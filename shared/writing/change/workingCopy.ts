@@ -4,7 +4,8 @@ import { endOfWords } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import type { Verdict } from '#shared/plan/decisions/verdicts.ts'
+import type { Decision } from '#shared/plan/decisions/decision.ts'
+import { rowDecision } from '#shared/plan/decisions/parts.ts'
 import {
   type CellContext,
   type EntryKind,
@@ -27,8 +28,8 @@ export type ReadText = Text & PlanReading & Pick<Entry, 'isWordsOnly'>
 /** A goal or an item as it was read after `since` steps. `index` counts rejected entries too, as an `Entry`'s does. */
 export type Found = { reading: Reading; index: number; since: number }
 
-/** A verdict on an entry. It is stored under the words that the entry has after the last step. */
-export type Answer = { about: Found; keyOf: (reading: Reading) => string; verdict: Verdict | undefined }
+/** A decision about an entry. It is made for the words that the entry has after the last step. */
+export type Answer = { about: Found; decisionFor: (reading: Reading) => Decision }
 
 /** What a sum of money is to be after the last step. Its `words` are those after `since` steps. */
 export type ExpectedSum = {
@@ -36,7 +37,7 @@ export type ExpectedSum = {
   since: number
   /** `unclaimed` is left out unless an entry has it, and `uncounted` if it would be a cost. Null withdraws a decision. */
   role: 'cost' | 'entry' | 'stated' | 'subtotal' | 'leftOut' | 'unclaimed' | 'uncounted' | null
-  /** The author said so, so the verdict is stored even if the rules agree. */
+  /** The author said so, so the decision is stored even if the rules agree. */
   isDecision?: boolean
   /** No operation is refused for its sake. */
   isOptional?: boolean
@@ -116,6 +117,10 @@ export class WorkingCopy {
   /** The author's decision about a sum of the caller's text. */
   decideSum(words: Passage, role: ExpectedSum['role']): void {
     this.expectSum({ words, since: 0, role, isDecision: true })
+  }
+
+  decideRow(about: Found, is: 'dropped' | 'kept'): void {
+    this.answers.push({ about, decisionFor: (now) => rowDecision(now, is) })
   }
 
   /** Records what a task's row says now, so that placing other rows needs no new reading of the table. */

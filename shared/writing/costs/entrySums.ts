@@ -1,6 +1,6 @@
 /** What becomes of an entry's sums when it is dropped or made a cost, and of a cost that is made an entry. */
 import { ceilingOf } from '#shared/plan/plan.ts'
-import { decidedRole } from '#shared/plan/decisions/verdicts.ts'
+import { decidedRole } from '#shared/plan/decisions/parts.ts'
 import { type EntryKind, kindOf, overlap, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
 import { formatAmount } from '#shared/reading/render/notes.ts'
 import { addEntry } from '../entries/addEntry.ts'
@@ -65,9 +65,9 @@ export function makePlain(copy: WorkingCopy, words: Passage): Refusal | null {
 
 /** An entry that gets a budget, or counts again, takes back the decision that its sum is none. */
 export function countAgain(copy: WorkingCopy, entry: Entry | null): void {
-  const { verdicts } = copy.first.front
-  const own = entry && verdicts && ownSum(copy, entry)
-  if (own && (decidedRole(own.sum, verdicts) ?? 'counted') !== 'counted') copy.decideSum(own.words, null)
+  const { decisions } = copy.first.front
+  const own = entry && decisions && ownSum(copy, entry)
+  if (own && (decidedRole(own.sum, decisions) ?? 'counted') !== 'counted') copy.decideSum(own.words, null)
 }
 
 /** The words stay, and the sum among them becomes a cost in place of the entry. */

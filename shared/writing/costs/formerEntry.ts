@@ -1,6 +1,6 @@
 /** A cost that was a goal or an item still has that entry's words, so it is renamed and deleted as that entry. */
 import { endOfWords } from '#shared/plan/fields/fields.ts'
-import { withoutRejected } from '#shared/plan/decisions/verdicts.ts'
+import { withoutDropped } from '#shared/plan/decisions/parts.ts'
 import { kindOf, overlap, quoteSpan } from '#shared/reading/reader/entries.ts'
 import { deleteEntry, dropEntry, fillsBlock } from '../entries/deleteEntry.ts'
 import { writtenSpan } from '../entries/editEntry.ts'
@@ -20,9 +20,9 @@ export function formerEntry(copy: WorkingCopy, cost: PlacedSum): Found | undefin
   const { first } = copy
   const source = first.sourceOf(cost.sum.block)
   const all = copy.firstEntriesIn(cost.sum.block)
-  const listed = withoutRejected(
+  const listed = withoutDropped(
     all.map(({ reading }) => reading),
-    first.front.verdicts,
+    first.front.decisions,
   )
   return all.find(({ reading, index }) => {
     if (source === null || listed.some((one) => overlap(quoteSpan(one), quoteSpan(reading)))) return false
@@ -72,7 +72,7 @@ const isIntact = (copy: WorkingCopy, one: Found): boolean =>
 /** Whether a former entry reads its budget from this sum. */
 function isFormerBudget(copy: WorkingCopy, { words }: PlacedSum): boolean {
   return copy.entriesIn(words.block).some((found) => {
-    const isListed = withoutRejected([found.reading], copy.first.front.verdicts).length > 0
+    const isListed = withoutDropped([found.reading], copy.first.front.decisions).length > 0
     const entry = isListed ? null : copy.entryOf(found)
     return (
       entry &&
@@ -112,7 +112,7 @@ export function changeCost(copy: WorkingCopy, cost: PlacedSum, { changes }: SetF
   const isDone = copy.attempt(() => {
     refusal = setCost(copy, cost, changes)
     if (refusal !== null || copy.entriesIn(cost.sum.block).length >= before.length) return true
-    // A suggestion has no marks or verdicts to keep the entry with, so only its neighbours have to stay.
+    // A suggestion has no marks or decisions to keep the entry with, so only its neighbours have to stay.
     return isWordsOnly && neighbours.every((one) => isIntact(copy, one))
   })
   if (isDone) return refusal

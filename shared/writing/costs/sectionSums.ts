@@ -1,7 +1,7 @@
 /** One answer for all the sums of a section, such as one that is called Money. */
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { decidedRole } from '#shared/plan/decisions/verdicts.ts'
+import { decidedRole } from '#shared/plan/decisions/parts.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import { isNameAndPrice } from '#shared/reading/reader/sums.ts'
 import type { DecideSection, Refusal } from '../operations.ts'
@@ -29,7 +29,7 @@ export function sectionSums(text: PlanReading, block: BlockId): SectionSums | nu
   const heading = above.findLast(({ id }) => headings.has(id))?.id
   if (heading === undefined) return null
   const isProposed = ({ sum, line }: PlacedSum): boolean =>
-    !decidedRole(sum, front.verdicts) &&
+    !decidedRole(sum, front.decisions) &&
     line.topic !== 'income' &&
     line.topic !== 'past' &&
     isNameAndPrice(line)

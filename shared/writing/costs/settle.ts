@@ -1,23 +1,17 @@
-/** Reads the sums back after the last step, and stores a verdict wherever the rules alone would not give what was meant. */
+/** Reads the sums back after the last step, and stores a decision wherever the rules alone would not give what was meant. */
 import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import {
-  decidedRole,
-  droppedKey,
-  type Judged,
-  judgedBlocks,
-  type SumRole,
-  sumVerdicts,
-  type Verdicts,
-} from '#shared/plan/decisions/verdicts.ts'
+import type { SumRole } from '#shared/plan/decisions/decision.ts'
+import { decide, decidedBlocks, type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { decidedRole, type Quoted, rowDecision, sumDecision } from '#shared/plan/decisions/parts.ts'
 import { overlap, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import type { Passage, Refusal } from '../operations.ts'
 import type { ExpectedSum, WorkingCopy } from '../change/workingCopy.ts'
 import { type PlacedSum, sumsAt, sumsOfPlan } from './sums.ts'
 
-const VERDICT_ROLES = {
+const STORED_ROLES = {
   cost: 'counted',
   entry: 'counted',
   stated: 'stated',
@@ -37,7 +31,7 @@ const entriesByBlock = memoizeWeak(({ goals, monthly }: Plan) =>
 )
 
 /** 发展会员50人：300元: the words of a new or renamed cost may also read as a goal or an item, which nobody meant. */
-const newEntriesIn = (before: PlanReading, after: PlanReading, { line }: PlacedSum): Judged[] =>
+const newEntriesIn = (before: PlanReading, after: PlanReading, { line }: PlacedSum): Quoted[] =>
   line.blocks.flatMap(({ id }) =>
     entriesByBlock(before.plan).has(id) ? [] : (entriesByBlock(after.plan).get(id) ?? []),
   )
@@ -61,10 +55,10 @@ function isReplaced(copy: WorkingCopy, old: Passage, after: PlanReading): boolea
 /** The sums that are to stay what they were: those that a member has decided, and the costs. */
 function unchanged(copy: WorkingCopy): ExpectedSum[] {
   const { plan, front } = copy.first
-  const judged = judgedBlocks(front.verdicts)
+  const judged = decidedBlocks(front.decisions)
   if (copy.steps.length === 0 || (plan.budget === undefined && judged.size === 0)) return []
   return sumsOfPlan(copy.first).flatMap(({ sum, words, role }): ExpectedSum[] => {
-    const decided = judged.has(sum.block) ? decidedRole(sum, front.verdicts) : undefined
+    const decided = judged.has(sum.block) ? decidedRole(sum, front.decisions) : undefined
     const kept = { words, since: 0, isOptional: true }
     if (decided === undefined) return role === 'cost' ? [{ ...kept, role }] : []
     return [{ ...kept, role: decided === 'counted' ? 'entry' : decided, isDecision: true }]
@@ -72,30 +66,30 @@ function unchanged(copy: WorkingCopy): ExpectedSum[] {
 }
 
 /** A decision about one sum may put the costs beside it in doubt, as when two counted lines look like a group's. */
-function keptCosts({ first, blocks }: WorkingCopy, before: PlanReading, verdicts: Verdicts): Verdicts {
+function keptCosts({ first, blocks }: WorkingCopy, before: PlanReading, decisions: Decisions): Decisions {
   const { costs = [] } = before.plan
-  const { budget } = first.reread({ ...first.front, verdicts }, blocks).plan
+  const { budget } = first.reread({ ...first.front, decisions }, blocks).plan
   const doubted = (budget?.leftOut ?? []).filter(
     ({ block, start, isDecided }) =>
       !isDecided && costs.some((cost) => cost.block === block && cost.start === start),
   )
-  return Object.fromEntries(doubted.flatMap((sum) => Object.entries(sumVerdicts(sum, 'counted'))))
+  return decisionsOf(doubted.map((sum) => sumDecision(sum, 'counted')))
 }
 
-/** `entries` are the change's other verdicts. `refused` are the expectations that cannot be met. */
+/** `entries` are the change's other decisions. `refused` are the expectations that cannot be met. */
 export function settleSums(
   copy: WorkingCopy,
-  entries: Verdicts,
-): { verdicts: Verdicts; refused: Map<ExpectedSum, Refusal> } {
+  entries: Decisions,
+): { decisions: Decisions; refused: Map<ExpectedSum, Refusal> } {
   const { first, blocks, expectedSums } = copy
   const all = [...unchanged(copy), ...expectedSums]
-  const [verdicts, refused] = [{} as Verdicts, new Map<ExpectedSum, Refusal>()]
-  if (all.length === 0) return { verdicts, refused }
-  const stored = { ...first.front.verdicts, ...entries }
+  const [decisions, refused] = [{} as Decisions, new Map<ExpectedSum, Refusal>()]
+  if (all.length === 0) return { decisions, refused }
+  const stored = { ...first.front.decisions, ...entries }
   const text =
     Object.keys(entries).length === 0
       ? copy.read()
-      : first.reread({ ...first.front, verdicts: stored }, blocks)
+      : first.reread({ ...first.front, decisions: stored }, blocks)
   // A later expectation of the same sum replaces an earlier one.
   const wanted = new Map<PlacedSum, ExpectedSum>()
   for (const one of all) {
@@ -110,7 +104,7 @@ export function settleSums(
     if (other === stated || role !== 'stated') continue
     // A plan has one total budget. The rules could count the former one, if it reads like a cost.
     wanted.delete(other)
-    Object.assign(verdicts, sumVerdicts(other.sum, other.shape === 'plain' ? 'leftOut' : null))
+    decide(decisions, sumDecision(other.sum, other.shape === 'plain' ? 'leftOut' : null))
   }
   for (const [now, one] of wanted) {
     const { isDecision, isOptional } = one
@@ -121,10 +115,10 @@ export function settleSums(
     const isRead = isRight(now, role) || (isOptional && now.role === 'entry')
     if (!isDecision && isRead && rivals.length === 0) continue
     if (first.isWordsOnly && !isOptional && role !== null) refused.set(one, 'notSuggestible')
-    Object.assign(verdicts, sumVerdicts(now.sum, role && VERDICT_ROLES[role]))
-    for (const entry of rivals) verdicts[droppedKey(entry)] = 'wrong'
+    decide(decisions, sumDecision(now.sum, role && STORED_ROLES[role]))
+    for (const entry of rivals) decide(decisions, rowDecision(entry, 'dropped'))
   }
   if (expectedSums.some(({ isDecision }) => isDecision))
-    Object.assign(verdicts, keptCosts(copy, text, { ...stored, ...verdicts }))
-  return { verdicts, refused }
+    Object.assign(decisions, keptCosts(copy, text, { ...stored, ...decisions }))
+  return { decisions, refused }
 }

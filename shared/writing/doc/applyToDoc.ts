@@ -12,7 +12,7 @@ import { placeCells } from '#shared/text/placeCells.ts'
 import { isFixAttribute } from '#shared/text/roots.ts'
 import { BODY, NODES } from '#shared/text/schema.ts'
 import { elementOf, nodesOfBlocks } from '#shared/text/toDoc.ts'
-import { writeVerdicts } from '#shared/text/verdicts.ts'
+import { writeDecisions } from '#shared/text/decisions.ts'
 import type { Attributes, Change, Step } from '../change/change.ts'
 import { BlockWords } from './blockWords.ts'
 import { charactersOf } from './characters.ts'
@@ -119,12 +119,12 @@ function applySteps(tree: EditableTree, steps: readonly Step[]): void {
 }
 
 /** `change` must have been made for the document's current text. It is written in one transaction. */
-export function applyToDoc(doc: Y.Doc, { steps, verdicts }: Change, newId: () => BlockId): void {
+export function applyToDoc(doc: Y.Doc, { steps, decisions }: Change, newId: () => BlockId): void {
   const tree = new EditableTree(doc.getXmlFragment(BODY), newId)
   applySteps(tree, steps)
   doc.transact(({ meta }) => {
     meta.set(EXCLUSIVE, true)
     tree.root.write()
-    writeVerdicts(doc, verdicts)
+    writeDecisions(doc, decisions)
   })
 }

@@ -1,6 +1,7 @@
 /** Makes a goal or an item of some words by marking them, so the text stays as it is (RULES R13). */
 import { endOfWords, tailsIn } from '#shared/plan/fields/fields.ts'
-import { droppedKey, rejectedBlocks, verdictKey, withoutRejected } from '#shared/plan/decisions/verdicts.ts'
+import { decidedBlocks } from '#shared/plan/decisions/decisions.ts'
+import { isDrop, withoutDropped } from '#shared/plan/decisions/parts.ts'
 import {
   type EntryKind,
   hasField,
@@ -12,7 +13,7 @@ import {
   type Reading,
   sentenceAround,
 } from '#shared/reading/reader/entries.ts'
-import { isWholeLine } from '#shared/reading/reader/answers.ts'
+import { isWholeLine } from '#shared/reading/reader/decisions.ts'
 import { clausesOf, type Span } from '#shared/reading/reader/text.ts'
 import { writtenSpan } from './editEntry.ts'
 import { entryMark, lineMark } from '../fields/blockText.ts'
@@ -155,16 +156,15 @@ export function changeKind(copy: WorkingCopy, operation: ToEntry): Refusal | nul
   const isInWords = ({ reading }: Found): boolean => overlap(quoteSpan(reading), words)
   const [before, touched] = [copy.entriesIn(words.block), touchedBy(copy, words)]
   const { text = '' } = copy.block(words.block) ?? {}
-  // A mark would cut a task off from its row's budget, so a rejected one only loses its verdict.
+  // A mark would cut a task off from its row's budget, so a rejected one is only kept again.
   const rejected = before.find(
     ({ reading }) =>
       kindOf(reading) === kind &&
       hasShare(words, quoteSpan(reading)) &&
-      withoutRejected([reading], copy.first.front.verdicts).length === 0,
+      withoutDropped([reading], copy.first.front.decisions).length === 0,
   )
   if (rejected && copy.block(words.block)?.cell && !months?.length) {
-    for (const keyOf of [verdictKey, droppedKey])
-      copy.answers.push({ about: rejected, keyOf, verdict: 'right' })
+    copy.decideRow(rejected, 'kept')
     return null
   }
   const meant = touched.find((one) => one.kind !== kind && means(text, words, one))
@@ -178,8 +178,7 @@ export function changeKind(copy: WorkingCopy, operation: ToEntry): Refusal | nul
   )?.reading
   const now = copy.entriesIn(words.block).find((one) => isInWords(one) && kindOf(one.reading) === kind)
   // Words that were dropped count again.
-  if (now && rejectedBlocks(copy.first.front.verdicts).has(words.block))
-    copy.answers.push({ about: now, keyOf: droppedKey, verdict: 'right' })
+  if (now && decidedBlocks(copy.first.front.decisions, isDrop).has(words.block)) copy.decideRow(now, 'kept')
   if (replaced && now) {
     const lost = differingFields(asDecided(copy, replaced), now.reading).filter(
       (name) => hasField(replaced, name) && (name !== 'due' || !hasField(now.reading, name)),

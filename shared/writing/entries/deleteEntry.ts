@@ -1,19 +1,13 @@
 /** Takes an entry out of the plan: its words go, with its fields and field lines, or they stay and no longer count. */
 import { applyEdit, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import {
-  droppedKey,
-  droppedSentenceKey,
-  isRejectable,
-  verdictKey,
-  type Verdicts,
-} from '#shared/plan/decisions/verdicts.ts'
+import { type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { sentenceDecision } from '#shared/plan/decisions/parts.ts'
 import {
   kindOf,
   markerLength,
   overlap,
   type Placed,
-  readBlock,
   sentencesOfBlock,
 } from '#shared/reading/reader/entries.ts'
 import { monthHeadingOf } from '#shared/reading/reader/values.ts'
@@ -116,11 +110,11 @@ export function deleteProse(copy: WorkingCopy, { block }: Entry, span: Span): vo
   else for (const edit of edits) copy.apply({ type: 'edit', block: block.id, ...edit })
 }
 
-/** The verdicts that keep the sentences of a span in the text, and out of the tracked work. */
-export function dropProse(text: ReadText, id: BlockId, span: Span): Verdicts {
+/** The decisions that keep the sentences of a span in the text, and out of the tracked work. */
+export function dropProse(text: ReadText, id: BlockId, span: Span): Decisions {
   const block = text.sourceOf(id)?.block
   const sentences = block ? sentencesOfBlock(block).filter((one) => overlap(one, span)) : []
-  return Object.fromEntries(sentences.map((one) => [droppedSentenceKey(one), 'right']))
+  return decisionsOf(sentences.map(sentenceDecision))
 }
 
 export function deleteEntry(copy: WorkingCopy, entry: Entry): Refusal | null {
@@ -140,17 +134,9 @@ export function deleteEntry(copy: WorkingCopy, entry: Entry): Refusal | null {
   return null
 }
 
-/** Whether a plain rejection of this item would leave a goal in its place, as it did in earlier releases. */
-function hasTwin({ block, context, kind, index }: Entry): boolean {
-  if (kind === 'goal') return false
-  const { monthly, twins = [] } = readBlock(block, { ...context, hasRejection: true })
-  return twins.some(({ item }) => item === monthly[index])
-}
-
 export function dropEntry(copy: WorkingCopy, entry: Entry): Refusal | null {
   const about = foundAt(copy.entriesIn(entry.block.id), entry)
   if (about === undefined) return 'gone'
-  const keyOf = isRejectable(about.reading) && !hasTwin(entry) ? verdictKey : droppedKey
-  copy.answers.push({ about, keyOf, verdict: 'wrong' })
+  copy.decideRow(about, 'dropped')
   return null
 }

@@ -2,7 +2,7 @@
 import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
-import { enteredKey, verdictKey } from '#shared/plan/decisions/verdicts.ts'
+import { valueDecision } from '#shared/plan/decisions/parts.ts'
 import { correctionsOf, markerLength, overlap, parseField } from '#shared/reading/reader/entries.ts'
 import { isAllYear, monthPhrases } from '#shared/reading/reader/values.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
@@ -35,8 +35,8 @@ const isScheduled = (entry: Entry): boolean =>
   readingOf(entry)?.source !== 'prose' &&
   !isDatedLine(entry)
 
-/** An entry that was found in prose is asked about, until it has a labelled field or a verdict. */
-function needsVerdict({ entry }: Rewrite): boolean {
+/** An entry that was found in prose is asked about, until it has a labelled field or is kept. */
+function needsConfirming({ entry }: Rewrite): boolean {
   const own = placedOf(entry)
   if (own?.reading.source !== 'prose' || isMarked(own.reading) || entry.context.cell !== null) return false
   return Object.values(own.spans).every(([span]) => span?.label === undefined)
@@ -71,11 +71,10 @@ export function setFields(
   if (changes.what !== undefined && losesRow(copy, result)) return 'losesRow'
   if (changes.what !== undefined) keepProseRow(copy, result)
   const { id } = result.entry.block
-  const confirmed = needsVerdict(result) && foundAfter(copy, result.entry)
-  if (confirmed) copy.answers.push({ about: confirmed, keyOf: verdictKey, verdict: 'right' })
+  const confirmed = needsConfirming(result) && foundAfter(copy, result.entry)
+  if (confirmed) copy.decideRow(confirmed, 'kept')
   const entered = changes.target && foundAfter(copy, result.entry)
-  if (entered)
-    copy.answers.push({ about: entered, keyOf: (now) => enteredKey(now, 'target'), verdict: 'right' })
+  if (entered) copy.answers.push({ about: entered, decisionFor: (now) => valueDecision(now, 'target') })
   const owners = readingOf(result.entry)?.owners ?? []
   const former = isGuessed(entry, 'owners') ? [] : (readingOf(entry)?.owners ?? [])
   copy.formerOwners.push(...former.filter((name) => !owners.includes(name)))

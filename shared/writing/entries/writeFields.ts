@@ -2,8 +2,7 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { FieldName } from '#shared/plan/fields/fields.ts'
 import { packCorrections, removalOf, unpackCorrections } from '#shared/plan/decisions/correction.ts'
-import { ownerKey } from '#shared/plan/decisions/ownerAnswers.ts'
-import { enteredKey, withoutRejected } from '#shared/plan/decisions/verdicts.ts'
+import { valueDecision, withoutDropped } from '#shared/plan/decisions/parts.ts'
 import { correctionsOf, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
 import { editEntry, linesOf, rewriteCell, writtenSpan } from './editEntry.ts'
 import { entryMark } from '../fields/blockText.ts'
@@ -92,8 +91,7 @@ export function foundAfter(copy: WorkingCopy, entry: Entry): Found | undefined {
 function noteEntered(copy: WorkingCopy, { entry, inPlace }: Rewrite): void {
   const about = inPlace.length > 0 && foundAfter(copy, entry)
   if (!about) return
-  for (const field of inPlace)
-    copy.answers.push({ about, keyOf: (now) => enteredKey(now, field), verdict: 'right' })
+  for (const field of inPlace) copy.answers.push({ about, decisionFor: (now) => valueDecision(now, field) })
 }
 
 function noteOwners(copy: WorkingCopy, before: Entry, { entry }: Rewrite): void {
@@ -101,7 +99,7 @@ function noteOwners(copy: WorkingCopy, before: Entry, { entry }: Rewrite): void 
   const about = answers.length > 0 && foundAfter(copy, entry)
   if (!about) return
   for (const answer of answers)
-    copy.answers.push({ about, keyOf: ({ block }) => ownerKey({ ...answer, block }), verdict: 'right' })
+    copy.answers.push({ about, decisionFor: ({ block }) => ({ ...answer, block }) })
 }
 
 /** Writes the fields in which an entry no longer has the values of `wanted`, as labelled fields. */
@@ -121,7 +119,7 @@ export function restoreFields(
 /** Gives these entries back the values that later steps took from them, as when the words that they shared are gone. */
 export function keepValues(copy: WorkingCopy, entries: readonly Found[]): void {
   const isListed = ({ reading }: Found): boolean =>
-    withoutRejected([reading], copy.first.front.verdicts).length > 0
+    withoutDropped([reading], copy.first.front.decisions).length > 0
   // A rejected entry keeps only its budget, which may count as a cost.
   const kept = entries.filter((one) => isListed(one) || one.reading.amount)
   for (const before of kept.toSorted((a, b) => b.reading.start - a.reading.start)) {

@@ -3,7 +3,8 @@ import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { applyEdit, endOfWords, type FieldName, tailsIn } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { type Verdicts, withoutRejected } from '#shared/plan/decisions/verdicts.ts'
+import type { Decisions } from '#shared/plan/decisions/decisions.ts'
+import { withoutDropped } from '#shared/plan/decisions/parts.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import {
   type BlockContext,
@@ -36,7 +37,7 @@ export type Entry = {
   readAround?: PlanReading['readAround']
   /** How the paper prints bracketed fields. A plan without the setting prints them as they were typed. */
   printing?: NonNullable<Front['fields']> | 'typed'
-  verdicts?: Verdicts | undefined
+  decisions?: Decisions | undefined
   /** The change is to become a suggestion, which carries words and no marks. */
   isWordsOnly?: boolean | undefined
   /** The words of prose that is no entry yet. Its `index` is then -1. */
@@ -67,7 +68,7 @@ export const entryOfSource = (
   block,
   context,
   ...(context.cell && { table: text }),
-  ...(front && { printing: front.fields ?? 'typed', verdicts: front.verdicts, isWordsOnly }),
+  ...(front && { printing: front.fields ?? 'typed', decisions: front.decisions, isWordsOnly }),
   ...((block.kind === 'paragraph' || block.kind === 'heading') && { readAround }),
 })
 
@@ -156,8 +157,8 @@ export function entryOf(entry: Entry, placed: Placed): Entry {
 }
 
 /** Whether a member has said that this entry of the text is none. It has no row, so it needs no fields. */
-export const isRejected = ({ verdicts }: Entry, { reading }: Placed): boolean =>
-  withoutRejected([reading], verdicts).length === 0
+export const isRejected = ({ decisions }: Entry, { reading }: Placed): boolean =>
+  withoutDropped([reading], decisions).length === 0
 
 export const readingOf = (entry: Entry): Reading | undefined => placedOf(entry)?.reading
 

@@ -1,8 +1,8 @@
 /** Sets an entry's owners. If its sentence names them, an answer is stored in place of a label (RULES R17). */
-import { isGiven, lastTurns, type OwnerAnswer, subjectOf } from '#shared/plan/decisions/ownerAnswers.ts'
+import { allAbout, decisionsOf, keyOf } from '#shared/plan/decisions/decisions.ts'
+import { givenName, type OwnerAnswer } from '#shared/plan/decisions/owners.ts'
 import { answerFor, rowOfAnswer } from '#shared/reading/reader/entries.ts'
 import { namesIn } from '#shared/reading/reader/values.ts'
-import { givenName } from '#shared/plan/decisions/nameKeys.ts'
 import { entriesOf, type Entry, placedOf, readingOf, withEdits } from './entry.ts'
 import { editsOfRepeat, type Wanted } from './ownWords.ts'
 import { changedOthers } from './readBack.ts'
@@ -16,17 +16,20 @@ function withAnswers(entry: Entry, names: readonly string[]): Entry {
   const stored = context.ownerAnswers ?? []
   const [rows, own] = [entriesOf(entry).map(({ reading }) => reading), readingOf(entry)]
   const wanted = own ? names.flatMap((name) => answerFor(block.text, rows, own, name) ?? []) : []
-  const isWanted = (answer: OwnerAnswer): boolean => wanted.map(subjectOf).includes(subjectOf(answer))
+  const isWanted = (answer: OwnerAnswer): boolean => wanted.map(keyOf).includes(keyOf(answer))
   const changes = (answer: OwnerAnswer): boolean => {
-    if (isWanted(answer)) return !isGiven(answer)
+    if (isWanted(answer)) return !answer.isGiven
     const row = rowOfAnswer(block.text, rows, answer)
     // An answer that has lapsed must not return with a later edit.
-    return isGiven(answer) && (row === undefined || row === own)
+    return answer.isGiven && (row === undefined || row === own)
   }
-  const turned = stored.filter(changes).map((one) => ({ ...one, turn: one.turn + 1 }))
-  const added = wanted.filter((one) => !stored.map(subjectOf).includes(subjectOf(one)))
+  const turned = stored.filter(changes).map((one) => ({ ...one, isGiven: !one.isGiven }))
+  const added = wanted.filter((one) => !stored.map(keyOf).includes(keyOf(one)))
   if (turned.length + added.length === 0) return entry
-  return { ...entry, context: { ...context, ownerAnswers: lastTurns([...stored, ...turned, ...added]) } }
+  return {
+    ...entry,
+    context: { ...context, ownerAnswers: allAbout('owner', decisionsOf([...stored, ...turned, ...added])) },
+  }
 }
 
 const hasLabel = (entry: Entry): boolean => placedOf(entry)?.spans.owners?.[0]?.label !== undefined

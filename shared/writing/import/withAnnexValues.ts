@@ -101,7 +101,7 @@ export function withAnnexValues(body: Text, annex: Annex, newId: () => BlockId):
   const first = readText(body)
   const matches = rowSources(first, rows)
   const complete = readText(after(first, missingEntries(matches, named, newId)))
-  const remarked = readText(applyToText(complete, { steps: remarkSteps(complete, named), verdicts: {} }))
+  const remarked = readText(applyToText(complete, { steps: remarkSteps(complete, named), decisions: {} }))
   const found = wordsOf(rowSources(remarked, rows), named)
   const operations = found.flatMap(({ entry, listed, read }): Operation[] => {
     if (entry === undefined) return []

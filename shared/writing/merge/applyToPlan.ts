@@ -1,6 +1,8 @@
 /** Applies earlier changes to today's plan: a suggestion, a restored passage, a set-aside edit or a conflict's choice. */
-import { isRenamedKey } from '#shared/plan/decisions/renames.ts'
-import { isRejection, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
+import type { Decision } from '#shared/plan/decisions/decision.ts'
+import { type Decisions, filterDecisions, hasDecisions } from '#shared/plan/decisions/decisions.ts'
+import { isDrop } from '#shared/plan/decisions/parts.ts'
+import { withDecisions } from '#shared/text/decisions.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { findBlocks } from '#shared/text/merge/applying/findBlocks.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
@@ -10,8 +12,7 @@ import { idsOf, sameList, sameNode, type Versions } from '#shared/text/merge/nod
 import { type Body, hasId } from '#shared/text/merge/outline.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
-import { withVerdicts } from '#shared/text/verdicts.ts'
-import { openAnswers } from './heldAnswers.ts'
+import { pinDecisions } from './lineDecisions.ts'
 import { hasEntryMarks, knownText, withoutEntryMarks } from './knownText.ts'
 import { isSameTree, versionerFor } from './mergePlans.ts'
 import { isRagged } from './revert.ts'
@@ -66,12 +67,15 @@ function versionsOf(
   return { base, ours: isUnmarked ? asSeen(wanted.body) : versioner.withBody(today, wanted.body) }
 }
 
-/** A rebuilt version with only its `own` drops and notes. Verdicts have no date, so all others count as a colleague's later work. */
-function withOwnVerdicts(version: Version, own: Verdicts = {}): Version {
-  const all = Object.entries(version.verdicts)
-  const kept = all.filter(([key, verdict]) => !isRejection(key, verdict) && !isRenamedKey(key))
-  const isSame = kept.length === all.length && Object.keys(own).length === 0
-  return isSame ? version : { ...version, verdicts: { ...Object.fromEntries(kept), ...own } }
+const isDropOrNote = (one: Decision): boolean => isDrop(one) || one.about === 'rename'
+
+/** A rebuilt version with only its `own` drops and notes. Decisions have no date, so all others count as a colleague's later work. */
+function withOwnDecisions(version: Version, own: Decisions = {}): Version {
+  if (!Object.values(version.decisions).some(isDropOrNote) && !hasDecisions(own)) return version
+  return {
+    ...version,
+    decisions: { ...filterDecisions(version.decisions, (one) => !isDropOrNote(one)), ...own },
+  }
 }
 
 /** The total budget that a change displaces by adding a second one. The reader would count neither. */
@@ -134,7 +138,7 @@ function applyByRows(application: Application): PlanChange {
   if (conflicts.length === 0 && (!refusal || isReplayed))
     return isSameTree(tree, today.tree)
       ? { outcome: 'unchanged', tree }
-      : { outcome: 'applied', tree: { ...tree, front: withVerdicts(tree.front, renamesOf(changes)) } }
+      : { outcome: 'applied', tree: { ...tree, front: withDecisions(tree.front, renamesOf(changes)) } }
   if (conflicts.some((conflict) => subjects.get(conflict) === 'row' && conflict.theirs === ''))
     return { outcome: 'missing', current: '', forced: null }
   const current = describe(conflicts.flatMap(({ patch }) => patch.from))
@@ -150,17 +154,17 @@ type Options = {
   hasTodaysMarks?: boolean
   /** The change chooses a few words. If a sentence has two such conflicts, the first choice is no rival rename. */
   isPhrase?: boolean
-  /** The changes cannot set a row's kind, so none may change. */
+  /** A suggestion carries only words. Applying one must not turn a goal into a task. */
   isSuggestion?: boolean
-  /** The verdicts that go with the changes. */
-  verdicts?: Verdicts
+  /** The decisions that go with the changes. */
+  decisions?: Decisions
 }
 
 function applyToWords(
   stored: readonly Change[],
   current: Tree,
   versioner: Versioner,
-  { hasTodaysMarks, isPhrase, isSuggestion, verdicts = {} }: Options,
+  { hasTodaysMarks, isPhrase, isSuggestion, decisions = {} }: Options,
 ): PlanChange {
   const today = versioner.read(current)
   const changes = stored.map((change) => inTodaysCell(change, today))
@@ -170,11 +174,11 @@ function applyToWords(
   const known = versionsOf(changes, today, versioner, hasTodaysMarks)
   if (words.outcome === 'unchanged' && !known) return { outcome: 'unchanged', tree: current }
 
-  const written = { front: withVerdicts(current.front, verdicts), body }
-  const base = withOwnVerdicts(known?.base ?? today)
-  const ours = withOwnVerdicts(versioner.read({ ...written, body: known?.ours.tree.body ?? body }), {
+  const written = { front: withDecisions(current.front, decisions), body }
+  const base = withOwnDecisions(known?.base ?? today)
+  const ours = withOwnDecisions(versioner.read({ ...written, body: known?.ours.tree.body ?? body }), {
     ...renamesOf(changes),
-    ...verdicts,
+    ...decisions,
   })
   const application = {
     versioner,
@@ -195,12 +199,12 @@ function applyToWords(
 /** The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`. */
 export function applyToPlan(stored: readonly Change[], current: Tree, options: Options = {}): PlanChange {
   const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
-  const { theirs, close } = openAnswers({ base: current, ours: current, theirs: current }, versioner)
+  const { theirs, record } = pinDecisions({ base: current, ours: current, theirs: current }, versioner)
   const result = applyToWords(stored, theirs, versioner, options)
-  // Only a conflict's choice comes with verdicts, and with its author's marks.
-  const how = { keepsLines: options.verdicts === undefined }
+  // Only a conflict's choice comes with decisions, and with its author's marks.
+  const how = { keepsLines: options.decisions === undefined }
   const finish = (tree: Tree): Tree => {
-    const { front, body } = close(tree, how)
+    const { front, body } = record(tree, how)
     const joined = joinLoneEntries(current.body, body)
     // A suggestion's new list starts with the number that its author typed.
     return { front, body: options.isSuggestion ? joined : startNewLists(current.body, joined) }

@@ -1,8 +1,9 @@
 /** Makes the conflicts of rows. Each stores the change that gives our version, which is written and checked here. */
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { renamedKey } from '#shared/plan/decisions/renames.ts'
-import { decidedRole, sumVerdicts, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
+import { decide, type Decisions, decisionsOf, hasDecisions } from '#shared/plan/decisions/decisions.ts'
+import { decidedRole, rowDecision, rowState, sumDecision } from '#shared/plan/decisions/parts.ts'
+import { renameDecision } from '#shared/plan/decisions/renames.ts'
 import { quoteSpan, sentenceAround } from '#shared/reading/reader/entries.ts'
 import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
@@ -19,7 +20,7 @@ import { patchBetween } from './patchBetween.ts'
 import { replay } from './replay.ts'
 import { isFaithful } from './replayChecks.ts'
 import { blockIdsOf, revert } from './revert.ts'
-import { dropKeysOf, hasValueInSentence, isDropped } from './rowEdits.ts'
+import { hasValueInSentence, isDropped } from './rowEdits.ts'
 import {
   describeRow,
   lineOf,
@@ -53,23 +54,20 @@ function rewritten(
   return isFaithful(merge, withDerived(merge, result).version, cover, { before, words }) ? result : undefined
 }
 
-/** The keys of the verdicts that drop a row. */
-const dropsOf = (row: PlanRow): string[] =>
-  dropKeysOf(row).filter((key) => row.version.verdicts[key] === 'wrong')
-
 /**
- * The verdicts of a choice. Use mine takes no others for ours, so they repeat what we decided about its rows: a note
+ * The decisions of a choice. Use mine takes no others for ours, so they repeat what we decided about its rows: a note
  * that we deleted 踏青, or our dropping 歌会. Without the note, our new task in that place would pass for 踏青.
  */
-function verdictsFor(won: Merge, chosen: Version, rows: readonly Wanted[]): Pick<Conflict, 'verdicts'> {
-  const { verdicts } = mergeDecisions(won, chosen)
+function decisionsFor(won: Merge, chosen: Version, rows: readonly Wanted[]): Pick<Conflict, 'decisions'> {
+  const { decisions } = mergeDecisions(won, chosen)
   for (const wanted of rows) {
     const { ours, theirs, model, isDeleted, contested } = wanted
-    if (theirs && isDeleted && !model) verdicts[renamedKey(notedTitle(theirs), '')] = 'right'
+    if (theirs && isDeleted && !model) decide(decisions, renameDecision(notedTitle(theirs), ''))
     const row = contested.includes('row') && isDropped(ours) && locate(won.all, chosen).get(wanted)
-    for (const key of row ? dropsOf(row) : []) verdicts[key] ??= 'wrong'
+    if (row && row.entry && isDropped(row) && !rowState(row.entry, decisions))
+      decide(decisions, rowDecision(row.entry, 'dropped'))
   }
-  return Object.keys(verdicts).length > 0 ? { verdicts } : {}
+  return hasDecisions(decisions) ? { decisions: Object.values(decisions) } : {}
 }
 
 function describe(row: PlanRow | undefined, contested: Contested): string {
@@ -124,7 +122,7 @@ function contestChoice(
     block: (row ?? ours)?.block ?? null,
     patch: row ? withTasks(timed, version, renamed) : timed,
     ...mapVersions(wanted, (one) => describe(one, contested)),
-    ...(contested === 'row' && ours && verdictsFor(won, chosen, [own])),
+    ...(contested === 'row' && ours && decisionsFor(won, chosen, [own])),
   })
   return { conflict, contested }
 }
@@ -166,7 +164,7 @@ export function blockChoice(merge: Merge, version: Version, dispute: Dispute): C
     block: block ?? null,
     patch,
     ...texts,
-    ...verdictsFor(won, chosen, rows),
+    ...decisionsFor(won, chosen, rows),
   })
   const [contested = 'what'] = rows.flatMap((wanted) => wanted.contested)
   return [{ conflict, contested }]
@@ -180,26 +178,28 @@ const namesakeIn = (version: Version, { block, title }: Sum): PlacedSum | undefi
  * 奖杯：4人×12元=48元 beside a second sum only while the total agrees, and the total adds up only what counts.
  */
 export function withOurRoles({ versioner, versions }: Merge, version: Version, conflict: Conflict): Conflict {
-  const { patch, verdicts = {} } = conflict
+  const [{ patch }, decisions] = [conflict, decisionsOf(conflict.decisions ?? [])]
   const blocks = patch.to.flatMap(blockIdsOf)
-  const isDismissed = (sum: Sum): boolean => decidedRole(sum, versions.ours.verdicts) === 'leftOut'
+  const isDismissed = (sum: Sum): boolean => decidedRole(sum, versions.ours.decisions) === 'leftOut'
   const sums = sumsOfPlan(shownText(versions.ours)).filter(
     ({ sum, role }) =>
       blocks.includes(sum.block) && (role === 'cost' || isDismissed(sum)) && !namesakeIn(version, sum),
   )
   const result = sums.length > 0 && applyChanges([patch], version.tree.body)
   if (!result || !('body' in result)) return conflict
-  const chosen = versioner.apply(versioner.withBody(version, result.body), { steps: [], verdicts })
+  const chosen = versioner.apply(versioner.withBody(version, result.body), { steps: [], decisions })
   // A sum whose title only changes with the choice keeps today's role.
   const kept = [...matchRows(sumsIn(version), sumsIn(chosen))].flatMap(([now, old]) =>
     now.block === old.block ? now.sum.sum : [],
   )
-  const roles: Verdicts = {}
+  const roles: Decisions = {}
   for (const { sum, role } of sums) {
     if (kept.some(({ block, title }) => block === sum.block && title === sum.title)) continue
     const isUncounted = role === 'cost' && namesakeIn(chosen, sum)?.role === 'leftOut'
-    if (isUncounted && !decidedRole(sum, chosen.verdicts)) Object.assign(roles, sumVerdicts(sum, 'counted'))
-    if (isDismissed(sum)) Object.assign(roles, sumVerdicts(sum, 'leftOut'))
+    if (isUncounted && !decidedRole(sum, chosen.decisions)) decide(roles, sumDecision(sum, 'counted'))
+    if (isDismissed(sum)) decide(roles, sumDecision(sum, 'leftOut'))
   }
-  return Object.keys(roles).length > 0 ? { ...conflict, verdicts: { ...verdicts, ...roles } } : conflict
+  return hasDecisions(roles)
+    ? { ...conflict, decisions: Object.values({ ...decisions, ...roles }) }
+    : conflict
 }

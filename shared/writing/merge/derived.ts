@@ -1,7 +1,7 @@
 /** Works out what follows from a merged text's rows: each 小计 and 合计, the balance lines, and the row numbers (序号). */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { decidedRole } from '#shared/plan/decisions/verdicts.ts'
+import { decidedRole } from '#shared/plan/decisions/parts.ts'
 import { balanceLines } from '#shared/reading/reader/sums.ts'
 import { hasSameCells, matchRows } from '#shared/reading/reader/matchRows.ts'
 import { createConflict, type Report } from '#shared/text/merge/merging/conflict.ts'
@@ -74,7 +74,7 @@ function totalSteps(merged: Version, { seen, all }: Sides): Step[] {
     .filter(({ total }, at, own) => !typed.has(total) && own.findIndex((one) => one.total === total) === at)
   // Such a 合计 also keeps a dismissed line that now shares its block with another sum, which makes it unclear.
   const isDismissed = ({ sum, shape }: PlacedSum): boolean =>
-    shape === 'unclear' && decidedRole(sum, merged.verdicts) === 'leftOut'
+    shape === 'unclear' && decidedRole(sum, merged.decisions) === 'leftOut'
   const ways = right.map((way) =>
     way.isPart === isCounted
       ? way
@@ -144,7 +144,7 @@ export const rightBlocksIn = (version: Version): string[] => [
 
 /** Writes totals, and reads them again. One that does not add up then is not written: its new figure becomes a conflict. */
 function writeTotals(versioner: Versioner, start: Version, steps: Step[]): Derived {
-  const apply = (text: Version, own: Step[]): Version => versioner.apply(text, { steps: own, verdicts: {} })
+  const apply = (text: Version, own: Step[]): Version => versioner.apply(text, { steps: own, decisions: {} })
   const written = apply(start, steps)
   const isWrong = (id: string): boolean => blockIn(written).has(id) && !rightBlocksIn(written).includes(id)
   const failed = steps.flatMap((step) => (step.type === 'edit' && isWrong(step.block) ? step : []))
@@ -166,7 +166,7 @@ function writeTotals(versioner: Versioner, start: Version, steps: Step[]): Deriv
 /** Works out each total, balance line and column of row numbers that was right on all `seen` sides. */
 export function withDerived(sides: Sides, merged: Version): Derived {
   const { versioner, seen } = sides
-  const numbered = versioner.apply(merged, { steps: serialSteps(merged, seen), verdicts: {} })
+  const numbered = versioner.apply(merged, { steps: serialSteps(merged, seen), decisions: {} })
   const totalled = writeTotals(versioner, numbered, totalSteps(numbered, sides))
   if (!hasBalance(totalled.version)) return totalled
   const plans = seen.map((side) => shownText(side).plan)

@@ -2,7 +2,7 @@
 import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { bareWords, similarity } from '#shared/plan/compare/similarity.ts'
-import { decidedRole } from '#shared/plan/decisions/verdicts.ts'
+import { decidedRole } from '#shared/plan/decisions/parts.ts'
 import { doubtedField } from '#shared/reading/reader/entries.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
@@ -77,9 +77,9 @@ function isLeftBare({ base, ours, theirs }: Wanted, version: Version): boolean {
 /** Whether the reader counts a cost in every version but not in this text, where it may have landed below the 合计. */
 export const isUncounted = (wanted: Wanted, { sum, version }: PlanRow): boolean =>
   (sum?.role === 'leftOut' || sum?.role === 'subtotal') &&
-  !decidedRole(sum.sum, version.verdicts) &&
+  !decidedRole(sum.sum, version.decisions) &&
   versionsOf(wanted).every(
-    (one) => one.sum?.role === 'cost' && !decidedRole(one.sum.sum, one.version.verdicts),
+    (one) => one.sum?.role === 'cost' && !decidedRole(one.sum.sum, one.version.decisions),
   )
 
 /** Whether the reader doubts an entry's budget, and leaves it out of the total, as when its sentence has two. */

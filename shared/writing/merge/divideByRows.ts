@@ -1,6 +1,6 @@
 /** Divides a draft into suggestions, so that accepting only some of them cannot lose, double or mix up a row. */
 import { fieldsIn } from '#shared/plan/fields/fields.ts'
-import type { Verdicts } from '#shared/plan/decisions/verdicts.ts'
+import type { Decisions } from '#shared/plan/decisions/decisions.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { bodyAfter } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
@@ -199,14 +199,14 @@ function joined(base: Body, group: readonly Change[]): Change | null {
   return addsUp ? { ...move, to } : null
 }
 
-function divide(base: Body, wanted: Body, renames: Verdicts): Change[] {
+function divide(base: Body, wanted: Body, renames: Decisions): Change[] {
   const first = changesBetween(base, wanted)
   const hasMoves = first.some(({ move }) => move.length > 0)
   const isProse = Object.keys(renames).length === 0 && first.every((change) => cellsOf(change).length === 0)
   if (first.length < 2 && !hasMoves && isProse) return first
   const versioner = new Versioner('')
   const old = versioner.read({ front: {}, body: base })
-  const now = { ...versioner.withBody(old, wanted), verdicts: renames }
+  const now = { ...versioner.withBody(old, wanted), decisions: renames }
   const draft = { versioner, old, now, followed: follow(old, now) }
   const rebuilt = hasMoves ? rebuiltRows(old, wanted) : []
   const changes = rebuilt.length > 0 ? changesBetween(base, wanted, undefined, rebuilt) : first
@@ -227,7 +227,7 @@ function withOwnMonth(change: Change): Change {
 /**
  * `changesBetween`, except that some changes are one: a task's leaving a cell and joining another, an item's move and its
  * new date, and edits of a block of which one alone would give a row a value that nobody wrote. `renames` are the
- * draft's verdicts about the rows that it renamed or deleted.
+ * draft's decisions about the rows that it renamed or deleted.
  */
-export const divideByRows = (base: Body, wanted: Body, renames: Verdicts = {}): Change[] =>
+export const divideByRows = (base: Body, wanted: Body, renames: Decisions = {}): Change[] =>
   divide(base, wanted, renames).map(withOwnMonth)

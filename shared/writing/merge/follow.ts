@@ -5,7 +5,8 @@
 import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { bareWords } from '#shared/plan/compare/similarity.ts'
-import { endsAt, isRenamedKey, leadsTo, startsFrom } from '#shared/plan/decisions/renames.ts'
+import { allAbout, changedSince } from '#shared/plan/decisions/decisions.ts'
+import { endsAt, leadsTo, startsFrom } from '#shared/plan/decisions/renames.ts'
 import { quoteSpan } from '#shared/reading/reader/entries.ts'
 import { type Evidence, matchRowsWithEvidence } from '#shared/reading/reader/matchRows.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
@@ -25,9 +26,7 @@ export type Trail = {
 
 /** The notes of renames and deletions that the task table has stored in `side` since `base`. */
 const notesSince = memoizeWeak((base: Version) =>
-  memoizeWeak((side: Version) =>
-    Object.keys(side.verdicts).filter((key) => isRenamedKey(key) && !(key in base.verdicts)),
-  ),
+  memoizeWeak((side: Version) => allAbout('rename', changedSince(base.decisions, side.decisions))),
 )
 
 /** The title under which the table notes a row. */
@@ -39,7 +38,7 @@ function isNoted(old: PlanRow, side: Version, title: string): boolean {
 }
 
 export const hasNote = (old: PlanRow, side: Version): boolean =>
-  notesSince(old.version)(side).some((key) => startsFrom(key, notedTitle(old)))
+  notesSince(old.version)(side).some((note) => startsFrom(note, notedTitle(old)))
 
 export const isDeleted = (old: PlanRow, side: Version): boolean => isNoted(old, side, '')
 
@@ -51,7 +50,7 @@ export const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
 
 /** Whether the table renamed a row that is known to be `old`. A new figure, 3次 for 一次, breaks the chain of its notes. */
 export const isRenamedInTable = (old: PlanRow, { version, cells }: PlanRow): boolean =>
-  hasNote(old, version) || notesSince(old.version)(version).some((key) => endsAt(key, cells.title))
+  hasNote(old, version) || notesSince(old.version)(version).some((note) => endsAt(note, cells.title))
 
 const leavesIn = memoizeWeak(({ tree }: Version) => Map.groupBy(leavesOf(tree.body), ({ id }) => id))
 

@@ -4,7 +4,7 @@ import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { changedKeys, sameList, sameNode, textOf } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import type { ReadText } from '../change/workingCopy.ts'
-import { openAnswers } from './heldAnswers.ts'
+import { pinDecisions } from './lineDecisions.ts'
 import { readVersions } from './replacements.ts'
 import { type Merged, mergeRows } from './rowMerge.ts'
 import { Versioner } from './version.ts'
@@ -36,10 +36,10 @@ export function mergePlans(base: Tree, own: Tree, others: Tree, known?: ReadText
     return { tree, conflicts, subjects: new Map(), isReplayed: false }
   }
   const versioner = new Versioner(seedOf([ours, theirs]), known)
-  const { close, ...trees } = openAnswers({ base, ours, theirs }, versioner)
+  const { record, ...trees } = pinDecisions({ base, ours, theirs }, versioner)
   const { bodies, ...words } = mergeTrees(trees.base, trees.ours, trees.theirs)
   const versions = readVersions(versioner, trees, bodies)
   const merge = mergeOf(versioner, versions, [versions.theirs, versions.ours])
   const merged = mergeRows(merge, words)
-  return { ...merged, tree: close(merged.tree, { merge }) }
+  return { ...merged, tree: record(merged.tree, { merge }) }
 }

@@ -2,7 +2,8 @@
  * A budget in a label or a cell overrules the sums in its sentence: 每人150元（经费：853元）. A merge may bring back the words under which
  * such a sum once counted, or make its task a cost. The row must then not count twice.
  */
-import { judgedBlocks, sumVerdicts, type Verdicts, withoutRejected } from '#shared/plan/decisions/verdicts.ts'
+import { decide, decidedBlocks, type Decisions } from '#shared/plan/decisions/decisions.ts'
+import { sumDecision, withoutDropped } from '#shared/plan/decisions/parts.ts'
 import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/entries.ts'
 import { budgetsIn, type PlacedSum, sumsOfBlock } from '../costs/sums.ts'
 import { locate } from './locate.ts'
@@ -57,24 +58,24 @@ function overruledSums(merge: Merge, wanted: Wanted, row: PlanRow): PlacedSum[] 
   )
 }
 
-/** The verdicts that stop overruled sums from counting in `merged`, once it has the `added` ones. */
-export function overruledVerdicts(merge: Merge, merged: Version, added: Verdicts): Verdicts {
-  const verdicts: Verdicts = {}
-  let version = { ...merged, verdicts: { ...merged.verdicts, ...added } }
+/** The decisions that stop overruled sums from counting in `merged`, once it has the `added` ones. */
+export function overruledSumDecisions(merge: Merge, merged: Version, added: Decisions): Decisions {
+  const decisions: Decisions = {}
+  let version = { ...merged, decisions: { ...merged.decisions, ...added } }
   const uncount = (sum: PlacedSum, role: 'leftOut' | null): void => {
     if (!isCostIn(version, sum)) return
-    Object.assign(verdicts, sumVerdicts(sum.sum, role))
-    version = { ...merged, verdicts: { ...version.verdicts, ...verdicts } }
+    decide(decisions, sumDecision(sum.sum, role))
+    version = { ...merged, decisions: { ...version.decisions, ...decisions } }
   }
-  const judged = judgedBlocks(version.verdicts)
+  const judged = decidedBlocks(version.decisions)
   for (const [wanted, row] of locate(merge.all, merged)) {
     if (!row.entry || !judged.has(row.block)) continue
-    const isTask = withoutRejected([row.entry], version.verdicts).length > 0
+    const isTask = withoutDropped([row.entry], version.decisions).length > 0
     for (const sum of overruledSums(merge, wanted, row)) {
       // Beside a task, the sum becomes undecided, so the table asks. Beside a cost the reader would count it, so it is dismissed.
       if (isTask || !wasBudget(wanted, sum)) uncount(sum, null)
       if (!isTask) uncount(sum, 'leftOut')
     }
   }
-  return verdicts
+  return decisions
 }

@@ -7,11 +7,12 @@ import { changedKeys } from '#shared/text/merge/node.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import type { ReadText } from '../change/workingCopy.ts'
-import { isRenamedKey } from '#shared/plan/decisions/renames.ts'
-import { isCorrection } from '#shared/text/anchorCorrections.ts'
-import { verdictOfKey } from '#shared/text/verdicts.ts'
+import type { Decision } from '#shared/plan/decisions/decision.ts'
+import { type Decisions, isSameDecision, keyOf } from '#shared/plan/decisions/decisions.ts'
+import { decisionAt } from '#shared/text/decisions.ts'
 import { followsWords } from '#shared/text/period.ts'
 import { mergePlans } from './mergePlans.ts'
+import { Versioner } from './version.ts'
 
 type Shown = Pick<Conflict, 'kind' | 'ours' | 'theirs'> & Partial<Conflict>
 
@@ -35,6 +36,9 @@ function toConflict(patch: Change, current: Body): Conflict {
   return createConflict({ ...shown, base: shown.theirs, block, patch })
 }
 
+/** These decisions only accompany an edit of words, or another decision. */
+const ACCOMPANYING = new Set<Decision['about']>(['rename', 'anchor', 'parts'])
+
 const contest = (edit: Conflict): Conflict => ({ ...edit, patch: { ...edit.patch, isContested: true } })
 
 /**
@@ -50,10 +54,19 @@ export function listChanges(
 ): Conflict[] {
   const { tree, conflicts } = mergePlans(base, ours, current, known)
   const fronts = { base: current.front, ours: tree.front, theirs: current.front }
+  let shown: Decisions | undefined
+  const isOwnEdit = (field: string): boolean => {
+    const decision = decisionAt(field, tree.front[field] ?? current.front[field])
+    if (decision === undefined) return true
+    if (ACCOMPANYING.has(decision.about) || (decision.about === 'words' && !(field in tree.front)))
+      return false
+    // The merge also stores what the reader would have followed by itself.
+    shown ??= new Versioner('', known).shown(current).front.decisions ?? {}
+    return !(field in tree.front) || !isSameDecision(shown[keyOf(decision)], decision)
+  }
   return [
     ...changedKeys(current.front, tree.front)
-      // These verdicts only accompany an edit of words.
-      .filter((field) => !isRenamedKey(verdictOfKey(field)) && !isCorrection(verdictOfKey(field)))
+      .filter(isOwnEdit)
       .filter((field) => !followsWords(field, tree.front[field]))
       .map((field) => frontConflict(field, fronts)),
     ...changesBetween(current.body, tree.body)

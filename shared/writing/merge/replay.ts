@@ -134,8 +134,8 @@ export function replay({ versioner, all }: Merge, start: Version, scope: readonl
   const run = (operations: readonly Operation[]): boolean => {
     const usable = operations.filter((one) => !('entry' in one) || one.entry.index >= 0)
     if (usable.length === 0) return false
-    const { steps, verdicts, firstDerived } = writeInMerge(version.text, usable, versioner.newId)
-    version = versioner.apply(version, { steps: steps.slice(0, firstDerived), verdicts })
+    const { steps, decisions, firstDerived } = writeInMerge(version.text, usable, versioner.newId)
+    version = versioner.apply(version, { steps: steps.slice(0, firstDerived), decisions })
     return steps.length > 0
   }
   let found = locate(all, version)

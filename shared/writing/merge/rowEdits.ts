@@ -3,13 +3,15 @@ import { type FieldName, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { bareWords, similarity } from '#shared/plan/compare/similarity.ts'
-import { decidedRole, droppedKey, verdictKey } from '#shared/plan/decisions/verdicts.ts'
+import { decidedRole, refOf, rowState } from '#shared/plan/decisions/parts.ts'
+import { frontKeyOf } from '#shared/text/decisionKeys.ts'
+import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
 import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
 import { isRenamedInTable } from './follow.ts'
 import { fieldsOf, hasSameValue, type PlanRow, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
-import { judgedIn } from './version.ts'
+import { decidedIn } from './version.ts'
 
 export const isTouched = (base: PlanRow | undefined, row: PlanRow | undefined): boolean =>
   base === undefined || row === undefined ? base !== row : wordsOfLine(base) !== wordsOfLine(row)
@@ -40,16 +42,16 @@ export const changesKind = (base: PlanRow, row: PlanRow | undefined): boolean =>
 export const hasChosenKind = ({ base, ours, theirs }: Versions<PlanRow | undefined>): boolean =>
   !!base && [ours, theirs].some((row) => changesKind(base, row))
 
-/** The keys under which the verdict `wrong` drops a row. A sum has none. */
-export const dropKeysOf = ({ entry }: PlanRow): string[] =>
-  entry ? [droppedKey(entry), verdictKey(entry)] : []
+/** Whether a conflict is about keeping or dropping this goal or item. */
+export const isAboutRow = ({ field }: Conflict, { entry }: PlanRow): boolean =>
+  !!entry && field === frontKeyOf({ about: 'row', ...refOf(entry) })
 
 /** Whether a member dropped a goal or an item, or dismissed a sum. Its words stay in the text. */
 export function isDropped(row: PlanRow | undefined): boolean {
-  if (!row || !judgedIn(row.version).has(row.block)) return false
-  const { sum, version } = row
-  if (sum) return decidedRole(sum.sum, version.verdicts) === 'leftOut'
-  return dropKeysOf(row).some((key) => version.verdicts[key] === 'wrong')
+  if (!row || !decidedIn(row.version).has(row.block)) return false
+  const { entry, sum, version } = row
+  if (sum) return decidedRole(sum.sum, version.decisions) === 'leftOut'
+  return !!entry && rowState(entry, version.decisions) === 'dropped'
 }
 
 /** A base that is rebuilt for Use mine has today's `front`, so it does not show that a drop came later. */

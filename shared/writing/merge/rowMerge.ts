@@ -35,11 +35,11 @@ export type Merged = Words & {
 }
 
 function withDecisions(merge: Merge, version: Version): Attempt {
-  const { verdicts, conflicts } = mergeDecisions(merge, version)
-  return { version: merge.versioner.apply(version, { steps: [], verdicts }), conflicts }
+  const { decisions, conflicts } = mergeDecisions(merge, version)
+  return { version: merge.versioner.apply(version, { steps: [], decisions }), conflicts }
 }
 
-/** Reads merged words, and works out their totals and verdicts. To settle disputes, it first replays our edits of the `replayed` ones. */
+/** Reads merged words, and works out their totals and decisions. To settle disputes, it first replays our edits of the `replayed` ones. */
 function attempt(merge: Merge, words: Words, replayed?: readonly Dispute[]): Attempt {
   const trees = mapVersions(merge.versions, ({ tree }) => tree)
   const read = merge.versioner.read({ ...words.tree, body: joinTwinSections(words.tree.body, trees) })

@@ -8,9 +8,9 @@ import { balanceIn, derivedSerials } from './derived.ts'
 import { locate } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { isTable } from './revert.ts'
-import { dropKeysOf, isTouched } from './rowEdits.ts'
+import { isAboutRow, isTouched } from './rowEdits.ts'
 import type { PlanRow } from './rows.ts'
-import { isAboutSum } from './sumChoice.ts'
+import { contestedDecision } from './sumChoice.ts'
 import { blockIn, type Version } from './version.ts'
 import { isTotal, type Merge, versionsOf, type Wanted } from './wanted.ts'
 
@@ -62,21 +62,25 @@ export function withoutDerivedEdits(merge: Merge): Versions<Tree> {
   return { base: base.tree, ours: without('ours'), theirs: without('theirs') }
 }
 
-/** Editing a row confirms it with the verdict 对, which is no objection to a colleague's dropping it. */
-const isConfirmation = (wanted: Wanted, key: string): boolean =>
-  versionsOf(wanted)
-    .flatMap(dropKeysOf)
-    .some((own) => key.endsWith(own)) &&
+/** Editing a row confirms it, which is no objection to a colleague's dropping it. */
+const isConfirmation = (wanted: Wanted, conflict: Conflict): boolean =>
+  versionsOf(wanted).some((row) => isAboutRow(conflict, row)) &&
   [wanted.ours, wanted.theirs].some((row) => isTouched(wanted.base, row))
 
+/** Whether a member has to choose between two values of `front`. Of the other decisions, the first to arrive holds. */
+function needsChoice(all: readonly Wanted[], conflict: Conflict): boolean {
+  const about = contestedDecision(conflict)?.about
+  if (about === 'row') return !all.some((one) => isConfirmation(one, conflict))
+  return about === undefined || about === 'costs'
+}
+
 /**
- * Whether the rows answer a conflict of words. Verdicts on sums are merged by sumRoles.ts. If both sides moved an item
+ * Whether the rows answer a conflict of words. Decisions on sums are merged by sumRoles.ts. If both sides moved an item
  * up, but to different places, there is no question as long as it is above every item that either side moved it past.
  */
 export function isSettled(all: readonly Wanted[], version: Version, conflict: Conflict): boolean {
   const { kind, block } = conflict
-  if (kind === 'front')
-    return isAboutSum(conflict) || all.some((one) => isConfirmation(one, conflict.field ?? ''))
+  if (kind === 'front') return !needsChoice(all, conflict)
   return (
     kind === 'position' &&
     blockIn(version).get(block ?? '')?.kind === 'monthlyItem' &&

@@ -1,11 +1,7 @@
 /** Merges the members' decisions about sums. If Anna dismisses 结余300元 and Ben retypes its line, it stays dismissed. */
-import {
-  decidedRole,
-  isSumKey,
-  type SumRole,
-  sumVerdicts,
-  type Verdicts,
-} from '#shared/plan/decisions/verdicts.ts'
+import type { SumRole } from '#shared/plan/decisions/decision.ts'
+import { allAbout, decide, decisionOn, type Decisions } from '#shared/plan/decisions/decisions.ts'
+import { decidedRole, sumDecision } from '#shared/plan/decisions/parts.ts'
 import { overlap, quoteSpan, sentenceAround } from '#shared/reading/reader/entries.ts'
 import { matchRowsWithEvidence } from '#shared/reading/reader/matchRows.ts'
 import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'
@@ -22,7 +18,7 @@ import { type Merge, versionsOf, type Wanted } from './wanted.ts'
 type Roles = Map<PlacedSum, SumRole | null>
 
 /** The value of the side that changed it, and theirs if both did. */
-export const changed = <T>({ base, ours, theirs }: Versions<T>): T => (theirs === base ? ours : theirs)
+const changed = <T>({ base, ours, theirs }: Versions<T>): T => (theirs === base ? ours : theirs)
 
 export const drops = (row: PlanRow | undefined): boolean => !!row?.entry && isDropped(row)
 
@@ -72,10 +68,10 @@ function followSums(version: Version, all: readonly Wanted[], merged: Version): 
   return pairs
 }
 
-/** The roles that `verdicts` give the sums of `merged`, under the words that those sums have in `version`. */
-function rolesIn(version: Version, verdicts: Verdicts, all: readonly Wanted[], merged: Version): Roles {
+/** The roles that `decisions` give the sums of `merged`, under the words that those sums have in `version`. */
+function rolesIn(version: Version, decisions: Decisions, all: readonly Wanted[], merged: Version): Roles {
   const roles: Roles = new Map()
-  if (!Object.keys(verdicts).some(isSumKey)) return roles
+  if (allAbout('sum', decisions).length === 0) return roles
   // A budget that a label has replaced stays in the sentence, and must not count beside it: 每人40元（经费：—）.
   const isReplaced = (old: PlacedSum, now: PlacedSum): boolean =>
     [...locate(all, merged)].some(([wanted, { entry }]) => {
@@ -83,14 +79,14 @@ function rolesIn(version: Version, verdicts: Verdicts, all: readonly Wanted[], m
       return row && entry && budgetOf(row) === old && entry.amount?.value !== now.sum.amount.value
     })
   for (const [now, old] of followSums(version, all, merged)) {
-    if (!Object.keys(sumVerdicts(old.sum, null)).some((key) => key in verdicts)) continue
-    const role = decidedRole(old.sum, verdicts) ?? null
+    if (!decisionOn(sumDecision(old.sum, null), decisions)) continue
+    const role = decidedRole(old.sum, decisions) ?? null
     roles.set(now, role === 'counted' && isReplaced(old, now) ? null : role)
   }
   return roles
 }
 
-/** The budgets of the tasks that a version has made costs. If the reader counted such a sum anyway, no verdict says so. */
+/** The budgets of the tasks that a version has made costs. If the reader counted such a sum anyway, no decision says so. */
 function madeCosts(version: Version, all: readonly Wanted[], merged: Version): PlacedSum[] {
   return [...locate(all, merged)].flatMap(([wanted, row]) => {
     const old = rowOf(wanted, version)
@@ -103,11 +99,11 @@ function madeCosts(version: Version, all: readonly Wanted[], merged: Version): P
   })
 }
 
-/** A member may have decided before she retyped a sum's line, so her verdicts are looked up under the base's words too. */
+/** A member may have decided before she retyped a sum's line, so her decisions are looked up under the base's words too. */
 function rolesOfSide({ versions: { base }, all }: Merge, side: Version, merged: Version): Roles {
-  const roles = rolesIn(base, side.verdicts, all, merged)
-  for (const [sum, role] of rolesIn(side, side.verdicts, all, merged))
-    if (!roles.has(sum) || !blockIn(base).has(sum.sum.block) || role !== decidedRole(sum.sum, base.verdicts))
+  const roles = rolesIn(base, side.decisions, all, merged)
+  for (const [sum, role] of rolesIn(side, side.decisions, all, merged))
+    if (!roles.has(sum) || !blockIn(base).has(sum.sum.block) || role !== decidedRole(sum.sum, base.decisions))
       roles.set(sum, role)
   for (const sum of madeCosts(side, all, merged)) roles.set(sum, 'counted')
   return roles
@@ -117,7 +113,7 @@ function rolesOf(merge: Merge, merged: Version): Versions<Roles> {
   const { versions, all } = merge
   const roles = mapVersions(versions, (version) => rolesOfSide(merge, version, merged))
   // The base's sum may not be recognised in the merged words. Its decision is then known from our copy of it.
-  roles.base = new Map([...rolesIn(versions.ours, versions.base.verdicts, all, merged), ...roles.base])
+  roles.base = new Map([...rolesIn(versions.ours, versions.base.decisions, all, merged), ...roles.base])
   // Dropping a task stores no decision about a budget in a later clause, but still contradicts making it a cost.
   for (const [wanted, row] of locate(all, merged)) {
     const sum = drops(wanted.ours) && drops(wanted.theirs) && !drops(wanted.base) && budgetOf(row)
@@ -133,8 +129,8 @@ function rolesOf(merge: Merge, merged: Version): Versions<Roles> {
   return roles
 }
 
-export function mergeRoles(merge: Merge, merged: Version): Report & { verdicts: Verdicts } {
-  const [verdicts, conflicts]: [Verdicts, Conflict[]] = [{}, []]
+export function mergeRoles(merge: Merge, merged: Version): Report & { decisions: Decisions } {
+  const [decisions, conflicts]: [Decisions, Conflict[]] = [{}, []]
   const roles = rolesOf(merge, merged)
   // The conflict about a whole row settles its sum too.
   const asked = [...locate(merge.all, merged)].flatMap(([{ contested }, row]) =>
@@ -143,10 +139,10 @@ export function mergeRoles(merge: Merge, merged: Version): Report & { verdicts: 
   for (const sum of new Set(Object.values(roles).flatMap((decided) => [...decided.keys()]))) {
     const { base = null, ours = base, theirs = base } = mapVersions(roles, (decided) => decided.get(sum))
     const role = changed({ base, ours, theirs })
-    if ([base, ours, theirs, decidedRole(sum.sum, merged.verdicts)].some(Boolean))
-      Object.assign(verdicts, sumVerdicts(sum.sum, role))
+    if ([base, ours, theirs, decidedRole(sum.sum, merged.decisions)].some(Boolean))
+      decide(decisions, sumDecision(sum.sum, role))
     if (ours !== null && ours !== base && ours !== role && !asked.includes(sum))
-      conflicts.push(sumConflict(merged, sum.sum, ours))
+      conflicts.push(sumConflict(merged, sum.sum, { ours, theirs: role }))
   }
-  return { verdicts, conflicts }
+  return { decisions, conflicts }
 }

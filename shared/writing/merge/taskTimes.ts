@@ -4,7 +4,7 @@
  */
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Change, TaskTime } from '#shared/text/merge/storedChange.ts'
-import { ENTRY_KEYS } from '../answers/verdicts.ts'
+import { isVouchedFor } from '#shared/plan/decisions/parts.ts'
 import { follow } from './follow.ts'
 import { type PlanRow, rowsIn } from './rows.ts'
 import { blockIn, type Version } from './version.ts'
@@ -75,11 +75,10 @@ export function withTimes(
 const isKnown = (time: string, { from, to }: TaskTime): boolean => time === from || time === to
 
 /**
- * Whether a member edited a task in the task table, which leaves a verdict. A new time alone does not show that: a draft
+ * Whether a member edited a task in the task table, which leaves a decision. A new time alone does not show that: a draft
  * may delete the picnic and change its time cell to June, and the second suggestion may be accepted first.
  */
-const wasEdited = ({ entry, version }: PlanRow): boolean =>
-  !!entry && ENTRY_KEYS.some((keyOf) => version.verdicts[keyOf(entry)] === 'right')
+const wasEdited = ({ entry, version }: PlanRow): boolean => !!entry && isVouchedFor(entry, version.decisions)
 
 const rowsByTitle = memoizeWeak((version: Version) =>
   Map.groupBy(rowsIn(version), ({ cells }) => cells.title),

@@ -2,9 +2,9 @@
  * Lets a stored change follow a task into another table cell. For example, a budget is suggested for the picnic in
  * May's cell, and a colleague moves the picnic to June's cell before the suggestion is accepted.
  */
-import { isRenamedKey, leadsTo, renamedKey } from '#shared/plan/decisions/renames.ts'
+import { allAbout, type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { leadsTo, renameDecision } from '#shared/plan/decisions/renames.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import type { Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { bareTitle, matchRows, matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRows.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import { monthCellsOf } from '../schedule/monthRows.ts'
@@ -46,9 +46,9 @@ const namesakesOf = (tasks: readonly PlanRow[], version: Version): PlanRow[] =>
   [...new Set(tasks.map(bareTitle))].flatMap((title) => tasksByTitle(version).get(title) ?? [])
 
 /** The `rows` that the `lost` tasks became: "Picnic" in another cell, or "Barbecue" if a member renamed it to that. */
-function becomeOf(lost: readonly Row[], rows: readonly PlanRow[], { verdicts }: Version): PlanRow[] {
+function becomeOf(lost: readonly Row[], rows: readonly PlanRow[], { decisions }: Version): PlanRow[] {
   const matches = matchRowsWithEvidence(lost, rows, 'title')
-  const renames = Object.keys(verdicts).filter(isRenamedKey)
+  const renames = allAbout('rename', decisions)
   const isRenamed = (row: PlanRow): boolean =>
     lost.some(({ cells: { title = '' } }) => leadsTo(renames, title, notedTitle(row)))
   return rows.filter((row) => matches.get(row)?.by === 'title' || isRenamed(row))
@@ -155,13 +155,11 @@ export function withoutMovedTasks(
     entry: { block, kind, index },
   }))
   const { steps } = writeInMerge(known.text, deletions, versioner.newId)
-  return versioner.apply(known, { steps, verdicts: {} })
+  return versioner.apply(known, { steps, decisions: {} })
 }
 
-/** The changes' renames as verdicts, which tell the row merge that "Barbecue" is the former "Picnic". */
-export const renamesOf = (changes: readonly Change[]): Verdicts =>
-  Object.fromEntries(
-    changes
-      .flatMap(({ tasks }) => tasks?.renamed ?? [])
-      .map(({ from, to }) => [renamedKey(from, to), 'right']),
+/** The changes' renames as decisions, which tell the row merge that "Barbecue" is the former "Picnic". */
+export const renamesOf = (changes: readonly Change[]): Decisions =>
+  decisionsOf(
+    changes.flatMap(({ tasks }) => tasks?.renamed ?? []).map(({ from, to }) => renameDecision(from, to)),
   )

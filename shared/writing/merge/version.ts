@@ -3,13 +3,16 @@ import * as Y from 'yjs'
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import type { Decision } from '#shared/plan/decisions/decision.ts'
 import {
-  blockOfKey,
-  isRejection,
-  isSumKey,
-  judgedBlocks,
-  type Verdicts,
-} from '#shared/plan/decisions/verdicts.ts'
+  allAbout,
+  decidedBlocks,
+  type Decisions,
+  filterDecisions,
+  hasDecisions,
+} from '#shared/plan/decisions/decisions.ts'
+import { isDrop } from '#shared/plan/decisions/parts.ts'
+import { withDecisions } from '#shared/text/decisions.ts'
 import { isSameValue } from '#shared/reading/reader/entries.ts'
 import { makeReader, type PlanReading } from '#shared/reading/reader/read.ts'
 import { frontOfValues } from '#shared/text/fromDoc.ts'
@@ -17,7 +20,6 @@ import { deriveId, idsOf, sameList, sameNode, withoutSource } from '#shared/text
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { withVerdicts } from '#shared/text/verdicts.ts'
 import type { Change } from '../change/change.ts'
 import { type PlacedSum, sumsAt } from '../costs/sums.ts'
 import { applyToDoc } from '../doc/applyToDoc.ts'
@@ -28,7 +30,7 @@ export type Version = {
   tree: Tree
   /** The reading as if no entry had been dropped, so that a dropped task is still a row which the merge can follow. */
   text: ReadText
-  verdicts: Verdicts
+  decisions: Decisions
 }
 
 /** The blocks in which a goal or an item may have its budget: its own, its field lines, and its row's cell for sums. */
@@ -48,13 +50,12 @@ export const blockIn = memoizeWeak(
   ({ text }: Version) => new Map<string, Block>(text.blocks.map((block) => [block.id, block])),
 )
 
-/** The blocks that have verdicts. Looking here first spares hashing the words of every row. */
-export const judgedIn = memoizeWeak(({ verdicts }: Version) => judgedBlocks(verdicts))
+export const decidedIn = memoizeWeak(({ decisions }: Version) => decidedBlocks(decisions))
 
-/** A version as its table shows it, with all of its verdicts. */
-export const shownText = memoizeWeak(({ text, verdicts }: Version): ReadText => {
-  if (isSameValue(text.front.verdicts ?? {}, verdicts)) return text
-  const front = { ...text.front, verdicts }
+/** A version as its table shows it, with all of its decisions. */
+export const shownText = memoizeWeak(({ text, decisions }: Version): ReadText => {
+  if (isSameValue(text.front.decisions ?? {}, decisions)) return text
+  const front = { ...text.front, decisions }
   return { ...text, ...text.reread(front, text.blocks) }
 })
 
@@ -94,31 +95,33 @@ export class Versioner {
   }
 
   readonly read = (tree: Tree): Version => {
-    const { verdicts = {}, ...rest } = frontOfValues(tree.front)
+    const { decisions = {}, ...rest } = frontOfValues(tree.front)
     const blocks = this.blocks.of(tree.body)
-    const readWith = (keys: readonly string[]): ReadText => {
-      const kept = Object.entries(verdicts).filter(([key]) => keys.includes(key))
-      const front = kept.length > 0 ? { ...rest, verdicts: Object.fromEntries(kept) } : rest
-      return this.readText(front, blocks)
+    const readWith = (kept: Decisions): ReadText =>
+      this.readText(hasDecisions(kept) ? { ...rest, decisions: kept } : rest, blocks)
+    const undropped = filterDecisions(decisions, (one) => !isDrop(one))
+    const text = readWith(undropped)
+    const ofEntries = allAbout('sum', undropped).length > 0 ? blocksOfEntries(text) : new Set()
+    const isOfEntry = (one: Decision): boolean => one.about === 'sum' && ofEntries.has(one.block)
+    const hasAny = Object.values(undropped).some(isOfEntry)
+    return {
+      tree,
+      decisions,
+      text: hasAny ? readWith(filterDecisions(undropped, (one) => !isOfEntry(one))) : text,
     }
-    const keys = Object.keys(verdicts).filter((key) => !isRejection(key, verdicts[key]))
-    const text = readWith(keys)
-    const ofEntries = keys.some(isSumKey) ? blocksOfEntries(text) : new Set()
-    const others = keys.filter((key) => !isSumKey(key) || !ofEntries.has(blockOfKey(key)))
-    return { tree, verdicts, text: others.length === keys.length ? text : readWith(others) }
   }
 
-  /** A tree as its table shows it. */
+  /** Reads the tree with members' decisions applied, as the task table does. */
   readonly shown = ({ front, body }: Tree): ReadText =>
     this.readText(frontOfValues(front), this.blocks.of(body))
 
   readonly withBody = ({ tree }: Version, body: Tree['body']): Version => this.read({ ...tree, body })
 
-  apply(version: Version, { steps, verdicts }: Change): Version {
+  apply(version: Version, { steps, decisions }: Change): Version {
     const { front, body } = version.tree
-    if (steps.length === 0 && Object.keys(verdicts).length === 0) return version
+    if (steps.length === 0 && Object.keys(decisions).length === 0) return version
     return this.read({
-      front: withVerdicts(front, verdicts),
+      front: withDecisions(front, decisions),
       body: this.edited(body, steps),
     })
   }
@@ -134,7 +137,7 @@ export class Versioner {
       return body.toSpliced(at, 1, ...this.edited(body.slice(at, at + 1), steps))
     this.scratch ??= new Y.Doc()
     writeTree(this.scratch, { front: {}, body })
-    applyToDoc(this.scratch, { steps, verdicts: {} }, this.newId)
+    applyToDoc(this.scratch, { steps, decisions: {} }, this.newId)
     const old = new Map(body.map((node) => [idsOf(node)[0], node]))
     return readTree(this.scratch).body.map((node) => {
       const same = old.get(idsOf(node)[0])

@@ -123,7 +123,7 @@ function asksOnlyContests(dispute: Dispute, merge: Merge): boolean {
 
 /** Whether choosing our version in each conflict of the words gives the dispute's rows, with our values. */
 function offersOurRows({ rows, merged, conflicts }: Dispute, merge: Merge): boolean {
-  // A conflict of words stores no verdicts, so a task that we dropped or made a cost could come back as a task.
+  // A conflict of words stores no decisions, so a task that we dropped or made a cost could come back as a task.
   if (rows.some(({ ours, contested }) => contested.includes('row') && isDropped(ours))) return false
   const patches = conflicts.map(({ patch }) => patch)
   const result = applyChanges(patches, merged.tree.body)

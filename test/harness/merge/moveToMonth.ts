@@ -18,6 +18,6 @@ export function moveToMonth(editor: Editor, block: BlockId, months: readonly num
     [{ type: 'move', entry, months }],
     testId,
   )
-  applyToEditor(editor, { steps: change.steps, verdicts: {} })
+  applyToEditor(editor, { steps: change.steps, decisions: {} })
   return refused.size === 0
 }

@@ -186,7 +186,7 @@ function typedChange({ text, view }: Version, { id, typed }: Edit): Change | nul
   const start = block.text.indexOf(typed.old)
   const kept = typed.words.startsWith(typed.old) ? typed.old.length : 0
   const edit = { from: start + kept, to: start + typed.old.length, text: typed.words.slice(kept) }
-  return { steps: [{ type: 'edit', block: block.id, ...edit }], verdicts: {} }
+  return { steps: [{ type: 'edit', block: block.id, ...edit }], decisions: {} }
 }
 
 function tableChange(text: ReadText, view: View, edit: Edit, newId: () => BlockId): Change | null {
@@ -208,7 +208,7 @@ export function edited(
   const change = edit.typed
     ? typedChange(before, edit)
     : tableChange(isWordsOnly ? { ...before.text, isWordsOnly } : before.text, before.view, edit, newId)
-  if (change === null || change.steps.length + Object.keys(change.verdicts).length === 0) return 'refused'
+  if (change === null || change.steps.length + Object.keys(change.decisions).length === 0) return 'refused'
   const doc = fork(before.doc.clientID, before.doc)
   applyToDoc(doc, change, newId)
   const text = base.read(doc)

@@ -85,8 +85,11 @@ export function storyOf({ mode, layout, seed, base, members, steps, faults }: Ca
       (line, at) =>
         lines.length <= SHORT_PLAN || !isShared(line, lines, at) || !isShared(lines[at + 1], lines, at + 1),
     )
-    const { verdicts } = text.front
-    return indented([...shown, ...(verdicts ? [`verdicts: ${JSON.stringify(verdicts)}`] : [])])
+    const { decisions } = text.front
+    return indented([
+      ...shown,
+      ...(decisions ? [`decisions: ${JSON.stringify(Object.values(decisions))}`] : []),
+    ])
   }
   const roles = ['theirs', mode === 'late' ? 'suggested' : 'ours', 'ours, second']
   return [

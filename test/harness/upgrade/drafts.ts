@@ -72,20 +72,31 @@ function anyOperation(code: Code, { plan, text }: ReadText, random: Random, id: 
   return random.pick(choices)
 }
 
-/** Consecutive seeds take the plans in turn. */
-export function randomDraft(code: Code, plans: readonly PlanFile[], seed: number): Draft {
-  const plan = plans[seed % plans.length]
-  if (plan === undefined) throw new Error('The folder has no .txt file.')
-  const random = new Random(seed)
-  let ids = 0
-  const newId = (): BlockId => BlockId.parse(`b${ids++}`)
+export function docOfUpdate(update: string, client = 1): Y.Doc {
   const doc = new Y.Doc()
-  doc.clientID = 1
-  const imported = code.blocksOfText(code.documentOf(plan.source), newId)
-  code.writeBlocks(doc, imported.front, imported.blocks)
+  Y.applyUpdate(doc, Buffer.from(update, 'base64'))
+  doc.clientID = client
+  return doc
+}
+
+export const updateOf = (doc: Y.Doc): string => Buffer.from(Y.encodeStateAsUpdate(doc)).toString('base64')
+
+export function idsFrom(prefix: string): () => BlockId {
+  let count = 0
+  return () => BlockId.parse(`${prefix}${count++}`)
+}
+
+/** Returns the edits that were not refused. */
+export function editAtRandom(
+  code: Code,
+  doc: Y.Doc,
+  random: Random,
+  newId: () => BlockId,
+  most = MAX_EDITS,
+): Operation[] {
   const { reread } = code.readText(code.blocksOfDoc(doc))
   const edits: Operation[] = []
-  for (let left = 1 + random.below(MAX_EDITS); left > 0; left--) {
+  for (let left = 1 + random.below(most); left > 0; left--) {
     const { front, blocks } = code.blocksOfDoc(doc)
     // An earlier release’s reading has no `front`.
     const text = Object.assign({ front, blocks }, reread(front, blocks))
@@ -95,6 +106,19 @@ export function randomDraft(code: Code, plans: readonly PlanFile[], seed: number
     code.applyToDoc(doc, change, newId)
     edits.push(operation)
   }
-  const update = Buffer.from(Y.encodeStateAsUpdate(doc)).toString('base64')
+  return edits
+}
+
+/** Consecutive seeds take the plans in turn. */
+export function randomDraft(code: Code, plans: readonly PlanFile[], seed: number): Draft {
+  const plan = plans[seed % plans.length]
+  if (plan === undefined) throw new Error('The folder has no .txt file.')
+  const newId = idsFrom('b')
+  const doc = new Y.Doc()
+  doc.clientID = 1
+  const imported = code.blocksOfText(code.documentOf(plan.source), newId)
+  code.writeBlocks(doc, imported.front, imported.blocks)
+  const edits = editAtRandom(code, doc, new Random(seed), newId)
+  const update = updateOf(doc)
   return { plan: plan.name, seed, edits, update, facts: factsOf(code, update) }
 }

@@ -1,7 +1,8 @@
-/** `node test/harness/upgrade/record.ts COMMIT` stores the random drafts of a release that CI opens. */
-import { writeFileSync } from 'node:fs'
+/** `node test/harness/upgrade/record.ts COMMIT` stores the random drafts and backlogs of a release that CI opens. */
+import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
+import { randomBacklog } from './backlogs.ts'
 import { releasedCode } from './code.ts'
 import { plansIn, randomDraft } from './drafts.ts'
 
@@ -12,5 +13,10 @@ const [commit] = process.argv.slice(2)
 if (commit === undefined) throw new Error('Name the release by its folder in test/fixtures/released.')
 const code = await releasedCode(commit)
 const plans = plansIn(join(FIXTURES, 'upgrade'))
-const drafts = Array.from({ length: DRAFTS }, (_, at) => randomDraft(code, plans, at + 1))
-writeFileSync(join(FIXTURES, 'released', commit, 'drafts.json.gz'), gzipSync(JSON.stringify(drafts)))
+const seeds = Array.from({ length: DRAFTS }, (_, at) => at + 1)
+for (const [name, make] of Object.entries({ drafts: randomDraft, backlogs: randomBacklog })) {
+  const path = join(FIXTURES, 'released', commit, `${name}.json.gz`)
+  // What a release wrote is never written again.
+  if (!existsSync(path))
+    writeFileSync(path, gzipSync(JSON.stringify(seeds.map((seed) => make(code, plans, seed)))))
+}

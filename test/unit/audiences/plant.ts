@@ -7,7 +7,8 @@ import { newFileKey } from '#shared/documents/review/stampKeys.ts'
 import { Attachment } from '#shared/plan/files/file.ts'
 import type { PreparedFile } from '#shared/plan/files/prepareFile.ts'
 import { type EventId, PlanId } from '#shared/plan/ids.ts'
-import { nameKey } from '#shared/plan/decisions/nameKeys.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { writeDecisions } from '#shared/text/decisions.ts'
 import type { Stamp } from '#shared/reading/inputs/docx/stamp.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { StampedPlanEvent } from '#shared/record/events.ts'
@@ -16,7 +17,6 @@ import { writeWarnings } from '#shared/text/factWarnings.ts'
 import { createConflict } from '#shared/text/merge/merging/conflict.ts'
 import { BODY, FRONT, SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { elementOf, nodesOfBlocks, writeBlocks } from '#shared/text/toDoc.ts'
-import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { post } from '../../harness/adoption.ts'
 import { correctable, correctIn } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
@@ -73,7 +73,7 @@ export async function writeAndDelete(writer: Visitor, plan: PlanId): Promise<voi
     addLine(doc, `新建${WORDS.deleted}小组3个，由${FORMER_OWNER}负责。`)
     doc.getXmlFragment(BODY).insert(1, [elementOf(imageNode(IMAGES.deleted))])
     doc.getMap(FRONT).set('letterhead', WORDS.overwritten)
-    writeVerdicts(doc, { [nameKey(FORMER_OWNER)]: 'right' })
+    writeDecisions(doc, decisionsOf([{ about: 'name', name: FORMER_OWNER }]))
   })
   await writer.send('POST', `/plans/${plan}/versions`, { kind: 'named', name: WORDS.versionName })
   await edit(writer, plan, (doc) => {

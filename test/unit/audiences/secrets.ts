@@ -1,6 +1,5 @@
 /** What the test plants, by the row of the guide's privacy table that says who sees it. */
 import { prepareFile } from '#shared/plan/files/prepareFile.ts'
-import { encodeName } from '#shared/plan/decisions/nameKeys.ts'
 import { imageFile } from '../../harness/images.ts'
 
 /** Begins every planted word, so that one search finds them all. */
@@ -71,7 +70,7 @@ export const secretsByRow = (device: string): Record<string, Secrets> => ({
     ...words('correctedGoal', 'correctedOwner'),
     ...words('draftNote', 'factWarning', 'versionName', 'stamped'),
     image: IMAGES.deleted.bytes,
-    formerOwner: encodeName(FORMER_OWNER),
+    formerOwner: FORMER_OWNER,
   },
   'Internal comments': words('internal', 'internalReply', 'internalAnswer', 'internalQuote'),
   'Other comments from before a consultation': words('early', 'earlyReply'),

@@ -1,6 +1,5 @@
 /** The writer's operations in an editor. test/unit/writing has what they write. */
 import { describe, expect, test } from 'vitest'
-import { verdictKey } from '#shared/plan/decisions/verdicts.ts'
 import * as Y from 'yjs'
 import { heldSpan } from '#shared/text/anchorPositions.ts'
 import { anchorOn } from '#shared/text/anchors.ts'
@@ -13,6 +12,7 @@ import { applyToText } from '#shared/writing/change/change.ts'
 import type { Operation, SetFields } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
+import { rowState } from '#shared/plan/decisions/parts.ts'
 import { asOneUndo } from '../../../client/editor/yjs/undo.ts'
 import { testId } from '../../harness/ids.ts'
 import { applyToEditor, runOperations, selectedPassages } from '../../harness/merge/clientModules.ts'
@@ -292,11 +292,9 @@ test('[R11] one undo takes back a value and the confirmation that it gave', () =
   const doc = docOf(`${TITLE}## 一、主要措施\n5月举办棋赛。`)
   const author = new HeadlessEditor(doc)
   runOperations(author.editor, [{ type: 'move', entry: entryWith(typedOf(author), '棋赛'), months: [6] }])
-  expect(typedOf(author).plan.monthly.map((item) => frontOf(doc).verdicts?.[verdictKey(item)])).toEqual([
-    'right',
-  ])
+  expect(typedOf(author).plan.monthly.map((item) => rowState(item, frontOf(doc).decisions))).toEqual(['kept'])
   author.editor.commands.undo()
-  expect([author.lines()[2], frontOf(doc).verdicts]).toEqual(['5月举办棋赛。', undefined])
+  expect([author.lines()[2], frontOf(doc).decisions]).toEqual(['5月举办棋赛。', undefined])
 })
 
 test('[R13] selected words on a cell’s second line become a goal in place of their item', () => {

@@ -112,7 +112,7 @@ describe('[R20] a typed line changes no other row', () => {
     const before = blocksOfDoc(doc).blocks[2]?.id ?? null
     const blocks = [{ id: testId(), kind: 'monthlyItem' as const, months: [4], text: '跳绳比赛' }]
     keepingPeriod(doc, () =>
-      applyToDoc(doc, { steps: [{ type: 'insert', before, blocks }], verdicts: {} }, testId),
+      applyToDoc(doc, { steps: [{ type: 'insert', before, blocks }], decisions: {} }, testId),
     )
     expect(periodOf(doc)).toBe('2027-02 2027-06')
   })

@@ -1,10 +1,11 @@
 /** Undo and redo of a table edit after a colleague's edit, or a merge's repair, has rewritten its words. */
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { droppedKey } from '#shared/plan/decisions/verdicts.ts'
 import type { Operation, SetFields } from '#shared/writing/operations.ts'
 import { rowsOf } from '#shared/writing/change/rowValues.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { rowDecision } from '#shared/plan/decisions/parts.ts'
 import { mergeBacklog } from '../../../client/sync/merge/backlog.ts'
 import { testId } from '../../harness/ids.ts'
 import { applyToEditor, runOperations } from '../../harness/merge/clientModules.ts'
@@ -137,8 +138,10 @@ test('[T5] undoing a cost keeps a colleague’s other cost, and the total follow
 })
 
 function stopCountingFirst(author: HeadlessEditor): void {
-  const keys = typedOf(author).plan.monthly.slice(0, 1).map(droppedKey)
-  applyToEditor(author.editor, { steps: [], verdicts: Object.fromEntries(keys.map((key) => [key, 'wrong'])) })
+  const dropped = typedOf(author)
+    .plan.monthly.slice(0, 1)
+    .map((item) => rowDecision(item, 'dropped'))
+  applyToEditor(author.editor, { steps: [], decisions: decisionsOf(dropped) })
 }
 
 test('[T5] the notice names a row that stays uncounted, because the merge has stored that under its new words', () => {

@@ -11,7 +11,7 @@ import { editorOf, typedOf } from '../../harness/taskRows.ts'
 function answered(source: string, ...choices: number[]): [string[], string[]] {
   const author = editorOf(source)
   const asked = () => {
-    // A headless editor reads new verdicts only with its next edit.
+    // A headless editor reads new decisions only with its next edit.
     const doc = bindingOf(author.editor.state)?.doc
     const typed = doc ? readText(blocksOfDoc(doc)) : typedOf(author)
     const table = taskTableOf(typed.plan, typed.blocks)

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
 import { NEW_ANNEX } from '#shared/plan/blocks/block.ts'
-import { COSTS_INCLUDE_ENTRIES } from '#shared/plan/decisions/verdicts.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { writeDecisions } from '#shared/text/decisions.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { textOf } from '#shared/reading/render/walk.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { FRONT } from '#shared/text/roots.ts'
 import { writeBlocks, writeFront } from '#shared/text/toDoc.ts'
-import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { applyToText } from '#shared/writing/change/change.ts'
 import { readText } from '#shared/writing/write.ts'
 import { annexDoc, CHINESE, ENGLISH, exportDraft } from '../../fixtures/review/annexPlan.ts'
@@ -152,7 +152,7 @@ const REPEATING = `2027年工作计划
 
 function withAddedCosts(source = REPEATING): Y.Doc {
   const doc = compact(annexDoc(source))
-  writeVerdicts(doc, { [COSTS_INCLUDE_ENTRIES]: 'wrong' })
+  writeDecisions(doc, decisionsOf([{ about: 'costs', includeEntries: false }]))
   return doc
 }
 

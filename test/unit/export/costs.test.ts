@@ -5,7 +5,9 @@ import { describe, expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { reviewText } from '#shared/documents/lastLook/lastLook.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
-import { sumVerdicts } from '#shared/plan/decisions/verdicts.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { sumDecision } from '#shared/plan/decisions/parts.ts'
+import { writeDecisions } from '#shared/text/decisions.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { readPlanJson } from '#shared/reading/inputs/planJson.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
@@ -15,7 +17,6 @@ import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
 import { canonical } from '#shared/record/journal.ts'
 import { FRONT } from '#shared/text/roots.ts'
-import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { COSTED_PLAN, costedDoc } from '../../fixtures/costedPlan.ts'
 import { adoptedDocx } from '../../harness/adoptedDocx.ts'
 import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
@@ -110,7 +111,7 @@ describe('[R14] the 任务分解表', () => {
       [expect.stringMatching(/^未计入.*上级补助.*5000元/u)],
     ])
     for (const sum of renderPlan(doc).plan.budget?.leftOut ?? [])
-      writeVerdicts(doc, sumVerdicts(sum, 'leftOut'))
+      writeDecisions(doc, decisionsOf([sumDecision(sum, 'leftOut')]))
     expect(await taskRows(doc)).toEqual(await taskRows(costedDoc('added', STATED)))
   })
 

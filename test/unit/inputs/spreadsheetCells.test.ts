@@ -1,10 +1,10 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import writeExcelFile from 'write-excel-file/universal'
-import { verdictKey, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { importOf } from '../../harness/importing.ts'
 import { entryWith, planOf, rowsIn, tableOf, written } from '../../harness/operations.ts'
+import { oldRejections } from '../../harness/verdicts.ts'
 
 const csv = (task: string) => importOf(`时间,内容,经费\n9月,"${task}",900\n10月,棋赛,200`, 'a.csv')
 
@@ -32,10 +32,8 @@ describe('a cell with a line break', () => {
   ])('[O5] where an earlier release dropped %j, the table has %i rows', async (quotes, count) => {
     const { front, blocks } = await csv('参观博物馆\n并座谈交流')
     const { id: block } = blocks.find(({ text }) => text.includes('\n')) ?? expect.unreachable()
-    const verdicts: Verdicts = Object.fromEntries(
-      quotes.map((quote) => [verdictKey({ block, quote }), 'wrong']),
-    )
-    expect(readPlan({ ...front, verdicts }, blocks).monthly).toHaveLength(count)
+    const decisions = oldRejections(quotes.map((quote) => ({ block, quote })))
+    expect(readPlan({ ...front, decisions }, blocks).monthly).toHaveLength(count)
   })
 })
 

@@ -56,7 +56,7 @@ export const retype =
     const text = words.slice(start, words.length - end)
     return {
       steps: [{ type: 'edit', block: block.id, from: at + start, to: at + old.length - end, text }],
-      verdicts: {},
+      decisions: {},
     }
   }
 

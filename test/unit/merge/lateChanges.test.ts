@@ -80,7 +80,7 @@ test('a budget for a deleted task does not go to its namesake in another month',
     const doc = fork(client, base.doc)
     applyToDoc(
       doc,
-      { steps: [{ type: 'edit', block: id, from, to: text.length, text: words }], verdicts: {} },
+      { steps: [{ type: 'edit', block: id, from, to: text.length, text: words }], decisions: {} },
       testId,
     )
     return doc

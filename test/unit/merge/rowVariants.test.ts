@@ -773,7 +773,7 @@ function typed(base: Base, before: Version, { after, words }: Typing): Version {
       to: length,
       text: words,
     }))
-  applyToDoc(doc, { steps, verdicts: {} }, testId)
+  applyToDoc(doc, { steps, decisions: {} }, testId)
   const text = base.read(doc)
   return { ...before, doc, text, view: viewOf(text, before.names) }
 }

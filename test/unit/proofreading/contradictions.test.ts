@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
-import { verdictKey } from '#shared/plan/decisions/verdicts.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { wordsDecision } from '#shared/plan/decisions/parts.ts'
 import { contradictionsOf } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
@@ -154,12 +155,10 @@ test('[R16] a task is compared with the other cells of its row', async () => {
 
 test('[R16] both being right holds until either value changes', () => {
   const { front, blocks } = readSource(`${MARCH}春游，车费2000元（经费：2050元）`, testId)
-  const verdicts = Object.fromEntries(
-    found({ front, blocks }).map(({ judged }) => [verdictKey(judged), 'right' as const]),
-  )
+  const decisions = decisionsOf(found({ front, blocks }).map(({ judged }) => wordsDecision(judged)))
   const after = (from: string, to: string): string[] =>
     inShort({
-      front: { ...front, verdicts },
+      front: { ...front, decisions },
       blocks: blocks.map((block) => ({ ...block, text: block.text.replace(from, to) })),
     })
   expect(after('春游', '踏青')).toEqual([])

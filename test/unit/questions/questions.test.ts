@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { check } from '#shared/plan/check/check.ts'
 import { blockLabels } from '#shared/plan/numbering/numbering.ts'
-import { type SumRole, sumVerdicts, verdictKey } from '#shared/plan/decisions/verdicts.ts'
+import type { SumRole } from '#shared/plan/decisions/decision.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { sumDecision, wordsDecision } from '#shared/plan/decisions/parts.ts'
 import { listPlaces, placesToCheck } from '#shared/questions/placesToCheck.ts'
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
+import { checkText } from '#shared/questions/checkText.ts'
 import { openQuestions } from '#shared/questions/questions.ts'
 import type { SumPlace } from '#shared/questions/question.ts'
 import { settledSums } from '#shared/questions/sum.ts'
@@ -23,7 +26,7 @@ type Read = ReturnType<typeof read>
 function decided({ front, blocks, plan }: Read, role: SumRole): Read {
   const sum = plan.budget?.leftOut[0]
   if (sum === undefined) throw new Error('no sum is left out')
-  const judged = { ...front, verdicts: sumVerdicts(sum, role) }
+  const judged = { ...front, decisions: decisionsOf([sumDecision(sum, role)]) }
   return { front: judged, blocks, plan: readPlan(judged, blocks) }
 }
 
@@ -116,8 +119,11 @@ describe('检查', () => {
   test('does not list a month that a member confirmed in an earlier release', () => {
     const text = read('一、月程安排\n三月：\n1、5月中旬举办歌会\n四月：\n1、棋赛')
     const { block, title } = text.plan.monthly[0] ?? expect.unreachable()
-    const key = verdictKey({ block, quote: title ?? '', metric: 'months 5' })
-    const kept = { ...text, front: { ...text.front, verdicts: { [key]: 'right' as const } } }
+    const decision = wordsDecision({ block, quote: title ?? '', metric: 'months 5' })
+    const kept = {
+      ...text,
+      front: checkText({ ...text, front: { ...text.front, decisions: decisionsOf([decision]) } }).front,
+    }
     expect([places(text), places(kept)]).toEqual([['month-differs'], []])
   })
 

@@ -38,7 +38,7 @@ function reworded(text: ReadText, old: string, words: string): ReadText {
   const block = text.blocks.find((one) => one.text.includes(old)) ?? expect.unreachable()
   const from = block.text.indexOf(old)
   const edit = { type: 'edit', block: block.id, from, to: from + old.length, text: words } as const
-  return readText(applyToText(text, { steps: [edit], verdicts: {} }))
+  return readText(applyToText(text, { steps: [edit], decisions: {} }))
 }
 
 test('[R19] a dropped row asks once its line has changed beyond recognition, until it is kept', () => {

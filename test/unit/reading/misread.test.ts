@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { enteredKey, verdictKey, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
+import { type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { type Quoted, rowDecision, valueDecision } from '#shared/plan/decisions/parts.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { namesIn } from '#shared/reading/reader/values/people.ts'
@@ -8,15 +9,11 @@ import { itemsOf, planGoalsOf, planOf } from '../../harness/reading.ts'
 
 const TITLE = '2027年工会工作计划'
 
-/** The plan with the verdicts that an earlier release stored for the block that has these words. */
-function decided(
-  text: string,
-  words: string,
-  verdictsOf: (block: Parameters<typeof verdictKey>[0]['block']) => Verdicts,
-) {
+/** The plan with the decisions that an earlier release stored for the block that has these words. */
+function decided(text: string, words: string, decisionsFor: (block: Quoted['block']) => Decisions) {
   const { front, blocks } = readSource(text, testId)
   const { id } = blocks.findLast((block) => block.text.includes(words)) ?? expect.unreachable()
-  return readPlan({ ...front, verdicts: verdictsOf(id) }, blocks)
+  return readPlan({ ...front, decisions: decisionsFor(id) }, blocks)
 }
 
 const outing = (time: string): string =>
@@ -61,8 +58,8 @@ describe('the price of each gift', () => {
   test('[O5] stays a goal that a member confirmed or gave a value', () => {
     const text = `${TITLE}\n一、主要工作\n${GIFT}。`
     const goal = { quote: GIFT, metric: '粽子礼盒' }
-    const confirmed = decided(text, GIFT, (block) => ({ [verdictKey({ ...goal, block })]: 'right' }))
-    const entered = decided(text, GIFT, (block) => ({ [enteredKey({ ...goal, block }, 'target')]: 'right' }))
+    const confirmed = decided(text, GIFT, (block) => decisionsOf([rowDecision({ ...goal, block }, 'kept')]))
+    const entered = decided(text, GIFT, (block) => decisionsOf([valueDecision({ ...goal, block }, 'target')]))
     const owned = planOf(text.replace('。', '（负责人：孙梅）。'))
     for (const { goals } of [confirmed, entered, owned]) expect(goals).toMatchObject([{ value: 150 }])
   })
@@ -110,7 +107,9 @@ describe('the meeting in a plan’s head', () => {
 
   test('[O5] stays an item that a member confirmed', () => {
     const quote = 'Committee Meeting 3rd February 2027'
-    const plan = decided(english(quote), quote, (block) => ({ [verdictKey({ block, quote })]: 'right' }))
+    const plan = decided(english(quote), quote, (block) =>
+      decisionsOf([rowDecision({ block, quote }, 'kept')]),
+    )
     expect(plan.monthly).toHaveLength(2)
   })
 })

@@ -2,13 +2,9 @@ import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { Plan } from '#shared/plan/plan.ts'
 import { sourceOf } from '#shared/plan/blocks/sourceOf.ts'
-import {
-  COSTS_INCLUDE_ENTRIES,
-  type SumRole,
-  sumVerdicts,
-  type Verdict,
-  type Verdicts,
-} from '#shared/plan/decisions/verdicts.ts'
+import type { SumRole } from '#shared/plan/decisions/decision.ts'
+import { type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { sumDecision } from '#shared/plan/decisions/parts.ts'
 import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
 import { excessOf, taskTableOf } from '#shared/reading/table/table.ts'
 import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
@@ -38,11 +34,11 @@ function accountOf(text: ReadText) {
   }
 }
 
-const judged = ({ front, blocks }: ReadText, verdicts: Verdicts) =>
-  readText({ front: { ...front, verdicts: { ...front.verdicts, ...verdicts } }, blocks })
+const judged = ({ front, blocks }: ReadText, decisions: Decisions) =>
+  readText({ front: { ...front, decisions: { ...front.decisions, ...decisions } }, blocks })
 function decided(text: ReadText, quote: string, role: SumRole) {
   const sums = text.plan.budget?.leftOut.filter((one) => one.quote === quote) ?? []
-  return sums.reduce((now, sum) => judged(now, sumVerdicts(sum, role)), text)
+  return sums.reduce((now, sum) => judged(now, decisionsOf([sumDecision(sum, role)])), text)
 }
 
 describe('[R14] the lines of a budget section are costs', () => {
@@ -96,7 +92,10 @@ describe('[R14] the lines of a budget section are costs', () => {
 
   test('a line below the total stays undecided when the total is confirmed', () => {
     const text = en('Budget', 'Hall £600', 'Band £300', 'Total £1,000', 'Margin £250')
-    const after = judged(text, sumVerdicts(text.plan.budget?.stated ?? expect.fail(), 'stated'))
+    const after = judged(
+      text,
+      decisionsOf([sumDecision(text.plan.budget?.stated ?? expect.fail(), 'stated')]),
+    )
     expect(accountOf(after)).toMatchObject({ total: 900, stated: 1000, leftOut: ['250 unclear'] })
   })
 
@@ -134,7 +133,10 @@ describe('[R14] the lines of a budget section are costs', () => {
 
   test('such a cost stays one when a member says what the total is', () => {
     const text = inBudget('报名费：600元', '车费：900元', '合计：1500元')
-    const after = judged(text, sumVerdicts(text.plan.budget?.stated ?? expect.fail(), 'stated'))
+    const after = judged(
+      text,
+      decisionsOf([sumDecision(text.plan.budget?.stated ?? expect.fail(), 'stated')]),
+    )
     expect(accountOf(after)).toMatchObject({ total: 1500, stated: 1500, leftOut: [] })
   })
 
@@ -304,9 +306,10 @@ describe('[R14] a member’s decision', () => {
 
   test('says whether the costs include the budgets of the entries', () => {
     const text = zh('一、活动安排', '4月：健步走（经费：3000元）', '二、经费预算', '文体活动：5000元')
-    const totalIf = (verdict: Verdict) => accountOf(judged(text, { [COSTS_INCLUDE_ENTRIES]: verdict })).total
+    const totalIf = (includeEntries: boolean) =>
+      accountOf(judged(text, decisionsOf([{ about: 'costs', includeEntries: includeEntries }]))).total
     expect(tableIn(text)).toMatchObject({ combination: 'undecided', undecided: 1 })
-    expect([totalIf('right'), totalIf('wrong')]).toEqual([5000, 8000])
+    expect([totalIf(true), totalIf(false)]).toEqual([5000, 8000])
   })
 })
 

@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest'
-import { sumVerdicts, verdictKey } from '#shared/plan/decisions/verdicts.ts'
 import { applyToText } from '#shared/writing/change/change.ts'
 import { type OperationRequest, writeRequests } from '#shared/writing/requests/request.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText } from '#shared/writing/write.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { sumDecision } from '#shared/plan/decisions/parts.ts'
 import { testId } from '../../harness/ids.ts'
 import { entryWith, planOf, rowsIn, written } from '../../harness/operations.ts'
+import { oldRejections } from '../../harness/verdicts.ts'
 
 const SHOWER = '9月底前新建一间淋浴房，预算6400元'
 const FISHING = '春季组织一次钓鱼比赛，预算900元'
@@ -22,7 +24,7 @@ function droppedEarlier(sentence: string, quote = sentence): ReadText {
   const { id: block } = text.blocks.at(-1) ?? expect.unreachable()
   const { front, blocks } = applyToText(text, {
     steps: [],
-    verdicts: { [verdictKey({ block, quote })]: 'wrong' },
+    decisions: oldRejections([{ block, quote }]),
   })
   return { blocks, ...text.reread(front, blocks) }
 }
@@ -99,7 +101,9 @@ test('[O5] the goal that 0.8 left beside a season’s item keeps its budget afte
     quote: '900元',
     title: '春季组织一次钓鱼比赛',
   }
-  const counted = readText(applyToText(text, { steps: [], verdicts: sumVerdicts(sum, 'counted') }))
+  const counted = readText(
+    applyToText(text, { steps: [], decisions: decisionsOf([sumDecision(sum, 'counted')]) }),
+  )
   expect(inShort(counted)).toEqual(['goal 春季组织一次钓鱼比赛 900'])
 })
 

@@ -5,11 +5,11 @@ import * as Y from 'yjs'
 import { hasDigest } from '../../../client/sync/recovery/hasDigest.ts'
 import { disableFormattingCleanup } from '../../../client/sync/yjs/formattingCleanup.ts'
 import { BlockId, type PlanId } from '#shared/plan/ids.ts'
-import { encodeName, nameKey } from '#shared/plan/decisions/nameKeys.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { readDecisions, writeDecisions } from '#shared/text/decisions.ts'
 import { contentOf } from '#shared/text/digest.ts'
 import { dismissNote, readNotes, writeNotes } from '#shared/text/draftNotes.ts'
 import { BODY, FRONT, SCHEMA_VERSION } from '#shared/text/schema.ts'
-import { readVerdicts, writeVerdicts } from '#shared/text/verdicts.ts'
 import { digestRequestFrame, MESSAGE } from '#shared/wire/messages.ts'
 import { FIRST_SEED, sampled } from '../../harness/cases.ts'
 import { InProcessRelay } from '../../harness/inProcessRelay.ts'
@@ -123,14 +123,18 @@ test('[W20] notes and former names reach only writers, and a new writer’s copy
   const early = await open(local, plan, local.member('delegate'))
   writeNotes(doc, [{ block: BlockId.parse('b1'), kind: 'result', text: '〖1〗', quote: '〖2〗' }])
   dismissNote(doc, readNotes(doc)[0]?.key ?? '')
-  writeVerdicts(doc, { [nameKey('林晓')]: 'right', [nameKey('周平')]: 'right' })
+  writeDecisions(doc, decisionsOf(['林晓', '周平'].map((name) => ({ about: 'name', name }))))
+  // 0.9 had a name in the key, which outlives its value.
+  const oldKey = `verdict.1.name ${Array.from('孙梅', (unit) => unit.charCodeAt(0).toString(36)).join('_')}`
+  doc.getMap('front').set(oldKey, 'right')
+  doc.getMap('front').delete(oldKey)
   await saved(writer.client)
   const late = await open(local, plan, local.member('reader'))
   for (const one of [early, late]) {
     expect(hasDigest(one.client.doc, await digestFor(one))).toBe(true)
     expect(wordsIn(one.frames)).toEqual([])
-    expect(Buffer.concat(one.frames).includes(encodeName('周平'))).toBe(false)
-    expect(readVerdicts(one.client.doc)).toEqual({ [nameKey('林晓')]: 'right' })
+    expect(['周平', oldKey].filter((words) => Buffer.concat(one.frames).includes(words))).toEqual([])
+    expect(Object.values(readDecisions(one.client.doc) ?? {})).toEqual([{ about: 'name', name: '林晓' }])
   }
 
   // The worker's replica is whole again, and her copy neither changes the text nor passes for it.

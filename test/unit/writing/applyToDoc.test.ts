@@ -39,7 +39,7 @@ test('edits across line breaks, formats and surrogate pairs reach a colleague as
         blocks = applyStep(blocks, step)
         return step
       })
-      applyToDoc(doc, { steps, verdicts: {} }, testId)
+      applyToDoc(doc, { steps, decisions: {} }, testId)
       expect(blocksOfDoc(theirs).blocks.map(({ text }) => text)).toEqual(blocks.map(({ text }) => text))
     }),
     { seed: 76, numRuns: 300 },

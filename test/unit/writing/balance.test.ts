@@ -155,7 +155,7 @@ test('lines that typing has outdated stay as they are, until the author has them
   const stale = after(readText({ front: FULL.front, blocks }), allot('棋赛', '2100元'))
   expect(sectionOf(stale)).toEqual(sectionOf(FULL))
   const steps = wrongTotals(stale.plan).flatMap((line) => balanceEdit(stale, line) ?? [])
-  expect(sectionOf(readText(applyToText(stale, { steps, verdicts: {} }))).slice(1)).toEqual([
+  expect(sectionOf(readText(applyToText(stale, { steps, decisions: {} }))).slice(1)).toEqual([
     '各项任务经费（见附件）：8100元',
     '报刊：600元',
     '超出预算的经费：700元',

@@ -1,12 +1,13 @@
 /** The writer's operations on costs, sums and the total budget. */
 import { describe, expect, test } from 'vitest'
-import { renamedKey } from '#shared/plan/decisions/renames.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { undecidedSums } from '#shared/reading/table/table.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { isInRunningText, previewEdits, write } from '#shared/writing/write.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { renameDecision } from '#shared/plan/decisions/renames.ts'
 import { testId } from '../../harness/ids.ts'
 import { costWith, entryWith, linesIn, planOf, rowsIn, tableOf, written } from '../../harness/operations.ts'
 
@@ -65,7 +66,7 @@ describe.each(Object.entries(LAYOUTS))('costs in %s', (name, [source, edited, ad
   test('take a new title and amount, and their total follows', () => {
     const after = written(text, set(text, '奖品', { what: '纪念品', budget: '3500' }))
     expect([bodyOf(after), costsOf(after)]).toEqual([edited, ['纪念品 3500', '场地 1500']])
-    expect(after.front.verdicts).toEqual({ [renamedKey('奖品', '纪念品')]: 'right' })
+    expect(after.front.decisions).toEqual(decisionsOf([renameDecision('奖品', '纪念品')]))
   })
 
   test('are joined by new ones before their total', () => {
@@ -185,7 +186,7 @@ describe('a cost that the rules would not count', () => {
       [operation, set(text, '场地', { budget: '900' })],
       testId,
     )
-    expect([[...refused], change.steps.length, change.verdicts]).toEqual([[[0, 'notSuggestible']], 2, {}])
+    expect([[...refused], change.steps.length, change.decisions]).toEqual([[[0, 'notSuggestible']], 2, {}])
   })
 })
 

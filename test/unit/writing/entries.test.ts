@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { type Verdict, verdictKey } from '#shared/plan/decisions/verdicts.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { questionsOf } from '#shared/reading/reader/questions.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { rowDecision } from '#shared/plan/decisions/parts.ts'
 import { fixOf } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
 import { entryWith, linesIn, rowsIn, textOf, written } from '../../harness/operations.ts'
@@ -117,9 +118,9 @@ describe('[R13] changing an entry’s kind', () => {
   })
 })
 
-function judged(text: ReadText, verdict: Verdict, kind: 'goals' | 'monthly'): ReadText {
-  const verdicts = Object.fromEntries(text.plan[kind].map((one) => [verdictKey(one), verdict]))
-  return readText({ front: { ...text.front, verdicts }, blocks: text.blocks })
+function dropped(text: ReadText, kind: 'goals' | 'monthly'): ReadText {
+  const decisions = decisionsOf(text.plan[kind].map((one) => rowDecision(one, 'dropped')))
+  return readText({ front: { ...text.front, decisions }, blocks: text.blocks })
 }
 
 const titlesAfter = (lines: string, words: string, kind: EntryKind): string[] => {
@@ -268,9 +269,9 @@ test('全年 takes an item out of its month, although its sentence has that word
   expect(rowsIn(next).map(({ cells }) => cells.time)).toContain('11月 上旬')
 })
 
-describe('[R11] verdicts', () => {
+describe('[R11] decisions', () => {
   test('a rejected entry stays rejected when its words change with another’s', () => {
-    const text = judged(proseOf('5月举办不少于200人参加的运动会。'), 'wrong', 'monthly')
+    const text = dropped(proseOf('5月举办不少于200人参加的运动会。'), 'monthly')
     expect(text.sourceOf(entryWith(text, '运动会').block)?.reading.monthly[0]?.quote).toContain('200人')
     const after = written(text, {
       type: 'set',

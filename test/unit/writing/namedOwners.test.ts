@@ -1,6 +1,7 @@
 /** An owner whom the row's sentence names is stored as an answer, and adds no label. */
 import { describe, expect, test } from 'vitest'
-import { rejectedBlocks } from '#shared/plan/decisions/verdicts.ts'
+import { decidedBlocks } from '#shared/plan/decisions/decisions.ts'
+import { isDrop } from '#shared/plan/decisions/parts.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { ownerOffers } from '#shared/reading/table/ownerOffers.ts'
 import { applyToText } from '#shared/writing/change/change.ts'
@@ -15,7 +16,7 @@ const ownersIn = (text: ReadText): string[] => rowsIn(text).map(({ cells }) => c
 const offersIn = (text: ReadText, members: string[] = []): string[][] => [
   ...ownerOffers(text.plan, text.text.blocks, rowsIn(text), {
     members,
-    verdicts: text.front.verdicts,
+    decisions: text.front.decisions,
   }).values(),
 ]
 const own = (words: string, owners: string): Edit => set(words, { owners })
@@ -42,7 +43,7 @@ describe('[R17] a name in the sentence becomes the owner of that row alone, and 
     const before = planOf(body)
     const text = after(before, own(words, name))
     expect([linesIn(text), ownersIn(text)]).toEqual([linesIn(before), owners])
-    expect(rejectedBlocks(text.front.verdicts).size).toBe(0)
+    expect(decidedBlocks(text.front.decisions, isDrop).size).toBe(0)
   })
 
   test('the typed plan and the annex have her', () => {
@@ -116,7 +117,7 @@ describe('the owner can be changed and cleared', () => {
     (names) => {
       const now = after(text, ...names.map((name) => own('棋赛', name)))
       expect([linesIn(now), ownersIn(now)]).toEqual([linesIn(before), [names.at(-1), '']])
-      expect(rejectedBlocks(now.front.verdicts).size).toBe(0)
+      expect(decidedBlocks(now.front.decisions, isDrop).size).toBe(0)
     },
   )
 

@@ -1,12 +1,12 @@
 /** Reordering, deleting and dropping rows, and the places and numbers of a table's rows. */
 import { describe, expect, test } from 'vitest'
-import { verdictKey } from '#shared/plan/decisions/verdicts.ts'
 import { openQuestions } from '#shared/questions/questions.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { isInRunningText, readText, write } from '#shared/writing/write.ts'
 import { testId } from '../../harness/ids.ts'
 import { costWith, entryWith, linesIn, planOf, rowsIn, tableOf, written } from '../../harness/operations.ts'
+import { oldRejections } from '../../harness/verdicts.ts'
 
 const reorder = (text: ReadText, words: string, place: 'before' | 'after', other: string): Operation => ({
   type: 'reorder',
@@ -94,7 +94,7 @@ describe('reordering', () => {
   ])('items %s are refused, and nothing changes', (_name, source) => {
     const text = planOf(source)
     const { change, refused } = write(text, [reorder(text, '体检', 'before', '春游')], testId)
-    expect([change, [...refused.values()]]).toEqual([{ steps: [], verdicts: {} }, ['fixedOrder']])
+    expect([change, [...refused.values()]]).toEqual([{ steps: [], decisions: {} }, ['fixedOrder']])
   })
 })
 
@@ -280,6 +280,6 @@ test('a dropped item counts again once its words are made an item', () => {
 
 test('a released verdict against prose does not drop an item block with the same words', () => {
   const { front, blocks, plan } = planOf(PLACES['an item block'][0])
-  const verdicts = Object.fromEntries(plan.monthly.map((item) => [verdictKey(item), 'wrong' as const]))
-  expect(readText({ front: { ...front, verdicts }, blocks }).plan.monthly).toHaveLength(2)
+  const decisions = oldRejections(plan.monthly)
+  expect(readText({ front: { ...front, decisions }, blocks }).plan.monthly).toHaveLength(2)
 })

@@ -1,7 +1,6 @@
 /** A new title changes no other cell and no other row, and a budget that two rows share stays one sum. */
 import { expect, test } from 'vitest'
 import { withoutLabelled } from '#shared/plan/fields/fields.ts'
-import { verdictKey } from '#shared/plan/decisions/verdicts.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
@@ -9,6 +8,8 @@ import { entryIn } from '#shared/writing/fields/entry.ts'
 import { type Changes, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { rowDecision } from '#shared/plan/decisions/parts.ts'
 import { testId } from '../../harness/ids.ts'
 import { entryWith, linesIn, rowsIn, textOf, written } from '../../harness/operations.ts'
 
@@ -92,8 +93,8 @@ test('an entry that was read from the old words too is named, and leaves its bud
 
 test('a rejected entry gets no fields, which the paper would print', () => {
   const { front, blocks, plan } = proseOf('6月举办讲座，参加者达200人。')
-  const verdicts = Object.fromEntries(plan.goals.map((goal) => [verdictKey(goal), 'wrong' as const]))
-  const after = set(readText({ front: { ...front, verdicts }, blocks }), '讲座', { what: '7月举办讲座' })
+  const decisions = decisionsOf(plan.goals.map((goal) => rowDecision(goal, 'dropped')))
+  const after = set(readText({ front: { ...front, decisions }, blocks }), '讲座', { what: '7月举办讲座' })
   expect([linesIn(after).at(-1), rowsOf(after)]).toEqual(['7月举办讲座，参加者达200人。', ['举办讲座|7月']])
 })
 

@@ -152,7 +152,7 @@ describe('adding a block', () => {
   test('an entry without words is refused', () => {
     const operation: AddEntry = { type: 'add', id: testId(), kind: 'goal', changes: { what: ' ' } }
     expect(write(textOf(PLAN), [operation], testId)).toEqual({
-      change: { steps: [], verdicts: {} },
+      change: { steps: [], decisions: {} },
       refused: new Map([[0, 'needsWhat']]),
     })
   })

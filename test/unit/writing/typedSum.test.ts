@@ -1,10 +1,10 @@
 /** A sum that was only partly read is not counted until the author types what it comes to. */
 import { expect, test } from 'vitest'
-import { isSumKey } from '#shared/plan/decisions/verdicts.ts'
 import { totalBudget, uncountedSums } from '#shared/reading/budget/total.ts'
 import { openQuestions } from '#shared/questions/questions.ts'
 import type { DecideSum } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
+import { allAbout } from '#shared/plan/decisions/decisions.ts'
 import { costWith, entryWith, linesIn, planOf, tableOf, written } from '../../harness/operations.ts'
 
 const inBudget = (body: string): ReadText =>
@@ -36,7 +36,7 @@ test.each([
   expect(text.plan.budget?.leftOut.map(({ reason }) => reason).join()).toMatch(/^(?:partial|rate)$/u)
   const after = written(text, { ...counting(text), total: '960' })
   expect([linesIn(after).at(-1), costsOf(after), openQuestions(after)]).toEqual([line, [`${title} 960`], []])
-  expect(Object.keys(after.front.verdicts ?? {}).filter(isSumKey)).toEqual([])
+  expect(allAbout('sum', after.front.decisions)).toEqual([])
 })
 
 test('such a cost is edited and deleted like any other', () => {

@@ -63,7 +63,7 @@ export const reviewWords = messages({
       title: '计划名称',
       organisation: '单位',
       period: '计划期间',
-      verdict: '是否计入',
+      decision: '是否计入',
       format: '格式或属性',
     },
     sumRoles: {
@@ -152,7 +152,7 @@ export const reviewWords = messages({
       title: 'Plan title',
       organisation: 'Organisation',
       period: 'Plan period',
-      verdict: 'Whether it counts',
+      decision: 'Whether it counts',
       format: 'Format or properties',
     },
     sumRoles: {

@@ -15,7 +15,7 @@ import { offerWords } from './messages.ts'
 
 function offersIn(typed: TypedPlanState, members: readonly string[]): NotesByRow {
   const { plan, text, front } = typed
-  const offers = ownerOffers(plan, text.blocks, tableOf(typed).rows, { members, verdicts: front.verdicts })
+  const offers = ownerOffers(plan, text.blocks, tableOf(typed).rows, { members, decisions: front.decisions })
   return new Map(
     Array.from(offers, ([key, names]) => [key, { offeredOwner: names.join(separatorFor(names.join(''))) }]),
   )

@@ -75,7 +75,7 @@ export function SumList({ grid, root, onGo }: Props): ReactNode {
           </Button>
         )}
         {buttonsOf(question)
-          .filter(({ isVerdict }) => canDecide || !isVerdict)
+          .filter(({ isDecision }) => canDecide || !isDecision)
           .map(({ label }) => (
             <Button
               key={label}

@@ -17,8 +17,8 @@ import { isAsWritten, noteLostDash, writeChoice } from './writeChoice.ts'
 export type AnswerButton = {
   /** Unique among its question's buttons. */
   label: string
-  /** It stores a verdict or a correction, which a suggestion cannot carry. */
-  isVerdict: boolean
+  /** It stores a decision, which a suggestion cannot carry. */
+  isDecision: boolean
   effect: Answer | ((editor: Editor, anchor: HTMLElement) => void)
 }
 
@@ -49,7 +49,7 @@ function choiceButtons({ ref, choices }: QuestionOf<'doubt'>): AnswerButton[] {
         : [sumText(choices.amount)]
   return labels.map((label, choice) => ({
     label,
-    isVerdict: isAsWritten(choices, choice),
+    isDecision: isAsWritten(choices, choice),
     effect: (editor) => writeChoice(editor, ref, choices, choice),
   }))
 }
@@ -57,7 +57,7 @@ function choiceButtons({ ref, choices }: QuestionOf<'doubt'>): AnswerButton[] {
 export function buttonsOf(question: Asked): AnswerButton[] {
   const buttons = question.answers.map((answer) => ({
     label: labelOf(answer, question),
-    isVerdict: answer.name !== 'rewrite' && answer.name !== 'correctTotal',
+    isDecision: answer.name !== 'rewrite' && answer.name !== 'correctTotal',
     effect: answer,
   }))
   if (question.kind !== 'doubt') return buttons
@@ -65,7 +65,7 @@ export function buttonsOf(question: Asked): AnswerButton[] {
     noteLostDash(editor, question.entry)
     requestFix(anchor, question.ref, fieldOf(question))
   }
-  const form = { label: messagesNow(reviewWords).correct, isVerdict: false, effect: openForm }
+  const form = { label: messagesNow(reviewWords).correct, isDecision: false, effect: openForm }
   return [...choiceButtons(question), ...buttons, form]
 }
 

@@ -1,8 +1,9 @@
 import type { Editor } from '@tiptap/core'
-import { asReadKey, lostDashKey } from '#shared/plan/decisions/verdicts.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { readingDecision } from '#shared/plan/decisions/parts.ts'
+import { writeDecisions } from '#shared/text/decisions.ts'
 import { type EntryQuestion, fieldsOf } from '#shared/questions/choices.ts'
 import { type FieldValues, hasValues, type Reading } from '#shared/reading/reader/entries.ts'
-import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { langFor } from '#shared/writing/fields/fieldWords.ts'
 import { applyToEditor } from '../../../editor/commands/write.ts'
 import { readingAt } from '../../../editor/readings/entryRefs.ts'
@@ -32,16 +33,16 @@ export function noteLostDash({ state }: Editor, entry: Reading): void {
   const hasOthers =
     isCause && typedPlanOf(state)?.plan.goals.some(({ doubt }) => doubt?.reason === 'lost-dash')
   const doc = bindingOf(state)?.doc
-  if (hasOthers && doc) writeVerdicts(doc, { [lostDashKey(entry.block)]: 'right' })
+  if (hasOthers && doc) writeDecisions(doc, decisionsOf([{ about: 'lostDash', block: entry.block }]))
 }
 
 /** Confirms a doubtful reading, as one undo step. The text stays as it is. */
 const keepAsRead = (editor: Editor, entry: Reading): void =>
-  applyToEditor(editor, { steps: [], verdicts: { [asReadKey(entry)]: 'right' } })
+  applyToEditor(editor, { steps: [], decisions: decisionsOf([readingDecision(entry)]) })
 
 /**
  * Answers a question about the editor's current text, in one undo step. Another value is written into the text, as
- * the form would. A value that is still in doubt then is confirmed by a verdict.
+ * the form would. A value that is still in doubt then is confirmed by a decision.
  */
 export function writeChoice(editor: Editor, ref: EntryRef, question: EntryQuestion, choice: number): void {
   const { kind, entry } = question

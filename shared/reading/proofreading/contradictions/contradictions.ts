@@ -14,8 +14,8 @@ import {
   withoutBracketedFields,
 } from '#shared/plan/fields/fields.ts'
 import { hashOf } from '#shared/plan/lib/hash.ts'
-import { namesOf } from '#shared/plan/decisions/nameKeys.ts'
-import { judgedBlocks, verdictKey } from '#shared/plan/decisions/verdicts.ts'
+import { allAbout, decidedBlocks } from '#shared/plan/decisions/decisions.ts'
+import { areWordsRight } from '#shared/plan/decisions/parts.ts'
 import {
   doubtedField,
   FIELDS_OF,
@@ -254,17 +254,18 @@ function statementsAbout(subjects: readonly Subject[], statements: readonly Stat
 }
 
 /** The open contradictions of a plan, in text order: one for each entry and field. `members` are people's names. */
-export function contradictionsOf(
-  whole: PlanReading & { front: Front },
-  members: readonly string[] = [],
-): Contradiction[] {
+export function contradictionsOf(whole: PlanReading, members: readonly string[] = []): Contradiction[] {
   const { front, plan, text, sources } = whole
   const entries = Map.groupBy<string, Reading>([...plan.monthly, ...plan.goals], ({ block }) => block)
   const setting = { range: planRange(plan) ?? ANY_YEAR, conventions: text.conventions }
-  const findNames = nameFinder(plan, members, namesOf(front.verdicts))
+  const findNames = nameFinder(
+    plan,
+    members,
+    allAbout('name', front.decisions).map(({ name }) => name),
+  )
   const knownNamesIn = (words: string): Statement[] =>
     findNames(words).map(({ start, end }) => nameAt(words.slice(start, end), start))
-  const judged = judgedBlocks(front.verdicts)
+  const judged = decidedBlocks(front.decisions)
   const rows = Map.groupBy(sources(), rowOf)
   const statementsIn = (source: BlockSource, hasEntered: boolean): Statement[] => {
     const { text: prose, stated } = statementsOf(source)
@@ -345,7 +346,7 @@ export function contradictionsOf(
       )
     })
   }
-  const isOpen = ({ judged: key }: Contradiction): boolean => front.verdicts?.[verdictKey(key)] !== 'right'
+  const isOpen = ({ judged: key }: Contradiction): boolean => !areWordsRight(key, front.decisions)
   const restated = Map.groupBy(
     restatementsOf(whole, setting).map(([item, { quote }]) =>
       contradiction(item, 'due', cellsOf(item, plan.lang).time, [{ words: quote }]),
@@ -369,7 +370,7 @@ function contradiction(
   const { block, quote } = entry
   const stated = [...new Set(list.map(({ words, quote: sentence }) => sentence ?? words))]
   const value = isBlank(shown) ? '' : shown
-  // A verdict's key ignores years, so unhashed it would not tell 2000元 from 2050元.
+  // A decision's hash ignores years, so unhashed it would not tell 2000元 from 2050元.
   const judged = { block, metric: field, quote: hashOf([...stated, value].join('\n')).toString(36) }
   return { kind: 'contradiction', block, quote, entry, field, stated, value, judged }
 }

@@ -3,7 +3,7 @@ import type { Front } from '#shared/plan/blocks/block.ts'
 import type { FieldName } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { enteredKey } from '#shared/plan/decisions/verdicts.ts'
+import { wasEntered } from '#shared/plan/decisions/parts.ts'
 import {
   type EntryKind,
   kindOf,
@@ -94,5 +94,5 @@ export const isLabelled = ({ spans }: Placed, field: FieldName): boolean =>
 export const isEntered = (
   { entry, placed }: Pick<Subject, 'entry' | 'placed'>,
   field: FieldName,
-  { verdicts }: Front,
-): boolean => isLabelled(placed, field) || verdicts?.[enteredKey(entry, field)] === 'right'
+  { decisions }: Front,
+): boolean => isLabelled(placed, field) || wasEntered(entry, field, decisions)

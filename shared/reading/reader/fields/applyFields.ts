@@ -88,7 +88,7 @@ export function described({ reading, spans, tails }: Placed, text: string): Read
   }
 }
 
-/** A task keeps its fields' words. So does a quote in prose, by which members' verdicts are stored. */
+/** A task keeps its fields' words. So does a quote in prose, by which members' decisions are stored. */
 function asQuoted({ reading, spans }: Placed, block: Block, whole: Readings): Reading {
   if ('task' in reading && reading.source === 'block') {
     const task = whole.monthly.find(({ source }) => source === 'block')?.task ?? reading.task

@@ -1,8 +1,7 @@
 /** Gives a row the owners whom its sentence names, once a member has said that they are (RULES R17). */
 import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import { memoizeRecent } from '#shared/plan/lib/memoize.ts'
-import { isGiven, type OwnerAnswer } from '#shared/plan/decisions/ownerAnswers.ts'
-import { givenName } from '#shared/plan/decisions/nameKeys.ts'
+import { givenName, type OwnerAnswer } from '#shared/plan/decisions/owners.ts'
 import { isInWord } from '../phrases/knownNames.ts'
 import { areGuessedOwners } from './guesses.ts'
 import type { Placed, Readings } from './placed.ts'
@@ -62,7 +61,7 @@ export function answerFor(
   const place = naming.indexOf(row)
   return place < 0
     ? undefined
-    : { block: row.block, name, kind, place, count: naming.length, isAlone, turn: 1 }
+    : { about: 'owner', block: row.block, name, kind, place, count: naming.length, isAlone, isGiven: true }
 }
 
 /** The names come before those that the rules read, and replace a guess. A label has the last word. */
@@ -88,7 +87,10 @@ export function withNamedOwners<T extends Readings>(
 ): { readings: T; entries: Placed[] } {
   if (answers.length === 0) return found
   const rows = found.entries.map(({ reading }) => reading)
-  const byRow = Map.groupBy(answers.filter(isGiven), (answer) => rowOfAnswer(text, rows, answer))
+  const byRow = Map.groupBy(
+    answers.filter(({ isGiven }) => isGiven),
+    (answer) => rowOfAnswer(text, rows, answer),
+  )
   const entries = found.entries.map((one) =>
     withOwners(text, one, [...new Set(byRow.get(one.reading)?.map(({ name }) => name))]),
   )

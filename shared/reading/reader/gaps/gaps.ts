@@ -4,7 +4,8 @@
  */
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import type { Plan, Section } from '#shared/plan/plan.ts'
-import { rejectedBlocks } from '#shared/plan/decisions/verdicts.ts'
+import { decidedBlocks } from '#shared/plan/decisions/decisions.ts'
+import { isDrop } from '#shared/plan/decisions/parts.ts'
 import { isFutureHeading, isPastSection, isReportHeading, startsInPast } from '../front/sections.ts'
 import { signatureIndexes } from '../front/signature.ts'
 import { withoutStruck } from '../text/struck.ts'
@@ -71,7 +72,7 @@ function plannedParts(plan: Plan, written: readonly Block[], front?: Front): Pla
   const found: Found = {
     goals: Map.groupBy(plan.goals, ({ block }) => block),
     items: Map.groupBy(plan.monthly, ({ block }) => block),
-    rejected: rejectedBlocks(front?.verdicts),
+    rejected: decidedBlocks(front?.decisions, isDrop),
   }
   const isReport = review.size === 0 && isReportHeading(plan.title ?? '')
   const parts = partsOf(plan, blocks).flatMap((part) => {

@@ -1,6 +1,6 @@
 /** The names that a plan knows, wherever they stand. The longest wins, and an English one is a whole word. */
 import type { Plan } from '#shared/plan/plan.ts'
-import { givenName } from '#shared/plan/decisions/nameKeys.ts'
+import { givenName } from '#shared/plan/decisions/owners.ts'
 import type { Span } from '../text/clauses.ts'
 import { parseTime } from '../values/time.ts'
 

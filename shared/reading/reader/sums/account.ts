@@ -6,7 +6,7 @@ import { endOfWords, tailsIn, withoutLabelled } from '#shared/plan/fields/fields
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Budget, Goal, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
-import { COSTS_INCLUDE_ENTRIES, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
+import { decisionOn, type Decisions } from '#shared/plan/decisions/decisions.ts'
 import type { Reading } from '../fields/spans.ts'
 import { withCheckedBalance } from './balance.ts'
 import { claimsOf } from './claims.ts'
@@ -76,7 +76,7 @@ const isFactorOf = (cost: Sum, { amount, start, quote, value, unit }: Goal): boo
 function correctedEntries(
   plan: Plan,
   accounts: readonly Account[],
-  verdicts: Verdicts,
+  decisions: Decisions,
 ): Map<Reading, Reading | null> {
   const corrected = new Map<Reading, Reading | null>()
   const goals = Map.groupBy(plan.goals, ({ block }) => block)
@@ -96,16 +96,16 @@ function correctedEntries(
       role === 'counted' && entries.length === 0
         ? goals.get(found.sum.block)?.find((one) => isFactorOf(found.sum, one))
         : undefined
-    if (factor && !isAuthored(factor, line, verdicts)) corrected.set(factor, null)
+    if (factor && !isAuthored(factor, line, decisions)) corrected.set(factor, null)
     // Among the costs, a sum that may be the total budget is no goal either.
     const isMoney = role !== 'leftOut' || (reason === 'overall' && line.topic === 'budget' && !isDecided)
     // A goal with a budget of its own stays, since that is counted for it.
     const isMisread = goal && !goal.amount && isMoney && entries.length === 0
-    if (isMisread && !(isDecided ? isMarked(goal) : isAuthored(goal, line, verdicts)))
+    if (isMisread && !(isDecided ? isMarked(goal) : isAuthored(goal, line, decisions)))
       corrected.set(goal, null)
     for (const entry of claimants) {
       if (!entries.includes(entry))
-        corrected.set(entry, isBudgetLine(entry, line, verdicts) ? null : withoutBudget(entry))
+        corrected.set(entry, isBudgetLine(entry, line, decisions) ? null : withoutBudget(entry))
       else if (isAsked && typeof costOf(entry, plan) !== 'string')
         corrected.set(entry, {
           ...entry,
@@ -129,7 +129,7 @@ const withoutEnd = (words: string): string => words.slice(0, endOfWords(words))
 
 /**
  * An entry that a member made a cost gives it its words, which other labels or sums may part from its budget. The found
- * title stays in the account, because verdicts are stored under it.
+ * title stays in the account, because decisions are stored under it.
  */
 function costWithTitle(account: Account, { dropped = [], goals, monthly }: Plan): Sum {
   const sum = sumOf(account)
@@ -162,10 +162,10 @@ function costWithTitle(account: Account, { dropped = [], goals, monthly }: Plan)
   return isNamed && !hasNeighbour && !endsInLabel ? sum : { ...sum, title: withoutEnd(words) }
 }
 
-function budgetOf(accounts: readonly Account[], verdicts: Verdicts): Budget {
+function budgetOf(accounts: readonly Account[], decisions: Decisions): Budget {
   const byRole = Map.groupBy(accounts, ({ role }) => role)
   const [stated] = byRole.get('stated') ?? []
-  const answer = verdicts[COSTS_INCLUDE_ENTRIES]
+  const includeEntries = decisionOn({ about: 'costs' }, decisions)?.includeEntries
   return {
     stated: stated ? totalSumOf(stated) : null,
     subtotals: (byRole.get('subtotal') ?? []).map(totalSumOf),
@@ -175,15 +175,15 @@ function budgetOf(accounts: readonly Account[], verdicts: Verdicts): Budget {
       isDecided: one.isDecided,
       hasEntry: one.entries.length > 0,
     })),
-    costsIncludeEntries: answer === undefined ? null : answer === 'right',
+    costsIncludeEntries: includeEntries ?? null,
   }
 }
 
 /** Every sum of the text in order, with its role. */
-export function accountsOf(plan: Plan, text: SumText, verdicts: Verdicts = {}): Account[] {
+export function accountsOf(plan: Plan, text: SumText, decisions: Decisions = {}): Account[] {
   const lines = linesWithSums(plan, text)
   const claims = claimsOf(plan, lines, withoutDuplicates(text))
-  const all = openAccounts(plan, lines, claims, text.conventions.currency, verdicts)
+  const all = openAccounts(plan, lines, claims, text.conventions.currency, decisions)
   const accounts = all.filter(({ isAsked }) => !isAsked)
   findStated(accounts, plan.period)
   settleParts(accounts)
@@ -200,9 +200,9 @@ export function accountsOf(plan: Plan, text: SumText, verdicts: Verdicts = {}): 
 }
 
 /** The plan with its `costs` and `budget`, and with its entries as the account leaves them. */
-export function withSums(plan: Plan, text: SumText, verdicts: Verdicts = {}): Plan {
-  const accounts = accountsOf(plan, text, verdicts)
-  const corrected = correctedEntries(plan, accounts, verdicts)
+export function withSums(plan: Plan, text: SumText, decisions: Decisions = {}): Plan {
+  const accounts = accountsOf(plan, text, decisions)
+  const corrected = correctedEntries(plan, accounts, decisions)
   const correct = <T extends Reading>(entries: T[]): T[] =>
     corrected.size === 0
       ? entries
@@ -214,7 +214,7 @@ export function withSums(plan: Plan, text: SumText, verdicts: Verdicts = {}): Pl
     goals: correct(plan.goals),
     monthly: correct(plan.monthly),
     ...(costs.length > 0 && { costs }),
-    ...(others.length > 0 && { budget: budgetOf(others, verdicts) }),
+    ...(others.length > 0 && { budget: budgetOf(others, decisions) }),
   }
-  return withCheckedBalance(accounted, verdicts)
+  return withCheckedBalance(accounted, decisions)
 }

@@ -4,7 +4,8 @@
  */
 import { type Amount, ceilingOf, type Plan, type Sum, type TotalSum } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
-import { decidedRole, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
+import type { Decisions } from '#shared/plan/decisions/decisions.ts'
+import { decidedRole } from '#shared/plan/decisions/parts.ts'
 import { currencyKey } from '../values/currencies.ts'
 import { balanceLabelOf } from './balanceLabels.ts'
 import { budgetedEntries, combinationOf } from './combination.ts'
@@ -59,7 +60,7 @@ export function balanceOf(plan: Plan): Balance | null {
 }
 
 /** A line for the tasks says that the costs come on top of them. A line that is out of date gets `parts`, as a 合计 does. */
-export function withCheckedBalance(plan: Plan, verdicts: Verdicts): Plan {
+export function withCheckedBalance(plan: Plan, decisions: Decisions): Plan {
   if (!plan.budget || balanceLines(plan).length === 0) return plan
   const budget = { ...plan.budget }
   if (balanceLines(plan, 'tasks').length > 0) budget.costsIncludeEntries ??= false
@@ -67,7 +68,7 @@ export function withCheckedBalance(plan: Plan, verdicts: Verdicts): Plan {
   const checked = (line: TotalSum): TotalSum => {
     const kind = balanceKindOf(line)
     const wanted = kind && balance?.[kind]
-    if (!wanted || decidedRole(line, verdicts)) return line
+    if (!wanted || decidedRole(line, decisions)) return line
     // A plan that overspends has nothing left to allot.
     const value = Math.max(0, signOf(line) * wanted.value)
     return value === line.amount.value ? line : { ...line, parts: { ...wanted, value } }

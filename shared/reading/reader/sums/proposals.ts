@@ -1,15 +1,9 @@
 /** The role that each sum has by its own words and place, or by a member's decision. */
-import { hasAnswer } from '#shared/plan/decisions/answers.ts'
+import type { SumRole } from '#shared/plan/decisions/decision.ts'
+import { decidedBlocks, decisionOn, type Decisions } from '#shared/plan/decisions/decisions.ts'
+import { decidedRole, reasonToAsk, refOfSum, rowState } from '#shared/plan/decisions/parts.ts'
 import type { Amount, Goal, Period, Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
-import {
-  askedReason,
-  decidedRole,
-  judgedBlocks,
-  type SumRole,
-  verdictKey,
-  type Verdicts,
-} from '#shared/plan/decisions/verdicts.ts'
 import { hasOwnField, type Reading } from '../fields/spans.ts'
 import { markerLength } from '../items/proseTask.ts'
 import { isListLine } from '../items/routine.ts'
@@ -79,19 +73,19 @@ function propose(found: Found, line: Line, hasEntry: boolean, period: Period): P
 }
 
 /** Whether a member made this entry, or confirmed it. The account then never removes it. */
-export const isAuthored = (entry: Reading, { blocks }: Line, verdicts: Verdicts): boolean =>
+export const isAuthored = (entry: Reading, { blocks }: Line, decisions: Decisions): boolean =>
   isMarked(entry) ||
-  verdicts[verdictKey(entry)] === 'right' ||
+  rowState(entry, decisions) === 'kept' ||
   hasOwnField(blocks.find(({ id }) => id === entry.block)?.text ?? '', entry)
 
 /** 妇女节活动：3000元 in a budget section is a cost, although its words give a month. */
-export const isBudgetLine = (entry: Reading, line: Line, verdicts: Verdicts): boolean =>
+export const isBudgetLine = (entry: Reading, line: Line, decisions: Decisions): boolean =>
   line.topic === 'budget' &&
   !line.isRow &&
   'task' in entry &&
   entry.source === 'prose' &&
   sentencesIn(line.blocks[0]?.text ?? '').length <= line.sums.length &&
-  !isAuthored(entry, line, verdicts)
+  !isAuthored(entry, line, decisions)
 
 /** 上述活动合计4万元 is no work's budget, even where the import took its line for an item. */
 const isTotalOfSection = (found: Found, { topic, isRow, sums }: Line): boolean =>
@@ -120,9 +114,9 @@ export function openAccounts(
   lines: readonly Line[],
   claims: Claims,
   currency: string,
-  verdicts: Verdicts,
+  decisions: Decisions,
 ): Account[] {
-  const judged = judgedBlocks(verdicts)
+  const judged = decidedBlocks(decisions)
   const withItems = new Set(lines.length === 0 ? [] : plan.monthly.map(({ block }) => block))
   const proposalFor = (
     found: Found,
@@ -138,22 +132,24 @@ export function openAccounts(
     if (claims.repeats.has(found) && line.topic !== 'budget') return SUBTOTAL
     const hasEntry = line.blocks.some(({ id }) => withItems.has(id))
     const own = propose(found, line, hasEntry, plan.period)
-    const isInCosts = line.section !== undefined && hasAnswer(verdicts, line.section.block, 'costs')
+    const isInCosts =
+      line.section !== undefined &&
+      decisionOn({ about: 'section', block: line.section.block }, decisions)?.hasCosts === true
     if (isInCosts && own.reason === 'unclear' && !goal && !hasEntry && isNameAndPrice(line)) return COUNTED
-    const isTarget = goal && (line.topic !== 'budget' || isAuthored(goal, line, verdicts))
+    const isTarget = goal && (line.topic !== 'budget' || isAuthored(goal, line, decisions))
     return isTarget && own.reason !== 'overall' && found.shape !== 'total' ? leftOut('target') : own
   }
   return lines.flatMap((line) =>
     line.sums.map((found): Account => {
       const { sum } = found
       const [claimants = [], goal] = [claims.budgets.get(found), claims.targets.get(found)]
-      const asked = judged.has(sum.block) ? askedReason(sum, verdicts) : undefined
-      const decided = judged.has(sum.block) && !asked ? decidedRole(sum, verdicts) : undefined
+      const asked = judged.has(sum.block) ? reasonToAsk(refOfSum(sum), decisions) : undefined
+      const decided = judged.has(sum.block) && !asked ? decidedRole(sum, decisions) : undefined
       const isTaken = (entry: Reading): boolean =>
-        isBudgetLine(entry, line, verdicts) ||
+        isBudgetLine(entry, line, decisions) ||
         balanceLabelOf(sum.title) !== undefined ||
-        (isTotalOfSection(found, line) && !isAuthored(entry, line, verdicts)) ||
-        (decided === undefined && isOwnLimit(found, line) && !isAuthored(entry, line, verdicts)) ||
+        (isTotalOfSection(found, line) && !isAuthored(entry, line, decisions)) ||
+        (decided === undefined && isOwnLimit(found, line) && !isAuthored(entry, line, decisions)) ||
         (decided !== undefined && decided !== 'counted')
       const entries = claimants.filter((entry) => !isTaken(entry))
       const { role, reason } = asked ? leftOut(asked) : proposalFor(found, line, entries[0], goal)
@@ -171,7 +167,7 @@ export function openAccounts(
         isAsked: asked !== undefined,
         isDecided:
           decided !== undefined ||
-          (goal !== undefined && reason === 'target' && isAuthored(goal, line, verdicts)),
+          (goal !== undefined && reason === 'target' && isAuthored(goal, line, decisions)),
       }
     }),
   )

@@ -1,7 +1,7 @@
 /** Beside a schedule table, a line such as "Exported: 2027-02-11" dates the file and is no task. */
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { isRejectable } from '#shared/plan/decisions/verdicts.ts'
+import { isGuessed } from '#shared/plan/blocks/readAs.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { namesWork } from '../items/workWords.ts'
 
@@ -17,7 +17,7 @@ const CLOSING_DAY = /^\d{4}[\d\s年月日:./-]+[)）]?$/u
 /** A `stamp` is a note by its grammar. A `label` may also name an event. */
 const shapeOf = memoizeWeak((item: MonthlyItem): 'stamp' | 'label' | null => {
   const { quote, time, amount } = item
-  if (time === null || amount !== null || quote.length > MAX_NOTE || !isRejectable(item)) return null
+  if (time === null || amount !== null || quote.length > MAX_NOTE || !isGuessed(item)) return null
   const [date] = datesIn(quote)
   if (date === undefined || !/\d{4}/u.test(quote.slice(date.start, date.end))) return null
   const before = quote.slice(0, date.start)

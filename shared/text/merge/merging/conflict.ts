@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { BlockId } from '#shared/plan/ids.ts'
-import { SUM_ROLES, Verdicts } from '#shared/plan/decisions/verdicts.ts'
+import { Decision, SUM_ROLES } from '#shared/plan/decisions/decision.ts'
 import { idsOf, type Node, textOf, type Versions, withoutSource } from '../node.ts'
 import { Change } from '../storedChange.ts'
 
@@ -27,9 +27,10 @@ export const Conflict = z.object({
   clients: z.array(z.int().nonnegative()).max(MAX_CLIENTS),
   /** How to get from the merged text to our version. */
   patch: Change,
-  /** The verdicts that go with `patch`, so that a row which we dropped comes back dropped. */
-  verdicts: Verdicts.optional(),
-  /** Our decision about a sum. `field` has it too, but only together with words that may change. */
+  /** The decisions that go with `patch`, so that a row which we dropped comes back dropped. */
+  decisions: z.array(Decision).optional(),
+  /** Only shared/upgrade reads these two. */
+  verdicts: z.record(z.string(), z.enum(['right', 'wrong'])).optional(),
   role: z.enum(SUM_ROLES).optional(),
   /** The sums that `block` had, in order. They tell the contested one from its neighbours after an edit. */
   sums: z.array(z.object({ title: z.string(), budget: z.string(), isContested: z.boolean() })).optional(),

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { BlockId } from '#shared/plan/ids.ts'
-import { sumVerdicts } from '#shared/plan/decisions/verdicts.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { sumDecision } from '#shared/plan/decisions/parts.ts'
+import { writeDecisions } from '#shared/text/decisions.ts'
 import { draftNextYear } from '#shared/plugins/year/nextYear/draft.ts'
 import { buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
 import { formatSpending } from '#shared/plugins/year/progress/format.ts'
@@ -14,7 +16,6 @@ import { Baseline } from '#shared/record/progress/baseline.ts'
 import type { ProgressEvent } from '#shared/record/progress/events.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
-import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { costedDoc } from '../../../../fixtures/costedPlan.ts'
 import { progressOf, reported, versionOf } from '../../../../harness/progress.ts'
 
@@ -25,7 +26,8 @@ const yearOf = (frozen: FrozenPlan, ...events: ProgressEvent[]) =>
 const budgetOf = (frozen: FrozenPlan) => yearOf(frozen).budget
 
 function decideAll(doc: Y.Doc, role: 'stated' | 'leftOut'): Y.Doc {
-  for (const sum of frozenPlanOf(doc).plan.budget?.leftOut ?? []) writeVerdicts(doc, sumVerdicts(sum, role))
+  for (const sum of frozenPlanOf(doc).plan.budget?.leftOut ?? [])
+    writeDecisions(doc, decisionsOf([sumDecision(sum, role)]))
   return doc
 }
 

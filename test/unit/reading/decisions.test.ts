@@ -1,24 +1,25 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
-import { type Verdict, verdictKey } from '#shared/plan/decisions/verdicts.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { rowDecision } from '#shared/plan/decisions/parts.ts'
+import { writeDecisions } from '#shared/text/decisions.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { copyContent } from '#shared/text/copyContent.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { draftNextYear } from '#shared/plugins/year/nextYear/draft.ts'
 import { testId } from '../../harness/ids.ts'
 
 const SOURCE = '2026年工作计划\n一、措施\n2026年5月组织一次职工登山，请大家自带饮水，注意安全。'
 
-function judged(verdict: Verdict): Y.Doc {
+function judged(is: 'kept' | 'dropped'): Y.Doc {
   const { front, blocks } = readSource(SOURCE, testId)
   const doc = new Y.Doc()
   writeBlocks(doc, front, blocks)
   const { goals, monthly } = readPlan(front, blocks)
-  writeVerdicts(doc, Object.fromEntries([...goals, ...monthly].map((one) => [verdictKey(one), verdict])))
+  writeDecisions(doc, decisionsOf([...goals, ...monthly].map((one) => rowDecision(one, is))))
   return doc
 }
 
@@ -26,8 +27,8 @@ const itemCount = ({ front, blocks }: { front: Front; blocks: Block[] }): number
   readPlan(front, blocks).monthly.length
 
 test.each([
-  ['right', 1],
-  ['wrong', 0],
+  ['kept', 1],
+  ['dropped', 0],
 ] as const)('an item judged %s stays so, also in next year’s copy', (verdict, items) => {
   const doc = judged(verdict)
   expect(itemCount(blocksOfDoc(doc))).toBe(items)
@@ -38,8 +39,8 @@ test.each([
   expect(itemCount(blocksOfDoc(copy))).toBe(items)
 })
 
-test('a verdict lapses when its words change, and an unreadable one is ignored', () => {
-  const doc = judged('wrong')
+test('a decision about a row lapses when its words change, and an unreadable one is ignored', () => {
+  const doc = judged('dropped')
   doc.getMap('front').set('verdict.1.a b', 7)
   const { front, blocks } = blocksOfDoc(doc)
   const edited = blocks.map((block) => ({ ...block, text: block.text.replace('登山', '骑行') }))

@@ -1,41 +1,36 @@
 /** Takes a line's answers along when an edit puts its words into another block: a cut and paste, a join or a split. */
+import type { Decision } from '#shared/plan/decisions/decision.ts'
+import { decidedBlocks, decisionOn, type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import {
-  answersByBlock,
-  hasAnswer,
-  type LineAnswer,
-  lineKey,
-  type PartAnswer,
-  partKey,
-} from '#shared/plan/decisions/answers.ts'
+  followedLines,
+  isLasting,
+  type LineKind,
+  lineKind,
+  pinned,
+  type Seen,
+  seenIn,
+} from '#shared/plan/decisions/lines.ts'
+import { ownerAnswersOf } from '#shared/plan/decisions/owners.ts'
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { ownerAnswersOf, ownerKey } from '#shared/plan/decisions/ownerAnswers.ts'
-import {
-  decidedRole,
-  droppedKey,
-  sumVerdicts,
-  type Verdicts,
-  withoutRejected,
-} from '#shared/plan/decisions/verdicts.ts'
 import { markerLength } from '#shared/reading/reader/entries.ts'
 import {
-  answersOf,
+  decisionOf,
   entryMarksOf,
+  followParts,
   isWholeLine,
   type Part,
   rowParts,
   sumParts,
-} from '#shared/reading/reader/answers.ts'
+} from '#shared/reading/reader/decisions.ts'
 import { linesWithSums } from '#shared/reading/reader/sums.ts'
 import { applyToText, type Change, type Step } from '../change/change.ts'
 import { entryMark, lineMark } from '../fields/blockText.ts'
 import type { ReadText } from '../change/workingCopy.ts'
-import { holdAnswers, wordVerdicts } from './hold.ts'
+import { recordLines } from './recordLines.ts'
 
 /** A line with answers, as it was before an edit changed it. */
 export type Source = { text: ReadText; block: Block }
-
-const ANSWERS: readonly LineAnswer[] = ['goal', 'item', 'plain', 'costs']
 
 const blocksById = memoizeWeak(({ blocks }: ReadText) => new Map(blocks.map((block) => [block.id, block])))
 
@@ -80,26 +75,23 @@ function holdersOf({ text, block }: Source, { before, after, targets, taken }: E
 }
 
 /** A sum or a row with what was said about it, and what it has become. */
-type Move = { now: Part; stored: PartAnswer | undefined; verdicts: Verdicts }
+type Move = { now: Part; seen: Seen | undefined; decisions: Decision[] }
 
-const blockOf = (part: Part): string => ('sum' in part ? part.sum : part.entry).block
 const placeOf = (part: Part): string =>
   'sum' in part
     ? `sum ${part.sum.block} ${part.sum.start}`
     : `row ${part.entry.block} ${part.entry.start} ${part.name}`
 
-function verdictsFor(old: Part, now: Part, verdicts: Verdicts): Verdicts {
-  const role = 'sum' in old && decidedRole(old.sum, verdicts)
-  if ('sum' in now) return role ? sumVerdicts(now.sum, role) : {}
-  const isDropped = 'entry' in old && withoutRejected([old.entry], verdicts).length === 0
-  return isDropped ? { [droppedKey(now.entry)]: 'wrong' } : {}
-}
-
 function movesOf({ text, block }: Source, { before, after, targets, partsIn, taken }: Edit): Move[] {
-  const { verdicts = {} } = text.front
+  const { decisions = {} } = text.front
   const own = blocksById(after).get(block.id)
   const parts = partsOf(text, block)
-  const answers = answersOf(answersByBlock(verdicts).get(block.id) ?? [], parts)
+  const seenAs = new Map(
+    (['sums', 'rows'] as const).flatMap((of) => {
+      const alike = parts.filter((part) => 'sum' in part === (of === 'sums'))
+      return [...followParts(seenIn(block.id, of, decisions), alike).seenAs]
+    }),
+  )
   return parts.flatMap((old) => {
     const gained = targets.flatMap((one) => (hasGained(one, quoteOf(old)) ? partsIn(one.block) : []))
     const alike = [...(own ? partsIn(own) : []), ...gained].filter(
@@ -111,16 +103,18 @@ function movesOf({ text, block }: Source, { before, after, targets, partsIn, tak
       alike.find(({ name }) => text === before || (old.name !== '' && name.includes(old.name)))
     if (now === undefined) return []
     taken.add(now)
-    return { now, stored: answers.get(old), verdicts: verdictsFor(old, now, verdicts) }
+    const decision = decisionOf(old, decisions)
+    const moved = decision && isLasting(decision) ? [{ ...decision, block: now.block, part: now.part }] : []
+    return { now, seen: seenAs.get(old), decisions: moved }
   })
 }
 
 /** Marks the words that an answer is about, unless they have kept their mark. */
-function markWords(block: Block, words: string, answer: LineAnswer): Step[] {
+function markWords(block: Block, words: string, answer: LineKind): Step[] {
   const start = block.text.indexOf(words)
   const span = { start, end: start + words.length }
   const isMarked = entryMarksOf(block).some(({ from, to }) => from <= span.start && to >= span.end)
-  if (isMarked || (answer !== 'goal' && answer !== 'item')) return []
+  if (isMarked || answer === 'plain') return []
   const kind = answer === 'goal' ? answer : 'monthlyItem'
   return [
     {
@@ -131,29 +125,35 @@ function markWords(block: Block, words: string, answer: LineAnswer): Step[] {
   ]
 }
 
-/** The change to a line's own answer. `isJoined` says that its block has taken in the words of another. */
+type Changes = { steps: Step[]; decisions: Decision[] }
+
+/** The change to a line's own decisions. `isJoined` says that its block has taken in the words of another. */
 function carryLine(
   { text, block }: Source,
   holders: readonly Block[],
   own: Block | undefined,
   isJoined: boolean,
-): Change {
-  const words = wordsOf(block)
-  const answers = ANSWERS.filter((one) => hasAnswer(text.front.verdicts ?? {}, block.id, one))
+): Changes {
+  const [words, { decisions: stored }] = [wordsOf(block), text.front]
+  const [decisions, steps]: [Decision[], Step[]] = [[], []]
+  const kind = lineKind(block.id, stored)
   const hasLeft = holders.some((one) => one.text.includes(words))
-  const [verdicts, steps]: [Verdicts, Step[]] = [{}, []]
-  for (const answer of answers) {
-    const isNarrowed = isJoined && answer !== 'costs'
-    if (own && (hasLeft || isNarrowed)) verdicts[lineKey(block.id, answer)] = 'wrong'
-    if (own && isNarrowed) steps.push(...markWords(own, words, answer))
-    for (const holder of holders)
-      if (words.includes(wordsOf(holder))) verdicts[lineKey(holder.id, answer)] = 'right'
-      else steps.push(...markWords(holder, words, answer))
+  if (kind && own && (hasLeft || isJoined)) decisions.push({ about: 'line', block: block.id, is: null })
+  if (kind && own && isJoined) steps.push(...markWords(own, words, kind))
+  const section = decisionOn({ about: 'section', block: block.id }, stored)
+  if (section?.hasCosts && own && hasLeft) decisions.push({ ...section, hasCosts: false })
+  const owners = ownerAnswersOf(stored).get(block.id) ?? []
+  for (const holder of holders) {
+    const isWhole = words.includes(wordsOf(holder))
+    if (kind && isWhole) decisions.push({ about: 'line', block: holder.id, is: kind })
+    else if (kind) steps.push(...markWords(holder, words, kind))
+    const taken = [
+      ...(section?.hasCosts && isWhole ? [section] : []),
+      ...owners.filter(({ name }) => holder.text.includes(name)),
+    ]
+    decisions.push(...taken.map((one) => ({ ...one, block: holder.id })))
   }
-  for (const owner of ownerAnswersOf(text.front.verdicts).get(block.id) ?? [])
-    for (const { id, text: own } of holders)
-      if (own.includes(owner.name)) verdicts[ownerKey({ ...owner, block: id })] = 'right'
-  return { steps, verdicts }
+  return { steps, decisions }
 }
 
 /** Marked words that were cut, and came back as plain text, get their mark again. */
@@ -166,15 +166,18 @@ function carryMarks({ block }: Source, { targets }: Edit): Step[] {
 }
 
 const answeredBlocks = memoizeWeak(
-  (verdicts: Verdicts): ReadonlySet<string> =>
-    new Set([...answersByBlock(verdicts).keys(), ...ownerAnswersOf(verdicts).keys()]),
+  (decisions: Decisions): ReadonlySet<string> =>
+    new Set([
+      ...followedLines(decisions),
+      ...decidedBlocks(decisions, ({ about }) => about === 'owner' || about === 'section'),
+    ]),
 )
 
 /** Whether a block has answers to carry. */
-export const isAnswered = (block: Block, { verdicts }: Front): boolean =>
-  entryMarksOf(block).length > 0 || (verdicts !== undefined && answeredBlocks(verdicts).has(block.id))
+export const isAnswered = (block: Block, { decisions }: Front): boolean =>
+  entryMarksOf(block).length > 0 || (decisions !== undefined && answeredBlocks(decisions).has(block.id))
 
-type Carried = Change & { source: Source; blocks: string[]; moves: Move[] }
+type Carried = Changes & { source: Source; blocks: string[]; moves: Move[] }
 
 /** Null if nothing of a line has gone to another block, nor another line's words come into it. */
 function carry(source: Source, edit: Edit, others: readonly Block[]): Carried | null {
@@ -185,38 +188,50 @@ function carry(source: Source, edit: Edit, others: readonly Block[]): Carried | 
   const isJoined =
     target?.block.text.includes(wordsOf(source.block)) === true &&
     others.some((one) => one.id !== id && hasGained(target, wordsOf(one)))
-  const gone = moves.filter(({ now }) => blockOf(now) !== id)
+  const gone = moves.filter(({ now }) => now.block !== id)
   const own = blocksById(edit.after).get(id)
   const marks = wordsOf(own).includes(wordsOf(source.block)) ? [] : carryMarks(source, edit)
   if (holders.length + gone.length + marks.length === 0 && !isJoined) return null
-  const { steps, verdicts } = carryLine(source, holders, own, isJoined)
-  // An answer that stayed behind would pass to the next sum that is typed there.
-  for (const { stored } of gone) if (stored) verdicts[partKey(id, stored)] = 'wrong'
+  const { steps, decisions } = carryLine(source, holders, own, isJoined)
   const marked = marks.flatMap((step) => ('block' in step ? step.block : []))
-  const blocks = [id, ...marked, ...holders.map((one) => one.id), ...gone.map(({ now }) => blockOf(now))]
-  return { source, steps: [...marks, ...steps], verdicts, blocks, moves }
+  const blocks = [id, ...marked, ...holders.map((one) => one.id), ...gone.map(({ now }) => now.block)]
+  return { source, steps: [...marks, ...steps], decisions, blocks, moves }
 }
 
-/** `old` are the verdicts as they are stored, without those that the answers give before they are carried. */
-function changeOf(after: ReadText, old: Verdicts, carried: readonly Carried[]): Change {
+/** A decision that stayed behind would pass to the next sum that is typed there. */
+function withoutMoved({ source, moves }: Carried, stored: Decisions): Decision[] {
+  const { id } = source.block
+  const gone = new Set(moves.flatMap(({ now, seen }) => (now.block === id ? [] : (seen?.part ?? []))))
+  return (['sums', 'rows'] as const).flatMap((of) => {
+    const record = decisionOn({ about: 'parts', block: id, of }, stored)
+    const parts = record?.parts.filter(({ part }) => !gone.has(part)) ?? []
+    return record && parts.length < record.parts.length ? { ...record, parts } : []
+  })
+}
+
+const isWithdrawn = (one: Decision): boolean =>
+  (one.about === 'line' && one.is === null) || (one.about === 'section' && !one.hasCosts)
+
+/** `old` are the decisions as they are stored. */
+function changeOf(after: ReadText, old: Decisions, carried: readonly Carried[]): Change {
   const steps = carried.flatMap((one) => one.steps)
   const moves = carried.flatMap((one) => one.moves)
   const blocks = new Set(carried.flatMap((one) => one.blocks))
-  // `right` comes last, because a line may have moved into the block that another has left.
-  const entries = carried.flatMap(({ verdicts }) => Object.entries(verdicts))
-  const lines: Verdicts = Object.fromEntries(entries.toSorted(([, a], [, b]) => b.localeCompare(a)))
-  const words: Verdicts = Object.fromEntries(moves.flatMap(({ verdicts }) => Object.entries(verdicts)))
-  const [stored, marked] = [{ ...old, ...lines }, applyToText(after, { steps, verdicts: {} }).blocks]
-  const answers = new Map(moves.map(({ now, stored: own }) => [placeOf(now), own]))
-  const text = { blocks: marked, ...after.reread({ ...after.front, verdicts: stored }, marked) }
-  const held = holdAnswers({
+  // Withdrawals come first, because a line may have moved into the block that another has left.
+  const own = carried.flatMap((one) => [...one.decisions, ...withoutMoved(one, old)])
+  const lines = decisionsOf([...own.filter(isWithdrawn), ...own.filter((one) => !isWithdrawn(one))])
+  const parts = decisionsOf(moves.flatMap(({ decisions }) => decisions))
+  const [stored, marked] = [{ ...old, ...lines }, applyToText(after, { steps, decisions: {} }).blocks]
+  const seen = new Map(moves.map((move) => [placeOf(move.now), move.seen]))
+  const text = { blocks: marked, ...after.reread({ ...after.front, decisions: stored }, marked) }
+  const records = recordLines({
     text,
     stored,
-    verdicts: { ...wordVerdicts(text.front.verdicts), ...words },
+    decisions: { ...pinned(text.front.decisions), ...parts },
     blocks,
-    moved: (part) => answers.get(placeOf(part)),
+    moved: (part) => seen.get(placeOf(part)),
   })
-  return { steps, verdicts: { ...words, ...lines, ...held } }
+  return { steps, decisions: { ...parts, ...lines, ...records } }
 }
 
 /**
@@ -227,7 +242,7 @@ export function carryAnswers(
   before: ReadText,
   after: ReadText,
   removed: readonly Source[],
-  stored: Verdicts = {},
+  stored: Decisions = {},
 ): { change: Change | null; removed: Source[] } {
   const [old, now] = [blocksById(before), blocksById(after)]
   const targets = after.blocks.flatMap((block): Target | [] => {

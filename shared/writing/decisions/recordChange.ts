@@ -1,13 +1,15 @@
-/** Which lines a list of operations answers. */
-import { answersByBlock, lineKey } from '#shared/plan/decisions/answers.ts'
-import { blockOfKey, isRejection, isSumKey, type Verdicts } from '#shared/plan/decisions/verdicts.ts'
-import { entryMarksOf, isWholeLine, type Part } from '#shared/reading/reader/answers.ts'
+/** Which lines a list of operations decides about. */
+import type { Decision } from '#shared/plan/decisions/decision.ts'
+import { decidedBlocks, type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { followedLines } from '#shared/plan/decisions/lines.ts'
+import { isDrop } from '#shared/plan/decisions/parts.ts'
+import { entryMarksOf, isWholeLine, type Part } from '#shared/reading/reader/decisions.ts'
 import { budgetsIn, sumsAt, sumsOfPlan } from '../costs/sums.ts'
 import { fillsBlock } from '../entries/deleteEntry.ts'
 import { entryIn } from '../fields/entry.ts'
 import type { Operation } from '../operations.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
-import { holdAnswers } from './hold.ts'
+import { recordLines } from './recordLines.ts'
 
 /** The block that an operation makes plain text as a whole. */
 function plainLine({ first }: WorkingCopy, operation: Operation): string[] {
@@ -43,21 +45,22 @@ function decidedSums(copy: WorkingCopy, operations: readonly Operation[]): Set<o
 
 const isAboutMoney = (one: Operation): boolean => one.type === 'set' && Boolean(one.changes.budget)
 
-/** The verdicts that tie a change's answers to their lines. `stored` are the text's, and `added` the change's others. */
-export function heldByChange(
+/** The records of the lines in which a change decides something. `stored` are the text's, and `added` the change's others. */
+export function recordChange(
   copy: WorkingCopy,
   operations: readonly Operation[],
-  stored: Verdicts,
-  added: Verdicts,
-): Verdicts {
+  stored: Decisions,
+  added: Decisions,
+): Decisions {
   const { isWordsOnly, front } = copy.first
-  const held = answersByBlock(stored)
+  const held = followedLines(stored)
   if (isWordsOnly) return {}
   const plain = new Set(operations.flatMap((one) => plainLine(copy, one)))
   const blocks = new Set([
     ...plain,
-    ...Object.keys(added).flatMap((key) =>
-      isSumKey(key) || isRejection(key, added[key]) || held.has(blockOfKey(key)) ? blockOfKey(key) : [],
+    ...decidedBlocks(
+      added,
+      (one) => one.about === 'sum' || isDrop(one) || ('block' in one && held.has(one.block)),
     ),
     ...copy.steps.flatMap((step) => {
       if (step.type === 'mark' || (step.type === 'copy' && held.has(step.source))) return step.block
@@ -67,15 +70,15 @@ export function heldByChange(
   if (blocks.size + copy.expectedSums.length === 0 && !operations.some(isAboutMoney)) return {}
   const [text, decided] = [copy.read(), decidedSums(copy, operations)]
   for (const { sum } of sumsOfPlan(text)) if (decided.has(sum)) blocks.add(sum.block)
-  const isDecided = (part: Part): boolean => 'sum' in part && decided.has(part.sum)
+  const decides = (part: Part): boolean => 'sum' in part && decided.has(part.sum)
   const hadMark = (id: string): boolean =>
     copy.first.blocks.some((one) => one.id === id && entryMarksOf(one).length > 0)
-  const verdicts = { ...front.verdicts, ...added }
-  const sections = operations.flatMap((one) =>
-    one.type === 'sectionSums' ? lineKey(one.heading, 'costs') : [],
+  const decisions = { ...front.decisions, ...added }
+  const sections = operations.flatMap((one): Decision[] =>
+    one.type === 'sectionSums' ? [{ about: 'section', block: one.heading, hasCosts: true }] : [],
   )
   return {
-    ...holdAnswers({ text, stored, verdicts, blocks, isDecided, plain, hadMark }),
-    ...Object.fromEntries(sections.map((key) => [key, 'right'])),
+    ...recordLines({ text, stored, decisions, blocks, decides, plain, hadMark }),
+    ...decisionsOf(sections),
   }
 }

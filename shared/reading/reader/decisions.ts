@@ -1,12 +1,11 @@
-/** Which line, sum or row a member's answer is about. */
-export { hasVerdict, lapseOf } from './heldAnswers.ts'
+/** Which line, sum or row a member's decision is about. */
 export { entryMarksOf, isWholeLine, lineMarkOf } from './lineAnswers.ts'
 export {
-  answersOf,
   basisOf,
-  follow,
-  isAboutRow,
-  isAnswer,
+  decisionOf,
+  followParts,
+  isDecided,
+  lapseOf,
   type Part,
   type RowPart,
   rowParts,

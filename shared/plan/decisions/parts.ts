@@ -1,0 +1,105 @@
+/** The decisions about one row, sum or other words of a block. */
+import type { BlockId } from '../ids.ts'
+import { FIELD_NAMES, type FieldName } from '../fields/fields.ts'
+import { digestOf } from '../lib/hash.ts'
+import type { Sum } from '../plan.ts'
+import type { Decision, DecisionAbout, Reason, SumRole } from './decision.ts'
+import { decisionOn, type Decisions, keyOf } from './decisions.ts'
+
+/** A goal, a task or other words. `metric` is a goal's, or tells several decisions about the same words apart. */
+export type Quoted = { block: BlockId; quote: string; metric?: string }
+type QuotedSum = Pick<Sum, 'block' | 'quote' | 'title'>
+
+export type PartRef = { block: string; part: string }
+
+const YEARS = /(?:19|20)\d\d|[\d〇○零一二三四五六七八九]{2,4}(?=[学學]?年)/gu
+
+export const withoutYears = (words: string): string => words.replace(YEARS, '')
+
+/** Years do not count, so a decision also holds in next year's copy. */
+export const refOf = ({ block, quote, metric = '-' }: Quoted): PartRef => ({
+  block,
+  part: digestOf(withoutYears(`${metric} ${quote}`)),
+})
+
+export const refOfSum = ({ block, quote, title }: QuotedSum): PartRef =>
+  refOf({ block, quote, metric: `sum ${title}` })
+
+export const rowDecision = (entry: Quoted, is: 'dropped' | 'kept'): DecisionAbout<'row'> => ({
+  about: 'row',
+  ...refOf(entry),
+  is,
+})
+
+export const readingDecision = (entry: Quoted): DecisionAbout<'reading'> => ({
+  about: 'reading',
+  ...refOf(entry),
+})
+
+export const valueDecision = (entry: Quoted, field: FieldName): DecisionAbout<'value'> => ({
+  about: 'value',
+  ...refOf(entry),
+  field,
+})
+
+export const sumDecision = (sum: QuotedSum, role: SumRole | null): DecisionAbout<'sum'> => ({
+  about: 'sum',
+  ...refOfSum(sum),
+  role,
+})
+
+export const sentenceDecision = (sentence: Quoted): DecisionAbout<'sentence'> => ({
+  about: 'sentence',
+  ...refOf(sentence),
+})
+
+/** These words are right as they stand. */
+export const wordsDecision = (words: Quoted): DecisionAbout<'words'> => ({
+  about: 'words',
+  ...refOf(words),
+  isRight: true,
+})
+
+export const rowState = (entry: Quoted, decisions: Decisions | undefined): 'dropped' | 'kept' | undefined =>
+  decisions && decisionOn({ about: 'row', ...refOf(entry) }, decisions)?.is
+
+export const withoutDropped = <T extends Quoted>(entries: T[], decisions: Decisions | undefined): T[] =>
+  decisions === undefined ? entries : entries.filter((one) => rowState(one, decisions) !== 'dropped')
+
+export const isRightAsRead = (entry: Quoted, decisions: Decisions | undefined): boolean =>
+  decisions !== undefined && keyOf(readingDecision(entry)) in decisions
+
+export const wasEntered = (entry: Quoted, field: FieldName, decisions: Decisions | undefined): boolean =>
+  decisions !== undefined && keyOf(valueDecision(entry, field)) in decisions
+
+export const areWordsRight = (words: Quoted, decisions: Decisions | undefined): boolean =>
+  decisions !== undefined && decisionOn(wordsDecision(words), decisions)?.isRight === true
+
+export const decidedRole = (sum: QuotedSum, decisions: Decisions | undefined): SumRole | undefined =>
+  (decisions && decisionOn({ about: 'sum', ...refOfSum(sum) }, decisions)?.role) ?? undefined
+
+/** Why the reader asks about a sum or a row again. */
+export const reasonToAsk = ({ block, part }: PartRef, decisions: Decisions | undefined): Reason | undefined =>
+  decisionOn({ about: 'question', block, part }, decisions)?.reason
+
+export type EntryDecision = DecisionAbout<'row' | 'reading' | 'value'>
+
+/** All that was decided about a goal or a task. */
+export function decisionsAbout(entry: Quoted, decisions: Decisions | undefined): EntryDecision[] {
+  const ref = refOf(entry)
+  return [
+    decisionOn({ about: 'row', ...ref }, decisions),
+    decisionOn({ about: 'reading', ...ref }, decisions),
+    ...FIELD_NAMES.map((field) => decisionOn({ about: 'value', ...ref, field }, decisions)),
+  ].filter((one) => one !== undefined)
+}
+
+/** Whether a member has said anything about a goal or a task that vouches for it. */
+export const isVouchedFor = (entry: Quoted, decisions: Decisions | undefined): boolean =>
+  decisionsAbout(entry, decisions).some((one) => !isDrop(one))
+
+/** Whether a decision takes a goal or a task out of the plan. */
+export const isDrop = (decision: Decision): boolean =>
+  decision.about === 'row'
+    ? decision.is === 'dropped'
+    : decision.about === 'words' && !decision.isRight && !decision.isSum

@@ -1,0 +1,59 @@
+/** A laptop edits a draft offline with a release's code, and returns after the server's upgrade. */
+import type * as Y from 'yjs'
+import { readTree, type Tree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
+import { pinDecisions } from '#shared/writing/merge/lineDecisions.ts'
+import { Versioner } from '#shared/writing/merge/version.ts'
+import { Random } from '../../simulation/world/random.ts'
+import { chooseMine, mergeOnReturn } from '../rows/product.ts'
+import type { Code } from './code.ts'
+import { docOfUpdate, editAtRandom, idsFrom, type PlanFile, randomDraft, updateOf } from './drafts.ts'
+import { differences, factsOf } from './facts.ts'
+
+/** Both are Yjs states in base64: the draft as the laptop last synced it, and with its unsynced edits. */
+export type Backlog = { seed: number; base: string; laptop: string }
+
+const [LAPTOP, COLLEAGUE] = [2, 3]
+
+function editedBy(code: Code, base: string, seed: number, client: number): Y.Doc {
+  const doc = docOfUpdate(base, client)
+  editAtRandom(code, doc, new Random(seed * 10 + client), idsFrom(`c${client}-`), 4)
+  return doc
+}
+
+export function randomBacklog(code: Code, plans: readonly PlanFile[], seed: number): Backlog {
+  const { update: base } = randomDraft(code, plans, seed)
+  return { seed, base, laptop: updateOf(editedBy(code, base, seed, LAPTOP)) }
+}
+
+/** Stores the decisions in today's form, as any merge does. */
+function migrate(doc: Y.Doc): void {
+  const tree: Tree = readTree(doc)
+  const { theirs, record } = pinDecisions({ base: tree, ours: tree, theirs: tree }, new Versioner(''))
+  writeTree(doc, record(theirs, { keepsLines: true }))
+}
+
+/**
+ * How the merged plan differs from the one that the same edits give if today's code makes them, before and after she
+ * chooses her versions. Null if today's code writes those edits otherwise, so that nothing can be compared.
+ */
+export function mergeDifferences(today: Code, { seed, base, laptop }: Backlog): string[] | null {
+  const [old, twin] = [docOfUpdate(laptop, LAPTOP), editedBy(today, base, seed, LAPTOP)]
+  const factsIn = (doc: Y.Doc): string[] => factsOf(today, updateOf(doc))
+  const wordsIn = (doc: Y.Doc): string => JSON.stringify(today.blocksOfDoc(doc).blocks)
+  if (wordsIn(old) !== wordsIn(twin)) return null
+  const colleague = editedBy(today, base, seed, COLLEAGUE)
+  if (seed % 2 === 0) migrate(colleague)
+  const [actual = [], expected = []] = [old, twin].map((ours) => {
+    const { doc, conflicts } = mergeOnReturn(docOfUpdate(base), ours, colleague)
+    const merged = factsIn(doc)
+    const outcomes = conflicts.map((conflict) => `conflict ${chooseMine(doc, conflict)}`)
+    return [
+      ...factsIn(ours).map((fact) => `hers ${fact}`),
+      ...merged,
+      ...outcomes,
+      ...factsIn(doc).map((fact) => `chosen ${fact}`),
+    ]
+  })
+  return differences(expected, actual)
+}
