@@ -1,28 +1,30 @@
 import type { EventId } from '#shared/plan/ids.ts'
 import type { PlanEventBody } from '#shared/record/events.ts'
-import { findThread } from '#shared/record/threads.ts'
+import { appliedAmong, reopeningOf, takeBackAll } from '#shared/record/takingBack.ts'
 import { loadEngine } from '../../sync/merge/loadEngine.ts'
 import { asChoice } from '../../sync/merge/origins.ts'
 import type { AcceptTarget } from './acceptSuggestion.ts'
 
 /**
- * Takes a wording that was accepted earlier out of the text, before the caller proposes its `refusal`. False if a later
- * edit is in the way. Undoing the edit accepts the suggestion again.
+ * Takes wordings that were accepted earlier out of the text, before the caller proposes their refusal. False if a later
+ * edit is in the way of one. Undoing the edit accepts the suggestion again.
  */
-export async function takeBackWording(
+export async function takeBackWordings(
   { doc, journal }: AcceptTarget,
-  id: EventId,
-  refusal: PlanEventBody,
+  ids: readonly EventId[],
+  refusalOf: (thread: EventId) => PlanEventBody,
 ): Promise<boolean> {
-  const thread = findThread(journal.state.get().threads, id)
-  if (!thread?.applied || thread.text === null) return true
+  const threads = appliedAmong(journal.state.get().threads, ids)
+  if (threads.length === 0) return true
   const { takeBackSuggestion } = await loadEngine()
-  const reopening = { kind: 'reopen', thread: id, tookBack: true } as const
-  const record = {
-    redo: () => [reopening, refusal].map((body) => journal.propose(body)),
-    undo: () => journal.propose({ kind: 'suggestion-accepted', thread: id }),
-  }
-  const isOut = asChoice(doc, () => takeBackSuggestion(doc, thread), record)
-  if (isOut) journal.propose(reopening)
-  return isOut
+  const out = takeBackAll(threads, (thread) => {
+    const { id } = thread
+    const record = {
+      redo: () => [reopeningOf(id), refusalOf(id)].map((body) => journal.propose(body)),
+      undo: () => journal.propose({ kind: 'suggestion-accepted', thread: id }),
+    }
+    return asChoice(doc, () => takeBackSuggestion(doc, thread), record)
+  })
+  for (const { id } of out) journal.propose(reopeningOf(id))
+  return out.length === threads.length
 }

@@ -10,7 +10,7 @@ import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { ThreadAnswer } from '../consultation/ThreadAnswer.tsx'
 import { useCardId } from '../../editor/comments/cardId.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
-import { takeBackWording } from '../../editor/comments/takeBackWording.ts'
+import { takeBackWordings } from '../../editor/comments/takeBackWording.ts'
 import { commentWords } from './messages.ts'
 import { disagreementWords } from '../../i18n/disagreements.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -114,7 +114,8 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const close = async (): Promise<void> => {
     const declines = isSuggestion && rights.edit
     const body = { kind: 'resolve', thread: thread.id, ...(declines && { declines }) } as const
-    const isDone = !(declines && thread.applied) || (await takeBackWording(commenting, thread.id, body))
+    const isDone =
+      !(declines && thread.applied) || (await takeBackWordings(commenting, [thread.id], () => body))
     journal.propose(body)
     onSettled(isDone)
   }

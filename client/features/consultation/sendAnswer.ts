@@ -2,17 +2,7 @@ import type { EventId } from '#shared/plan/ids.ts'
 import { type Answer, MAX_THREADS_PER_ANSWER } from '#shared/record/consultation.ts'
 import { suggestedText, type Thread } from '#shared/record/threads.ts'
 import { acceptSuggestion, type AcceptTarget } from '../../editor/comments/acceptSuggestion.ts'
-import { takeBackWording } from '../../editor/comments/takeBackWording.ts'
-
-/** A wording that a later one replaced can go only after that one, so those in the way are tried again. */
-async function takeBackAll(
-  threads: readonly Thread[],
-  takeBack: (thread: Thread) => Promise<boolean>,
-): Promise<void> {
-  const blocked: Thread[] = []
-  for (const thread of threads) if (!(await takeBack(thread))) blocked.push(thread)
-  if (blocked.length < threads.length) await takeBackAll(blocked, takeBack)
-}
+import { takeBackWordings } from '../../editor/comments/takeBackWording.ts'
 
 /**
  * Queues one answer for several threads. 采纳 also applies their suggested wordings, and 不采纳 takes them back, so that
@@ -29,7 +19,11 @@ export async function sendAnswer(
   const answered: EventId[] = []
   const answerTo = (threads: EventId[]) => ({ kind: 'comments-answered', threads, decision, text }) as const
   if (decision === 'rejected')
-    await takeBackAll(selected, ({ id }) => takeBackWording(target, id, answerTo([id])))
+    await takeBackWordings(
+      target,
+      selected.map(({ id }) => id),
+      (id) => answerTo([id]),
+    )
   for (const thread of selected) {
     const applies = decision === 'accepted' && suggestedText(thread) !== null
     const hasFailed = applies && !(await acceptSuggestion(target, thread.id))

@@ -1,11 +1,10 @@
-/** Worker jobs that find a program's quote in a plan's text. */
+/** The worker job that finds a program's quote in a plan's text. */
+import type * as Y from 'yjs'
 import { CurrentText } from '#shared/documents/review/currentText.ts'
 import type { Fault } from '#shared/plan/validation/refusals.ts'
-import { anchorOnSection, resolveAnchor } from '#shared/text/anchors.ts'
+import { anchorOnSection } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
-import { searchTextOf } from '#shared/text/findQuote.ts'
 import { type Based, withBase } from '#shared/text/merge/applying/wording.ts'
-import { passagesOfDoc } from '#shared/text/passages.ts'
 import { withDigest } from '#shared/text/sectionText.ts'
 import type { QuotedComment } from '#shared/wire/routes/operations.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
@@ -17,14 +16,31 @@ const wrong = (field: string, reason: string): { fault: Fault } => ({
   fault: { field: `body.anchor.${field}`, reason },
 })
 
+type Decoded = { text: EncodedText; doc: Y.Doc; current: CurrentText }
+
+/** A program comments with one request after another, so the last text is kept for this long. */
+const KEEP_MS = 10_000
+let last: Decoded | undefined
+const forgetting = setTimeout(() => (last = undefined), KEEP_MS).unref()
+
+const isSame = (a: EncodedText, b: EncodedText): boolean =>
+  a.updates.length === b.updates.length &&
+  a.updates.every((update, at) => Buffer.compare(update, b.updates[at] ?? new Uint8Array()) === 0)
+
+function decoded(text: EncodedText): Decoded {
+  forgetting.refresh()
+  if (last !== undefined && isSame(last.text, text)) return last
+  const doc = decode(text)
+  return (last = { text, doc, current: new CurrentText(doc) })
+}
+
 /** The anchor, and a wording with its base, that a screen would store for this comment. */
 export function place({
   text,
   body,
 }: Input): { anchor: Anchor } | (Based & { suggestion: string }) | { fault: Fault } {
   const { block, quote, before = '', after = '' } = body.anchor
-  const doc = decode(text)
-  const current = new CurrentText(doc)
+  const { doc, current } = decoded(text)
   const lines = [...current.leaves.entries()].filter(([, { id }]) => id === block)
   const [, first] = lines[0] ?? []
   if (first === undefined) return wrong('block', 'The text has no block with this id')
@@ -53,13 +69,4 @@ export function place({
   if (!anchor) return wrong('quote', 'Needs the words that are meant')
   if (anchor.quote !== hit.leaf.text.slice(from, to)) return wrong('quote', 'Is too long: quote fewer words')
   return isWording ? { ...withBase(anchor, hit.leaf, from), suggestion: wording } : { anchor }
-}
-
-/** Whether an anchor can be placed by its block or its quote alone. */
-export function findsPlace({ text, anchor }: { text: EncodedText; anchor: Anchor }): boolean {
-  const { passages } = passagesOfDoc(decode(text))
-  return (
-    passages.some(({ block }) => block === anchor.block) ||
-    resolveAnchor(searchTextOf(passages), anchor, null).kind !== 'orphan'
-  )
 }

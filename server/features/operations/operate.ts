@@ -10,10 +10,8 @@ import { listThreads, suggestedText } from '#shared/record/threads.ts'
 import { audienceFields } from '#shared/record/visibility.ts'
 import { suggestedMonths } from '#shared/text/merge/applying/patchText.ts'
 import type { OperationsBody, OperationsResult } from '#shared/wire/routes/operations.ts'
-import { ApiError, malformed, refusedWith } from '../../lib/apiError.ts'
+import { ApiError, malformed } from '../../lib/apiError.ts'
 import { workerModule } from '../../lib/workers/jobs.ts'
-import { refusalToWrite } from '../../relay/connection/ackState.ts'
-import { submitUpdate } from '../../relay/transport/submitUpdate.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
@@ -23,13 +21,10 @@ import type { Deps } from '../deps.ts'
 import { actOnPlan } from '../plans/access.ts'
 import { requireDiskQuota } from '../plans/diskQuota.ts'
 import { appendComments } from '../plans/events.ts'
+import { editText } from './editText.ts'
 import type * as OperationJobs from './operationJobs.ts'
 
 const runJob = workerModule<typeof OperationJobs>(new URL('./operationJobs.ts', import.meta.url))
-
-/** For each attempt. As for a device's backlog, a colleague who never pauses must not starve it (docs/develop/merging.md). */
-const GRACES_MS = [0, 0, 2_000, 4_000, 8_000, 16_000, 32_000, 64_000]
-const RETRY_MS = 1_000
 
 type Call = { deps: Deps; by: Session; plan: PlanRecord; body: OperationsBody; key: string }
 
@@ -54,13 +49,9 @@ function wrongOperation({ faults }: OperationJobs.Wrong): ApiError {
   })
 }
 
-async function edit(call: Call): Promise<OperationsResult> {
+function edit(call: Call): Promise<OperationsResult> {
   const { deps, by, plan } = call
-  const denied = refusalToWrite({ role: by.role, stage: plan.stage }, null)
-  if (denied !== null) throw refusedWith(denied, { field: '', reason: '' })
-  const person = { session: by.session, user: { id: by.user, name: by.name } }
-  for (const graceMs of GRACES_MS) {
-    requireDiskQuota(deps, by)
+  return editText(deps, by, plan, async () => {
     let seq = 0
     const edited = await runJob('edit', { plan: plan.id, user: by.user }, async () => {
       const request = await load(call)
@@ -69,17 +60,8 @@ async function edit(call: Call): Promise<OperationsResult> {
     })
     if (edited.kind === 'wrong') throw wrongOperation(edited)
     if (edited.kind === 'clash') throw new ApiError('conflict', { fields: { clashes: edited.clashes } })
-    if (edited.kind === 'unchanged') return { seq, changed: false }
-    const result = await submitUpdate(deps.relay, plan.id, person, { ...edited, seq, graceMs })
-    if (result === 'retry') continue
-    if ('refusal' in result)
-      throw refusedWith(result.refusal, {
-        field: 'operations',
-        reason: 'They give a text that cannot be stored',
-      })
-    return { seq: result.seq, changed: true }
-  }
-  throw new ApiError('too-many', { retryAfterMs: RETRY_MS })
+    return { seq, edit: edited.edit }
+  })
 }
 
 type Suggestion = NonNullable<OperationsResult['suggestions']>[number]

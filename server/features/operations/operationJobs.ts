@@ -1,19 +1,22 @@
-/** Worker jobs that write a program's operations: to the text as it was read, and from there to today's. */
+/** Worker jobs that edit for a program. Operations are written to the text as it was read, and from there to today's. */
 import * as Y from 'yjs'
 import { CurrentText } from '#shared/documents/review/currentText.ts'
 import { isOversized } from '#shared/documents/review/draft.ts'
 import { hashId } from '#shared/documents/review/stamp.ts'
 import { isTooLarge, suggestionsFor } from '#shared/documents/review/suggest.ts'
 import { hashOf } from '#shared/plan/lib/hash.ts'
-import { BlockId } from '#shared/plan/ids.ts'
+import { BlockId, type EventId } from '#shared/plan/ids.ts'
 import { PlanEventBody } from '#shared/record/events.ts'
 import type { BodyOf } from '#shared/record/subject.ts'
+import { takeBackAll } from '#shared/record/takingBack.ts'
 import { keepingPositions } from '#shared/text/carryPositions.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { FRONT } from '#shared/text/schema.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
+import type { StoredSuggestion } from '#shared/writing/merge/accept.ts'
 import { type Clash, mergeChange } from '#shared/writing/merge/mergeChange.ts'
+import { takeBackSuggestion } from '#shared/writing/merge/takeBack.ts'
 import { blocksNamedBy, type OperationRequest } from '#shared/writing/requests/operationSchema.ts'
 import { type OperationFault, writeRequests } from '#shared/writing/requests/request.ts'
 import { keepingPeriod } from '#shared/writing/period.ts'
@@ -47,47 +50,52 @@ function clientOf(key: string, base: Y.Doc): number {
   }
 }
 
-/** The update that `edit` makes to `doc`, under this client id; null if it changes nothing. */
-function updateOf(doc: Y.Doc, client: number, edit: () => void): Uint8Array | null {
+/** `vector` is the text's state vector with the update. */
+export type Edit = { update: Uint8Array; vector: Uint8Array }
+
+/** What `write` does to `doc`, under this client id, with the period and the comments' positions. Null if nothing. */
+function editOf(doc: Y.Doc, client: number, write: () => void): Edit | null {
   let update: Uint8Array | null = null
   doc.clientID = client
   doc.once('update', (made: Uint8Array) => (update = made))
   doc.transact(({ deleteSet }) => {
-    edit()
+    keepingPositions(doc, () => keepingPeriod(doc, write))
     if (deleteSet.clients.size === 0 || hasClient(doc, client)) return
     // Deletions carry no client id, so a key that is set and deleted at once leaves it in the text.
     doc.getMap(FRONT).set('request', true)
     doc.getMap(FRONT).delete('request')
   })
-  return update
+  return update && { update, vector: Y.encodeStateVector(doc) }
 }
 
-export type Edited =
-  | Wrong
-  | { kind: 'clash'; clashes: Clash[] }
-  | { kind: 'unchanged' }
-  | { kind: 'update'; update: Uint8Array; vector: Uint8Array }
+export type Edited = Wrong | { kind: 'clash'; clashes: Clash[] } | { kind: 'edited'; edit: Edit | null }
 
 export function edit(request: Request): Edited {
   const base = decode(request.base)
   const current = request.current === null ? base : decode(request.current)
   const client = clientOf(request.key, base)
-  if (hasClient(current, client)) return { kind: 'unchanged' }
+  if (hasClient(current, client)) return { kind: 'edited', edit: null }
   const newId = idsFor(request)
   const written = writeRequests(blocksOfDoc(base), request.operations, newId)
   if ('faults' in written) return { kind: 'wrong', ...written }
   let clashes: Clash[] = []
-  const write = (): void => {
+  const made = editOf(current, client, () => {
     if (current === base) applyToDoc(current, written.change, newId)
     else clashes = mergeChange(base, current, written.change, newId)
-  }
-  const update = updateOf(current, client, () =>
-    keepingPositions(current, () => keepingPeriod(current, write)),
-  )
-  if (clashes.length > 0) return { kind: 'clash', clashes }
-  return update === null
-    ? { kind: 'unchanged' }
-    : { kind: 'update', update, vector: Y.encodeStateVector(current) }
+  })
+  return clashes.length > 0 ? { kind: 'clash', clashes } : { kind: 'edited', edit: made }
+}
+
+type TakingBack = { text: EncodedText; wordings: (StoredSuggestion & { id: EventId })[] }
+
+/** `taken` are the wordings that the text is without after the edit. */
+export function takeBack({ text, wordings }: TakingBack): { taken: EventId[]; edit: Edit | null } {
+  const doc = decode(text)
+  let taken: EventId[] = []
+  const made = editOf(doc, doc.clientID, () => {
+    taken = takeBackAll(wordings, (one) => takeBackSuggestion(doc, one)).map(({ id }) => id)
+  })
+  return { taken, edit: made }
 }
 
 /** The named blocks that differ between two texts. */

@@ -3,7 +3,6 @@ import { z } from 'zod'
 import { failFast } from '#shared/plan/validation/failFast.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { ProposedEvent } from '#shared/record/events.ts'
-import { hasPositions } from '#shared/text/anchorPositions.ts'
 import { firstFault } from '#shared/wire/firstFault.ts'
 import type { QuotedComment } from '#shared/wire/routes/operations.ts'
 import { malformed } from '../../lib/apiError.ts'
@@ -29,7 +28,7 @@ const Unplaced = z.object({
 /** Whether a request is meant as a `QuotedComment`. */
 export const isQuoted = (request: unknown): boolean => Unplaced.safeParse(request).success
 
-/** The comment as a screen would send it, which pages of every release can read. Throws ApiError. */
+/** The comment as a screen would send it. Throws ApiError. */
 export async function placeComment(
   store: Store,
   { user }: Session,
@@ -48,25 +47,4 @@ export async function placeComment(
   if (data !== undefined) return data
   const { field, reason } = firstFault(error.issues, event)
   throw malformed(field, reason)
-}
-
-/**
- * Throws ApiError for a wording that has neither real positions, a block nor a quote of the text, and so could
- * never be accepted. Otherwise made-up positions stay valid, because earlier releases left scripts no other way.
- */
-export async function requirePlace(
-  store: Store,
-  { user }: Session,
-  plan: PlanId,
-  event: ProposedEvent,
-): Promise<ProposedEvent> {
-  const { id, body } = event
-  if (body.kind !== 'comment' || body.suggestion === undefined || hasPositions(body.anchor)) return event
-  if ((await store.journal.find(planScope(plan), id)) !== null) return event
-  const load = async () => ({ text: await store.texts.encoded(plan), anchor: body.anchor })
-  if (await runJob('findsPlace', { plan, user }, load)) return event
-  throw malformed(
-    'body.anchor',
-    '`from` and `to` are no Yjs positions, and the text has neither `block` nor `quote`',
-  )
 }

@@ -9,7 +9,8 @@ import { eventFor } from '#shared/record/withholding.ts'
 import { eventApi } from '#shared/wire/routes/events.ts'
 import { QuotedComment } from '#shared/wire/routes/operations.ts'
 import type { Deps } from '../../features/deps.ts'
-import { isQuoted, placeComment, requirePlace } from '../../features/operations/placeComment.ts'
+import { takeBackDeclined } from '../../features/operations/decline.ts'
+import { isQuoted, placeComment } from '../../features/operations/placeComment.ts'
 import { submitEvent } from '../../features/plans/events.ts'
 import { toStream } from '../../lib/toStream.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
@@ -60,15 +61,16 @@ export function eventRoutes(deps: Deps): Hono {
 
   handle(eventApi.append, async ({ c, by, plan }) => {
     const sent = await readJson(c, z.unknown())
-    const proposed = await (isQuoted(sent)
-      ? placeComment(store, by, plan.id, validate(QuotedComment, sent, 'body'))
-      : requirePlace(store, by, plan.id, validate(eventApi.append.body, sent, 'body')))
+    const proposed = isQuoted(sent)
+      ? await placeComment(store, by, plan.id, validate(QuotedComment, sent, 'body'))
+      : validate(eventApi.append.body, sent, 'body')
     // A page always says who gets a comment.
     if (proposed.body.kind === 'comment' && isTokenSession(by.session))
       proposed.body = withDefaultAudience(proposed.body, by.role, plan.stage)
     const erases = isErasure(proposed.body.kind)
     // A used-up quota must not keep private words on the server.
     const storage = erases ? null : requireDiskQuota(deps, by)
+    await takeBackDeclined(deps, by, plan, proposed)
     const { event, created } = await submitEvent({ ...deps, clock: ops.clock }, by, plan.id, proposed)
     if (created) {
       storage?.consume(JSON.stringify(event.body).length)

@@ -79,6 +79,16 @@ function textWith(doc: Y.Doc, words: string): Y.XmlText {
   return text
 }
 
+test('`holds` changes nothing, and another unknown field is refused', async () => {
+  const { program, seq, typed } = await setUp()
+  const drop = { type: 'drop', entry: rowWith(typed, 'walk') }
+  expect((await program.operate(seq, [{ ...drop, hold: true }])).body).toMatchObject({
+    invalid: { field: 'operations.0.hold', reason: 'Unknown field' },
+  })
+  expect((await program.operate(seq, [{ ...drop, holds: false }])).said).toBe('200')
+  expect((await program.read()).plan.monthly).toHaveLength(typed.monthly.length - 1)
+})
+
 test('a list of operations is written as one update of the token’s user', async () => {
   const { app, plan, program, seq, typed, set, lines } = await setUp()
   const answer = await program.operate(seq, [

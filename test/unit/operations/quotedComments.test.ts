@@ -9,7 +9,6 @@ import { createPlan, programOf } from '../../harness/program.ts'
 import { type Answer, newId, TestApp } from '../../harness/testApp.ts'
 
 const NULLS = { from: null, to: null, before: '', after: '' }
-const JUNK = { ...NULLS, from: 'junk', to: 'x' }
 
 const stored = (answer: Answer) => CommentFields.parse(answer.as(RawEvent).body)
 
@@ -28,7 +27,6 @@ async function setUp() {
 test.for([
   ['only a block and a quote', {}],
   ['an anchor of nulls', NULLS],
-  ['made-up positions, as earlier releases needed', JUNK],
 ] as const)('a wording with %s can be accepted', async ([, rest]) => {
   const { doc, block, post } = await setUp()
   const [id, body] = [
@@ -37,7 +35,7 @@ test.for([
   ]
   const answer = await post(body, id)
   expect([answer.said, (await post(body, id)).body]).toEqual(['201', answer.body])
-  expect(hasPositions(stored(answer).anchor)).toBe(rest !== JUNK)
+  expect(hasPositions(stored(answer).anchor)).toBe(true)
   expect(applySuggestion(doc, stored(answer))).toEqual({ outcome: 'applied' })
   expect(blocksOfDoc(doc).blocks[2]?.text).toBe('Paint the hall, and air the hall.')
 })
@@ -53,7 +51,6 @@ test('a comment is on its quote, or without one on its section', async () => {
 test('a wording without a place is refused with the reason', async () => {
   const { block, post } = await setUp()
   const cases: [object, RegExp][] = [
-    [{ block: 'nowhere', quote: 'the roof', ...JUNK }, /no Yjs positions/u],
     [{ block, quote: 'the roof' }, /does not have these words/u],
     [{ block, quote: 'the hall' }, /twice/u],
     [{ block }, /Needs the words/u],
@@ -68,10 +65,4 @@ test('a wording without a place is refused with the reason', async () => {
       refusal: 'malformed',
       invalid: { reason: expect.stringMatching(reason) },
     })
-})
-
-test('an earlier script’s wording is still taken when a colleague has just changed its quote', async () => {
-  const { block, post } = await setUp()
-  const anchor = { block, quote: 'sweep the', ...JUNK }
-  expect((await post({ anchor, suggestion: 'air the', text: '' })).said).toBe('201')
 })
