@@ -233,7 +233,7 @@ describe('[J7] reworded words keep their comment through', () => {
     const entry = { block: anchor.block, kind: 'monthlyItem', index: 0 } as const
     const base = { plan: PlanId.parse('p'.repeat(22)), updates: [Y.encodeStateAsUpdate(page.doc)] }
     const result = edit({ key: 'k', operations: [{ type: 'move', entry, months: [8] }], base, current: null })
-    if (result.kind === 'update') Y.applyUpdate(page.doc, result.update, 'remote')
+    if (result.kind === 'edited' && result.edit) Y.applyUpdate(page.doc, result.edit.update, 'remote')
     expect([page.lines().at(-1), marked(page, anchor)]).toEqual([
       '登山比赛，经费2000元。',
       '登山比赛，经费2000元',

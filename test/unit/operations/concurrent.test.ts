@@ -38,7 +38,7 @@ function send(body: string, ...drafts: Draft[]) {
     )
     const operations = [OperationRequest.parse({ ...draft, ...Object.fromEntries(refs) })]
     const result = edit({ key: String(index), operations, base, current: index === 0 ? null : encoded() })
-    if (result.kind === 'update') Y.applyUpdate(doc, result.update)
+    if (result.kind === 'edited' && result.edit) Y.applyUpdate(doc, result.edit.update)
     return result
   })
   const after = readText(blocksOfDoc(doc))
