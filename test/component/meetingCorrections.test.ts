@@ -70,6 +70,6 @@ test('[V9] a report refused by a closed year is sent again once the chair has re
   await progress.click('修改后重发')
   await expect.poll(() => progress.form.note.inputValue()).toBe('环湖一周')
   await progress.form.submit()
-  await progress.card('1 / 4 项').waitFor()
+  await progress.card('1 / 7 项').waitFor()
   await expect.poll(() => progress.button('修改后重发').count()).toBe(0)
 })

@@ -31,7 +31,7 @@ test('[soak] a phone that has only seen the home page catches up on 30 items off
   await expect.poll(() => isReachable(box)).toBe(true)
   const taps = await countClicks(page)
   await box.tap()
-  await phone.hyperlink('已完成1项，还有29项未填报').tap()
+  await phone.hyperlink('已完成1项，还有30项未填报').tap()
 
   await progress.button(/填写结果.*兴趣小组/u).tap()
   await progress.field('累计相加').tap()
@@ -49,7 +49,7 @@ test('[soak] a phone that has only seen the home page catches up on 30 items off
   await page.setViewportSize({ width: PHONE.width, height: 700 })
   await expect.poll(() => progress.overflow()).toBe(0)
   await progress.button('记为按计划完成').tap()
-  await progress.card('30 / 30 项').waitFor()
+  await progress.card('31 / 31 项').waitFor()
   await phone.shows('5 项待同步')
 
   // A sentence that was not saved still reaches the summary.
@@ -65,7 +65,7 @@ test('[soak] a phone that has only seen the home page catches up on 30 items off
   await phone.shows('项待同步')
   await phone.goOnline()
   const stored = () => withStore(server, (store) => loadProgress(store, plan))
-  await expect.poll(async () => (await stored())?.counts.done).toBe(30)
+  await expect.poll(async () => (await stored())?.counts.done).toBe(31)
   expect((await stored())?.rows.find(({ title }) => title.includes('合唱比赛'))).toMatchObject({
     participants: 120,
     statusReport: { date: '2024-04-30' },

@@ -78,7 +78,7 @@ test('[L12] a report reopens with its words, until a colleague reports the same 
   const [work = ''] = workKeys((await chair.send('GET', `/plans/${plan}/baseline`)).as(Baseline), '健步走')
   await post(chair, plan, reported({ work, status: 'done', honour: '区二等奖' }))
   await reload()
-  await progress.shows('1 / 4')
+  await progress.shows('1 / 7')
   await progress.click('全部')
   await progress.row('健步走').click()
   expect([await honour.inputValue(), await note.lines()]).toEqual([
