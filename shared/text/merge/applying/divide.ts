@@ -39,12 +39,18 @@ class Division {
   private readonly moved: Set<Node>
   /** The base's blocks that the wanted text has too. */
   private readonly kept: Set<Node>
+  private readonly wantedById: Map<string, Node>
+  private readonly headings: ReturnType<typeof headingsOf>
 
   constructor(texts: Comparison, moved: Body, selection: Selection | undefined) {
     this.texts = texts
     this.selection = selection
     this.moved = new Set(moved)
     this.kept = new Set(texts.original.values())
+    this.wantedById = new Map(
+      texts.wanted.toReversed().flatMap((node) => idsOf(node).map((id) => [id, node] as const)),
+    )
+    this.headings = headingsOf(texts.base)
   }
 
   readonly isSettled: Test = (node) => this.texts.original.has(node) && !this.moved.has(node)
@@ -53,7 +59,7 @@ class Division {
 
   /** A neighbour's id in both texts. That of a list item does not exist until its own change is applied. */
   private readonly lastingId = (id: string): string => {
-    const node = this.texts.wanted.find((one) => hasId(one, [id]))
+    const node = this.wantedById.get(id)
     if (node === undefined || !this.isSettled(node)) return id
     return idsOf(node).find((one) => hasId(this.oldOf(node), [one])) ?? id
   }
@@ -78,7 +84,7 @@ class Division {
     }
     // Until another change has deleted the heading above, the run belongs under it.
     const above = wanted.slice(0, start).findLast((node) => isHeading(node) || this.isSettled(node))
-    const heading = this.selection ? undefined : headingsOf(base).get(original.get(above))
+    const heading = this.selection ? undefined : this.headings.get(original.get(above))
     return heading && !this.kept.has(heading) ? { ...place, section: idsOf(heading)[0] } : place
   }
 

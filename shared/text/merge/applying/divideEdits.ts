@@ -31,6 +31,8 @@ const CLAUSE_END = /^[，。；：！？,.;:!?\n]?$/u
 const SENTENCE_END = /^[。！？.!?\n]?$/u
 /** Rows on each side that a row's change keeps, to find its place. */
 const ROWS_AROUND = 2
+/** Among merged cells each change of rows stores the whole table. Beyond so many rows in all, about 1 MB, they are one change. */
+const MAX_STORED_ROWS = 1_000
 
 const isSame = (a: Node, b: Node): boolean =>
   sameContent(a, b) && a.attrs['monthHeading'] === b.attrs['monthHeading']
@@ -130,12 +132,16 @@ const originOf = (whole: Version, { from }: Version): Body =>
 const divideText = (whole: Version): Version[] =>
   sameList(whole.from, whole.to, isSame) ? [] : verified(byClause(whole), whole)
 
-/** Each run of new rows or columns, and each deleted or selected one. */
+/** Each run of new rows or columns, and each deleted or selected one. None if the table must change as a whole. */
 function byTrack(table: Node, layout: Node, axis: Axis, selection?: Selection): Version[] {
   const [base, wanted] = [readGrid(withoutSource(table), 'b'), readGrid(layout, 'w')]
   matchTracks(base, wanted)
   const [before, after] = [keysOf(base[axis]), keysOf(wanted[axis])]
-  const cells = [...base.cells, ...wanted.cells.filter(({ node }) => !hasId(table, idsOf(node)))]
+  const known = new Set(idsOf(table))
+  const cells = [
+    ...base.cells,
+    ...wanted.cells.filter(({ node }) => !idsOf(node).some((id) => known.has(id))),
+  ]
   const runs = new Map<string | undefined, string[]>()
   let above: string | undefined
   for (const { key, cells: own } of wanted[axis]) {
@@ -155,12 +161,20 @@ function byTrack(table: Node, layout: Node, axis: Axis, selection?: Selection): 
   const deleted = selection
     ? []
     : before.filter((key) => !after.includes(key)).map((key) => before.filter((other) => other !== key))
+  const hasSpans = cells.some(({ row }) => row.length !== 1)
+  const [count, kept] = [placed.length + deleted.length, after.filter((key) => before.includes(key))]
+  const isReordered = !sameList(
+    kept,
+    before.filter((key) => kept.includes(key)),
+  )
+  const isTooLarge = axis === 'row' && hasSpans && count > 1 && count * before.length > MAX_STORED_ROWS
+  if (!selection && (isReordered || isTooLarge)) return []
   return [...placed, ...deleted].flatMap((keys) => {
     const lists = [before, keys]
     const start = before.findIndex((key, index) => key !== keys[index])
     const end = before.toReversed().findIndex((key, index) => key !== keys.at(-1 - index))
     // The neighbours are enough to find a row's place again, unless cells span several.
-    const isLocal = axis === 'row' && start >= 0 && end >= 0 && cells.every(({ row }) => row.length === 1)
+    const isLocal = axis === 'row' && start >= 0 && end >= 0 && !hasSpans
     const [from, to] = lists
       .map((list) =>
         isLocal ? list.slice(Math.max(0, start - ROWS_AROUND), list.length - end + ROWS_AROUND) : list,

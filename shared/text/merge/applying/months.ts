@@ -20,8 +20,9 @@ function hasLeft(item: Node, { above, below, month = [], unsettled = [] }: Place
 export function followMonth(node: Node, places: readonly Place[], from: Body, body: Body): Node {
   const [id = ''] = idsOf(node)
   const place = places.find(({ blocks }) => blocks.includes(id))
-  const mates = place?.month ?? []
-  const found = body.filter((one) => mates.includes(idsOf(one)[0] ?? ''))
+  const mates = new Set(place?.month)
+  if (mates.size === 0) return node
+  const found = body.filter((one) => mates.has(idsOf(one)[0] ?? ''))
   const [months, ...others] = new Set(found.map(monthsOf))
   if (place && found.length === 1 && hasLeft(at(found, 0), place, body)) return node
   const former = monthsOf(from.find((one) => idsOf(one)[0] === id))

@@ -74,20 +74,21 @@ function nearestBefore(months: readonly unknown[]): unknown[] {
 export function findPlace(body: Body, place: Place, first: Node, stands = -1): number {
   const index = indexById(body)
   const [start, end] = sectionRange(body, place, index)
-  const votes = (ids: readonly string[], agrees: (position: number) => boolean): number =>
-    ids.reduce((sum, id, rank) => {
+  const votesOf = (ids: readonly string[]): { position: number; weight: number }[] =>
+    ids.flatMap((id, rank) => {
       const position = index.get(id)
       const weight = place.unsettled?.includes(id) ? WEAK : 1 + 1 / (rank + 2)
-      return position !== undefined && agrees(position) ? sum + weight : sum
-    }, 0)
+      return position === undefined ? [] : { position, weight }
+    })
+  const [above, below] = [votesOf(place.above), votesOf(place.below)]
   const monthScore = monthScores(body.slice(start, end), first)
   let [best, highest] = [end, -Infinity]
   for (let gap = start; gap <= end; gap++) {
     const next = body[gap]
     if (place.isSection && next !== undefined && levelOf(next) > levelOf(first)) continue
     const score =
-      votes(place.above, (position) => position < gap) +
-      votes(place.below, (position) => position >= gap) +
+      above.reduce((sum, { position, weight }) => (position < gap ? sum + weight : sum), 0) +
+      below.reduce((sum, { position, weight }) => (position >= gap ? sum + weight : sum), 0) +
       MAX_NEIGHBOURS * monthScore(gap - start)
     if (score > highest || (score === highest && best !== stands)) [best, highest] = [gap, score]
   }

@@ -38,12 +38,13 @@ function addsUp(changes: readonly Change[], base: Body, wanted: Body): boolean {
   const first = bodyAfter(all, base)
   // Applying counts a typed list again, which its author may not have done.
   if (first === null || !readsAlike(first, wanted, withoutNumber)) return false
-  return [...(all.length > 1 ? [all.toReversed()] : []), ...(moves ? [[...others, ...moves]] : [])].every(
-    (order) => {
-      const body = bodyAfter(order, base)
-      return body !== null && readsAlike(body, first)
-    },
-  )
+  return [
+    ...(all.length > 1 ? [all.toReversed()] : []),
+    ...(moves && others.length > 0 ? [[...others, ...moves]] : []),
+  ].every((order) => {
+    const body = bodyAfter(order, base)
+    return body !== null && readsAlike(body, first)
+  })
 }
 
 /** Cuts both texts above each of these wanted blocks, unless a move, split or join crosses it. */
