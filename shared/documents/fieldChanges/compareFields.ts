@@ -96,7 +96,7 @@ export function compareFields(
   return (change) => {
     const items = itemsOf(change)
     const pairs = [...goalsOf(change), ...items].filter((pair) => withNew || (pair.before && pair.after))
-    const fields = pairs.flatMap((pair) => changesOf(pair, comparison))
+    const fields = pairs.flatMap((pair) => (isUntouched(pair) ? [] : changesOf(pair, comparison)))
     if (change.kind !== 'changed' || fields.some(({ field }) => field === 'months')) return fields
     // An item that states its own date keeps its month under another heading.
     const [old, now] = [headingMonths(change.before), headingMonths(change.after)]

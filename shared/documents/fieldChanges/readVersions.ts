@@ -7,7 +7,7 @@ import { makeReader } from '#shared/reading/reader/read.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { spliced } from '#shared/text/merge/arrays.ts'
-import type { Node } from '#shared/text/merge/node.ts'
+import { type Node, sameList } from '#shared/text/merge/node.ts'
 import type { Change as Patch } from '#shared/text/merge/storedChange.ts'
 import { editsBetween } from '#shared/text/suggestion.ts'
 import { compareFields, type Comparison, entryName, type FieldChange } from './compareFields.ts'
@@ -22,7 +22,11 @@ function todayOf(doc: Y.Doc): Today {
   if (known !== undefined) return known
   const { front, blocks } = blocksOfDoc(doc)
   const reader = makeReader()
-  const today: Today = { blocks, read: (version) => reader(front, version).plan }
+  const { plan } = reader(front, blocks)
+  const today: Today = {
+    blocks,
+    read: (version) => (sameList(version, blocks) ? plan : reader(front, version).plan),
+  }
   cache.set(doc, today)
   doc.once('update', () => cache.delete(doc))
   return today
@@ -30,6 +34,7 @@ function todayOf(doc: Y.Doc): Today {
 
 /** The block with another text. Its marks move with their words. */
 function reworded(block: Block, text: string): Block {
+  if (text === block.text) return block
   const edits = editsBetween(block.text, text)
   const moved = (offset: number): number =>
     edits.reduce(
@@ -72,6 +77,13 @@ export function readWith(doc: Y.Doc, nodes: readonly Node[], cell: string | null
   return read(withNodes(blocks, nodes, cell))
 }
 
+/** The blocks whose entries may differ. The reader keeps an unchanged entry as the same object. */
+function rereadBlocks(before: Plan, after: Plan): Set<string> {
+  const changed = new Set([...before.goals, ...before.monthly])
+  for (const entry of [...after.goals, ...after.monthly]) if (!changed.delete(entry)) changed.add(entry)
+  return new Set(Array.from(changed, ({ block }) => block))
+}
+
 /** The fields that a patch changes anywhere in the plan, and the name of the entry that it is about; '' if none. */
 export function readVersions(
   doc: Y.Doc,
@@ -79,12 +91,15 @@ export function readVersions(
   comparison: Comparison,
 ): { entry: string; fields: FieldChange[] } {
   const { blocks, read } = todayOf(doc)
-  const plan = readWith(doc, patch.from, patch.cell)
+  const old = withNodes(blocks, patch.from, patch.cell)
   const wanted = withMoves(withNodes(blocks, patch.to, patch.cell), patch)
-  const fieldsOf = compareFields(plan, read(wanted), comparison)
-  const earlier = new Map(withNodes(blocks, patch.from, patch.cell).map((block) => [block.id, block]))
+  const [plan, next] = [read(old), read(wanted)]
+  const fieldsOf = compareFields(plan, next, comparison)
+  const reread = rereadBlocks(plan, next)
+  const earlier = new Map(old.map((block) => [block.id, block]))
   const fields = wanted.flatMap((after) => {
     const before = earlier.get(after.id) ?? after
+    if (before === after && !reread.has(after.id)) return []
     const change: Change = { kind: 'changed', before, after, pieces: [], moved: false, reshaped: false }
     return fieldsOf(change)
   })

@@ -1,7 +1,16 @@
 /** A long table is written through excerpts of a few rows, which must act as the whole does where cells are merged. */
 import { describe, expect, test } from 'vitest'
+import * as Y from 'yjs'
+import { bodyAfter } from '#shared/text/merge/applying/change.ts'
+import { textOf } from '#shared/text/merge/node.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
+import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
+import { divideByRows } from '#shared/writing/merge/divideByRows.ts'
+import { write } from '#shared/writing/write.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import type { Operation } from '#shared/writing/operations.ts'
+import { testId } from '../../harness/ids.ts'
 import { entryWith, linesIn, planOf, rowsIn, tableOf, written } from '../../harness/operations.ts'
 
 const names = Array.from('东南西北中新老大小').flatMap((a) =>
@@ -69,3 +78,32 @@ test('deleting a task in a long table with a row for each month clears the owner
   const after = written(text, { type: 'delete', entry: entryWith(text, names[40] ?? '') })
   expect(linesIn(after).filter((line) => line.includes('王芳'))).toHaveLength(names.length - 1)
 })
+
+test.each([
+  [3, 3],
+  [20, 1],
+])(
+  '%i rows that are deleted among merged cells are %i suggestions, since each stores the whole table',
+  (count, expected) => {
+    const text = planOf(tableOf('月份|工作内容|负责人', ...byMonth))
+    const doc = new Y.Doc()
+    writeBlocks(doc, text.front, text.blocks)
+    const base = readTree(doc).body
+    const rows = rowsIn(text)
+      .filter((_, at) => at % 3 === 1)
+      .slice(0, count)
+    applyToDoc(
+      doc,
+      write(
+        text,
+        rows.map((entry) => ({ type: 'delete', entry })),
+        testId,
+      ).change,
+      testId,
+    )
+    const wanted = readTree(doc).body
+    const changes = divideByRows(base, wanted)
+    expect(changes).toHaveLength(expected)
+    expect(bodyAfter(changes, base)?.map(textOf)).toEqual(wanted.map(textOf))
+  },
+)

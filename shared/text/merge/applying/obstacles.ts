@@ -1,10 +1,13 @@
 /** Guards for a change whose own blocks merge cleanly, although colleagues have taken their text somewhere else. */
 import { wordDifference } from '#shared/plan/compare/wordDifference.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { idsOf, type Node, ownText } from '../node.ts'
 import { type Body, hasId, isHeading, sectionsOf, until } from '../outline.ts'
 import type { Guard } from './guard.ts'
 import { LONG_PHRASE, phrasesNotIn, plainText, spaced } from './phrases.ts'
 import type { Situation } from './trial.ts'
+
+const spacedTextOf = memoizeWeak((node: Node) => spaced(plainText([node])))
 
 /** The one other block that has each long phrase which the change removes and its own blocks have lost. */
 function findStrayed({ body, blocks, change }: Situation): Body {
@@ -12,7 +15,7 @@ function findStrayed({ body, blocks, change }: Situation): Body {
   // Blocks that have its new words got them by the same edit, not by a cut.
   if (now === wanted && wordDifference(was, wanted).some(({ kind }) => kind === 'added')) return []
   const gone = phrasesNotIn(was, `${wanted}\n${now}`, LONG_PHRASE)
-  const texts = gone.length > 0 ? body.map((node) => spaced(plainText([node]))) : []
+  const texts = gone.length > 0 ? body.map(spacedTextOf) : []
   return gone.flatMap((phrase) => {
     const holders = body.filter((_, index) => texts[index]?.includes(phrase))
     return holders.length === 1 ? holders : []
