@@ -210,10 +210,7 @@ export async function enter(server: Server, path: string, body: unknown): Promis
     headers: { origin: server.url, 'content-type': 'application/json' },
     body: JSON.stringify(body),
   })
-  const cookie = answer.headers
-    .getSetCookie()
-    .map((one) => one.split(';')[0])
-    .join('; ')
+  const cookie = answer.headers.get('set-cookie')?.split(';')[0] ?? ''
   return new Person(server, cookie, Me.parse(await answer.json()))
 }
 

@@ -70,7 +70,7 @@ async function sealIfAdopted(_body: unknown, context: EffectContext): Promise<vo
   await store.frozenTexts.setSeal({ ...signed, signature: await sign(store, sealText(signed)) })
 }
 
-/** A round that an earlier release opened was not told when a teller was removed. */
+/** A tally must not wait for a teller who is no member, even if the round's record lacks her departure. */
 async function recordMissingTellers(context: EffectContext): Promise<void> {
   const round = currentRound(context.state.rounds)
   if (round?.status !== 'open') return

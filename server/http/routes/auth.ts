@@ -25,17 +25,14 @@ export const cookieName = (deps: Deps, c?: Context): string =>
   isSecure(deps, c) ? '__Host-gongni' : 'gongni'
 
 /**
- * Cookies ignore the port, so the servers on a host share the one above. A browser gets a copy under this name, which
+ * Cookies ignore the port, so the servers on a host share the one above. A client gets a copy under this name, which
  * the others leave alone. A restored backup has another epoch, and a copied folder another port.
  */
 const ownCookieName = (deps: Deps, c: Context): string =>
   `${cookieName(deps, c)}-${hash('sha256', `${deps.epoch} ${new URL(deps.url()).port}`).slice(0, 8)}`
 
-/** Scripts expect exactly one Set-Cookie header. */
-const isBrowser = (c: Context): boolean => c.req.header('user-agent')?.startsWith('Mozilla/') ?? false
-
 export const lacksOwnCookie = (deps: Deps, c: Context): boolean =>
-  isBrowser(c) && getCookie(c, ownCookieName(deps, c)) === undefined
+  getCookie(c, ownCookieName(deps, c)) === undefined
 
 /** The bearer token, not yet verified. */
 const bearerOf = (c: Context): string | null =>
@@ -141,7 +138,7 @@ export async function setSessionCookies(
     })
   }
   write(cookieName(deps, c), [...own, ...unknown])
-  if (isBrowser(c)) write(ownCookieName(deps, c), own)
+  write(ownCookieName(deps, c), own)
 }
 
 /**

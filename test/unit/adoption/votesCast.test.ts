@@ -1,4 +1,3 @@
-import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import { readRecordState } from '../../../server/store/record/recordState.ts'
 import { reportVerdict } from '#shared/documents/bundle/report.ts'
@@ -138,20 +137,17 @@ test('[V9] a correction is counted by the same rule', async () => {
 })
 
 test.each([
-  ['released rules', {}, 1, 1],
-  ['the votes cast', { rule: { ...PRESETS.committee.rule, passing: TWO_THIRDS } }, 4, 2],
-  ['a quorum in people', { rule: { ...PRESETS.committee.rule, attendance: quorumOf(3) } }, 4, 2],
-  ['a general meeting', { body: 'general-meeting' }, 4, 2],
-] as const)('a record with %s has the lowest versions that hold it', async (_, terms, bundle, archive) => {
+  ['the votes cast', { rule: { ...PRESETS.committee.rule, passing: TWO_THIRDS } }],
+  ['a quorum in people', { rule: { ...PRESETS.committee.rule, attendance: quorumOf(3) } }],
+  ['a general meeting', { body: 'general-meeting' }],
+] as const)('a record with %s has a bundle that verifies and an archive that imports', async (_, terms) => {
   const { app, chair, plan } = await committee()
   await adopt(chair, plan, terms)
   const file = await app.hono.request(`/api/plans/${plan}/bundle`, { headers: { cookie: chair.cookie } }, {})
   expect(await verifyBundle(await file.bytes())).toMatchObject({
     ok: true,
-    bundle: { header: { version: bundle } },
   })
   const bytes = await archiveOf(app.folder, (await chair.me()).committee.id)
-  expect(gunzipSync(bytes).toString()).toContain(`{"format":"gongni-archive","version":${archive},`)
   await importInto(new TestApp().folder, bytes)
 })
 

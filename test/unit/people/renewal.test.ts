@@ -6,10 +6,12 @@ test('a login in use is renewed with its cookie, and an unused one expires', asy
   const app = new TestApp()
   const { chair, member } = await app.committee()
   const { cookie } = chair
+  const both = (await chair.send('GET', '/me')).headers.getSetCookie().map((one) => one.split(';')[0])
+  const me = () => chair.send('GET', '/me', undefined, { headers: { cookie: both.join('; ') } })
   for (let year = 0; year < 3; year++) {
-    expect((await chair.send('GET', '/me')).headers.get('set-cookie')).toBeNull()
+    expect((await me()).headers.get('set-cookie')).toBeNull()
     app.clock += SESSION_MS - 1
-    const renewed = await chair.send('GET', '/me')
+    const renewed = await me()
     expect(renewed.headers.get('set-cookie')).toContain(`${cookie}; Max-Age=${SESSION_MS / 1000}`)
   }
   expect((await member.send('GET', '/me')).said).toBe('401 signed-out')

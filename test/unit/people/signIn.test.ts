@@ -84,7 +84,7 @@ describe('a session', () => {
     const token = await app.store.startLinks.create(app.clock)
     const visitor = new Visitor(app)
     const answer = await visitor.send('POST', '/start', { token, ...NAMES })
-    expect(answer.headers.get('set-cookie')).toMatch(
+    expect(answer.headers.getSetCookie()[0]).toMatch(
       /^gongni=[\w-]{22}; Max-Age=34560000; Path=\/; HttpOnly; SameSite=Lax$/,
     )
     expect(answer.headers.get('cache-control')).toBe('no-store')
@@ -99,7 +99,7 @@ describe('a session', () => {
     const app = new TestApp('https://plan.example.org')
     const token = await app.store.startLinks.create(app.clock)
     const answer = await new Visitor(app).send('POST', '/start', { token, ...NAMES })
-    expect(answer.headers.get('set-cookie')).toMatch(
+    expect(answer.headers.getSetCookie()[0]).toMatch(
       /^__Host-gongni=[\w-]{22}; Max-Age=34560000; Path=\/; HttpOnly; Secure; SameSite=Lax$/,
     )
     expect(answer.as(Me).shareable).toBe(true)
