@@ -3,7 +3,7 @@ import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 /** Why the local text was reset: it diverged, or the server restored a backup. */
 export type ResetReason = 'diverged' | 'restored'
 
-/** 'merged-away' (typed into a block that a colleague deleted) occurs only in records of the first release. */
+/** 'merged-away' (typed into a block that a colleague deleted) is only read: see shared/upgrade/setAside. */
 export type SetAsideReason = RefusalCode | ResetReason | 'merged-away'
 
 /** Whether the acknowledged rows are void too, and not only the pending ones. */

@@ -35,8 +35,7 @@ export function planRoutes(deps: Deps): Hono {
     return { plans: await planRows(deps, listed), unlisted: unlisted.map(({ id }) => id) }
   })
 
-  // A token creates nothing, but a released script may repeat this request for the token's own plan.
-  handle({ ...planApi.create, auth: 'session-or-token' }, async ({ c, by, body }) => {
+  handle(planApi.create, async ({ c, by, body }) => {
     const input = await body()
     const storage = requireDiskQuota(deps, by)
     // Reserving quota bounds the request bodies that can wait for a worker.

@@ -98,7 +98,7 @@ test('[V12] verify catches a forged or dropped correction, also after a change o
     { events: before.events },
     { seal: before.seal },
     { seal: { ...bundle.seal, corrections } },
-    { header: before.header },
+    { header: { ...bundle.header, version: 1 } },
   ])
     expect(await check({ ...bundle, ...change })).toMatchObject({ fault: 'correction' })
 

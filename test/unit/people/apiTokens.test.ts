@@ -46,7 +46,7 @@ describe('a script with a token', () => {
   })
 
   it('[H8] cannot manage members or invitations, or create plans, whatever its role', async () => {
-    const { plan, send } = await withToken('chair')
+    const { send } = await withToken('chair')
     const first = firstOf('一、工作目标\n')
     for (const [method, path, body] of [
       ['GET', '/members'],
@@ -58,8 +58,6 @@ describe('a script with a token', () => {
       ['POST', '/plans', { id: newId(), first }],
     ] as const)
       expect([path, (await send(method, path, body)).said]).toEqual([path, '403 not-allowed'])
-    // The plan exists, so creating it again changes nothing.
-    expect((await send('POST', '/plans', { id: plan, first })).body).toMatchObject({ created: false })
   })
 
   it('[H8] overrides a cookie, and an invalid token does not fall back to the cookie', async () => {
