@@ -12,17 +12,8 @@ import { GOAL_CORRECTIONS, ITEM_CORRECTIONS } from '#shared/upgrade/text/correct
  * 3. Attribute values are strings, numbers, booleans or null; never objects (the binding compares by identity).
  */
 /**
- * 6: a level of headings may have no numbers.
- * 7: every node in TEXT_BLOCKS has `textAlign` (shared/plan/blocks/align.ts); null is automatic. A table's cells
- *    have `columnRole`; null leaves it to the header's wording.
- *    Text blocks have `indent` (shared/plan/blocks/layout.ts), and text may have the mark `highlight`.
- *    The `image` block (shared/plan/blocks/image.ts).
- * 8: the mark `readAs` (shared/plan/blocks/readAs.ts).
- *    The marks `superscript`, `subscript` and `red`. Text blocks and tables have `page` (shared/plan/blocks/layout.ts).
- *    Cells have `widths` (shared/plan/blocks/columns.ts). TipTap's `colwidth` stays unread: older texts may hold it, and
- *    printing it would change their fingerprints.
- * 10: drafts are read differently, so a page of 9 would put another fingerprint to the vote than the server's.
- * 11, 12: the same for a page of the version before.
+ * Also goes up when drafts are read differently, because a page and its server must give a vote the same fingerprint.
+ * TipTap's `colwidth` stays unread: a stored text may hold it, and printing it would change that text's fingerprint.
  */
 export const SCHEMA_VERSION = 12
 /** The last version that changed the text itself. Later ones changed only what pages make of it and of stored changes. */
