@@ -19,7 +19,7 @@ export function routeOf({ method, url, mode }: RequestFacts, origin: string): Ro
   return mode === 'navigate' ? 'shell' : 'pass'
 }
 
-/** Old releases stay cached, so that a tab left open across an update still finds its chunks. */
+/** This many builds stay cached, so that a tab left open across an update still finds its chunks. */
 export const RELEASES_KEPT = 5
 
 export const CACHE_PREFIX = 'gongni.app.'

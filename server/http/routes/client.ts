@@ -87,7 +87,7 @@ export function clientRoutes(dist: string): Hono {
   ] as const
   routes.use(limitPipelining)
   routes.use('/assets/*', namedByContent, cached('public, max-age=31536000, immutable'), files)
-  // A chunk of an older release must not be answered with a page.
+  // A chunk of another build must not be answered with a page.
   routes.get('/assets/*', (c) => c.text('not found', 404))
   routes.get('/', ...page)
   routes.get('*', cached('no-cache'), files)

@@ -81,7 +81,7 @@ export function needed({ numerator, denominator, strict }: Threshold, base: numb
   return Math.max(1, strict || remainder > 0 ? quotient + 1 : quotient)
 }
 
-/** Whether the rule has only shares of those eligible or present, as all rules had before release 0.7. */
+/** Whether the rule has only shares of those eligible or present. */
 export const hasOnlyShares = ({ attendance, passing }: Rule): boolean =>
   attendance.people === undefined && passing.base !== 'cast'
 

@@ -87,7 +87,7 @@ export function datesIn(text: string, order: DateOrder | null = null): DateWords
   return [{ start: marker.length, end, words: day, time: day }, ...dates.filter(({ start }) => start >= end)]
 }
 
-/** The dates before any later correction. The rows of plans that released versions adopted depend on what this finds. */
+/** The dates as first found, before `datesIn` corrects them. shared/upgrade depends on this result. */
 export function releasedDatesIn(text: string, order: DateOrder | null = null): DateWords[] {
   const dates = datesInBrackets(text)
   if (!text.includes('月'))
