@@ -106,7 +106,7 @@ function valueAt({ view }: Version, key: string): string | boolean | undefined {
 /** `openCards` are those of the merges that gave `theirs`. A value that waits in one of them is not hidden. */
 export function judgeMerge(base: Base, ours: Version, theirs: Version, openCards: string[] = []): Judged {
   const { doc, conflicts } = mergeOnReturn(base.doc, ours.doc, theirs.doc)
-  const askedSums = new Set(conflicts.flatMap(({ role, block }) => (role ? [block] : [])))
+  const askedSums = new Set(conflicts.flatMap(({ sums, block }) => (sums ? [block] : [])))
   const expected = expectedOf(base.view, ours, theirs, askedSums)
   const result = versionOf(base, doc, ours, theirs)
   const kept = differences(expected, 'theirs', result)
