@@ -67,7 +67,7 @@ export function excerptAround(
     ...Array(TOP_ROWS).keys(),
     ...[dated, bare].flatMap((one) => one?.cell?.row ?? []),
     // A merged task has the values of the row in which it starts.
-    ...merged.filter((cell) => covers(cell, top)).map(({ row }) => row),
+    ...merged.filter((cell) => cell.column === own.column && covers(cell, top)).map(({ row }) => row),
     ...near,
   ])
   const caption = all.slice(Math.max(0, start - 1), start).filter(({ cell }) => cell === undefined)
