@@ -113,7 +113,7 @@ export const Baseline = Plan.pick({ lang: true, title: true, organisation: true,
     .literal(true)
     .optional()
     .describe(
-      'Set if the first version’s round asked for it. Each goal and item of the task table then counts as one row, and a measure only once it has a report or a date.',
+      'Set if the first version’s round has it, as every new round does. Each goal and item of the task table then counts as one row, and a measure only once it has a report or a date.',
     ),
   span: DateSpan,
   items: z.array(TrackedItem),
