@@ -17,7 +17,7 @@ const LAYERS: Record<string, string> = {
   shared: 'upgrade wire documents record questions writing reading text plan',
   'shared/record': 'reminders+search .+adoption+consultation+progress',
   'shared/reading': 'proofreading paper table budget inputs typing render reader',
-  'shared/reading/reader': '. gaps lines sums repairs fields tables items goals front phrases values text',
+  'shared/reading/reader': '. lines sums repairs fields tables items goals front phrases values text',
   'shared/writing': 'import merge doc requests .+costs+decisions+entries+schedule+change fields',
   'shared/text': 'merge .',
   'shared/text/merge': 'applying merging matching .',
@@ -27,7 +27,7 @@ const LAYERS: Record<string, string> = {
 }
 
 /** The modules of `shared/reading/reader` that other code may import. All but the first two only pass on what it needs. */
-const READER_MODULES = 'read matchRows decisions entries frontMatter gaps lines sums text values'
+const READER_MODULES = 'read matchRows decisions entries frontMatter lines sums text values'
 
 /** The only files that import `shared/upgrade`, whatever their layer: there, stored data enters. */
 const UPGRADE_ENTRIES = [

@@ -41,7 +41,7 @@ export const choicesOf = (entry: Reading): EntryQuestion | null =>
   'task' in entry ? itemChoices(entry) : goalChoices(entry)
 
 /** The values of a chosen reading: 35, 6000-10000. */
-export function fieldsOf(reading: string, { comparator }: Goal): FieldValues {
+export function targetOfChoice(reading: string, { comparator }: Goal): FieldValues {
   const [value = null, valueMax = null] = reading.split('-').map(Number)
   if (valueMax !== null) return { comparator: 'range', value, valueMax }
   return { comparator: comparator === 'range' ? '=' : comparator, value, valueMax: null }

@@ -1,13 +1,12 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { packCorrections } from '#shared/plan/decisions/correction.ts'
-import { BlockId } from '#shared/plan/ids.ts'
-import { questionsOf } from '#shared/reading/reader/questions.ts'
+import { check } from '#shared/plan/check/check.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { readSkipped, writeSkipped } from '../../../client/lib/skipped.ts'
 import { yearChoices } from '../../../client/features/check/years.ts'
-import { summarise } from '#shared/reading/reader/summarise.ts'
 import { fixAttributes, fixOf } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
 
@@ -17,14 +16,10 @@ const { front, blocks } = readSource(
   '2026年工作计划\n一、工作目标\n1、筹集慰问金600010000元。\n2、完成调研35项，编印简报46期。\n二、主要措施\n今年要举办技能培训班4期，让大家都能参加，越办越好。\n三、月程安排\n三月份：\n1、春游',
   testId,
 )
-const undated = blocks.map((block) => (block.kind === 'monthlyItem' ? { ...block, months: [] } : block))
-const questions = (text = undated) => questionsOf({ plan: readPlan(front, text), blocks: text })
-
-/** The questions raised by a paragraph. */
-function offered(text: string) {
-  const { front: ownFront, blocks: lines } = readSource(`一、工作\n${text}`, testId)
-  return questionsOf({ plan: readPlan(ownFront, lines), blocks: lines }).map(({ kind }) => kind)
-}
+const questions = (text = blocks) =>
+  openQuestions({ plan: readPlan(front, text), blocks: text }).flatMap((one) =>
+    one.kind === 'doubt' && one.choices?.kind === 'doubt' ? { ...one.choices, quote: one.quote } : [],
+  )
 
 /** The years offered for a text on 1 November 2026. */
 const yearsFor = (text: string) => {
@@ -33,18 +28,9 @@ const yearsFor = (text: string) => {
   return yearChoices(text, { plan, blocks: read.blocks }, new Date(2026, 10, 1))
 }
 
-describe('the reader’s questions', () => {
-  it('cover doubts, findings in prose and undated items, in document order', () => {
-    expect(questions().map(({ kind, quote }) => [kind, quote.slice(0, 4)])).toEqual([
-      ['doubt', '筹集慰问'],
-      ['doubt', '完成调研'],
-      ['doubt', '编印简报'],
-      ['prose', '今年要举'],
-      ['undated', '春游'],
-    ])
-  })
+describe('the questions about a reading', () => {
   it('offer a figure as written, and as a range', () => {
-    expect(questions().flatMap((one) => (one.kind === 'doubt' ? [one.choices] : []))).toEqual([
+    expect(questions().map(({ choices }) => choices)).toEqual([
       ['600010000', '6000-10000'],
       ['35', '3-5'],
       ['46', '4-6'],
@@ -53,18 +39,18 @@ describe('the reader’s questions', () => {
   it('[R4] are resolved by the chosen reading, separately for each figure in a block', () => {
     const [, second] = questions()
     if (second?.kind !== 'doubt') throw new Error('the sample is misread')
-    const parsed = readPlan(front, undated).goals.filter(({ block }) => block === second.block)
+    const parsed = readPlan(front, blocks).goals.filter(({ block }) => block === second.block)
     const before = fixAttributes({ comparator: 'range', value: 3, valueMax: 5 }, parsed)
     const fix = packCorrections(before)
-    const fixed = undated.map((block) => (block.id === second.block ? { ...block, fix } : block))
+    const fixed = blocks.map((block) => (block.id === second.block ? { ...block, fix } : block))
     const goal = readPlan(front, fixed).goals.find(({ block }) => block === second.block)
     expect(goal).toMatchObject({ comparator: 'range', value: 3, valueMax: 5, unit: '项', doubt: null })
-    const doubts = questions(fixed).flatMap((one) => (one.kind === 'doubt' ? [[one.quote, one.choices]] : []))
+    const doubts = questions(fixed).map(({ quote, choices }) => [quote, choices])
     expect(doubts.slice(1)).toEqual([['编印简报46期', ['46', '4-6']]])
     const [, third] = questions(fixed)
     if (third?.kind !== 'doubt') throw new Error('the sample is misread')
     const both = packCorrections({ ...before, ...fixAttributes({ value: 4, valueMax: 6 }, parsed, 1) })
-    const settled = undated.map((block) => (block.id === second.block ? { ...block, fix: both } : block))
+    const settled = blocks.map((block) => (block.id === second.block ? { ...block, fix: both } : block))
     expect(
       readPlan(front, settled).goals.flatMap(({ block, value, valueMax, doubt }) =>
         block === second.block ? [[value, valueMax, doubt]] : [],
@@ -78,34 +64,13 @@ describe('the reader’s questions', () => {
   it('[R4] cover item amounts that may have lost a dash, resolved by confirming the amount', () => {
     const source = readSource('一、月程安排\n三月份：\n1、防暑物资600010000元', testId)
     const questionKinds = (text: Block[]) =>
-      questionsOf({ plan: readPlan(source.front, text), blocks: text }).map(({ kind }) => kind)
-    expect(questionKinds(source.blocks)).toEqual(['amount'])
+      openQuestions({ plan: readPlan(source.front, text), blocks: text }).map(({ kind }) => kind)
+    expect(questionKinds(source.blocks)).toEqual(['sum'])
     const parsed = readPlan(source.front, source.blocks).monthly
     const fix = fixOf({ amount: { value: 600_010_000, unit: '元' } }, parsed)
     expect(
       questionKinds(source.blocks.map((block) => (block.kind === 'monthlyItem' ? { ...block, fix } : block))),
     ).toEqual([])
-  })
-  it('cover goals and items found in lists and non-schedule tables', () => {
-    const listed: Block[] = [
-      {
-        id: BlockId.parse('l'),
-        kind: 'listItem',
-        text: '全年举办培训班4期',
-        list: { ordered: false, depth: 0, index: 0 },
-      },
-      {
-        id: BlockId.parse('c'),
-        kind: 'cell',
-        text: '全年慰问职工20人次',
-        cell: { table: 0, row: 0, column: 0, header: false },
-      },
-    ]
-    expect(questions(listed).map(({ kind }) => kind)).toEqual(['prose', 'cell'])
-  })
-  it('[R11] tell a paragraph with one task from one with several', () => {
-    expect(offered('做好校务公开。今年上半年，将开展民主评议学校领导干部工作。')).toEqual(['prose'])
-    expect(offered('每周公布检查的结果，并向老师汇报。每月进行一次总评，表扬先进。')).toEqual(['tasks'])
   })
   it('[R5] cover placeholder years, offering the plan’s matching years', () => {
     const read = readSource(
@@ -113,12 +78,12 @@ describe('the reader’s questions', () => {
       testId,
     )
     const text = { plan: readPlan(read.front, read.blocks), blocks: read.blocks }
-    const years = questionsOf(text).flatMap(({ kind, quote }) =>
-      kind === 'year' ? [[quote, yearChoices(quote, text)]] : [],
+    const years = check(text.plan, read.front, read.blocks).flatMap(({ kind, quote }) =>
+      kind === 'masked-year' ? [[quote, yearChoices(quote, text)]] : [],
     )
     expect(years).toEqual([
-      ['~年', ['2018', '2019']],
-      ['201x年', ['2018', '2019']],
+      ['~年1月慰问教师。', ['2018', '2019']],
+      ['201x年的旧账', ['2018', '2019']],
     ])
   })
   it('[R5] offer matching years near today if the plan names none', () => {
@@ -126,15 +91,11 @@ describe('the reader’s questions', () => {
     expect(yearsFor('201x年抓好落实。')).toEqual([])
     expect(yearsFor('2019年的旧账，20xx年抓好落实。')).toEqual(['2019'])
   })
-  it('match the count in the import summary', () => {
-    const plan = readPlan(front, undated)
-    expect(summarise(plan, undated).doubts).toBe(questionsOf({ plan, blocks: undated }).length)
-  })
   it('are resolved by confirming the written value', () => {
     const [first] = questions()
     if (first?.kind !== 'doubt') throw new Error('the sample is misread')
     const fix = fixOf({ value: 600_010_000 }, [first.entry])
-    const fixed = undated.map((block) => (block.id === first.block ? { ...block, fix } : block))
+    const fixed = blocks.map((block) => (block.id === first.block ? { ...block, fix } : block))
     expect(questions(fixed).map(({ quote }) => quote)).not.toContain(first.quote)
   })
 })
@@ -161,16 +122,6 @@ describe('skipped reminders', () => {
 })
 
 describe('an entered value', () => {
-  it.each([
-    ['每月召开一次座谈会。', ['prose']],
-    ['每月召开一次座谈会（负责人：王芳）。', []],
-    ['每月召开一次座谈会（负责人：—）。', []],
-    ['加强理论学习（本项负责人：王芳）。', []],
-    ['每月召开一次座谈会（本项负责人：王芳）。5月举办运动会。', ['prose']],
-  ])('confirms its own entry in prose: %s', (text, kinds) => {
-    expect(offered(text)).toEqual(kinds)
-  })
-
   it.each([
     ['一、工作目标\n1、筹集慰问金600010000元。\n2、完成调研35项（目标：35项）。', 'inline', ['glued']],
     [

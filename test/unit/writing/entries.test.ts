@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
-import { questionsOf } from '#shared/reading/reader/questions.ts'
 import type { Changes } from '#shared/writing/fields/rewrite.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
@@ -279,14 +278,6 @@ describe('[R11] decisions', () => {
       changes: { target: '300人' },
     })
     expect(rowsIn(after)).toMatchObject([{ kind: 'goal', entry: { value: 300 } }])
-  })
-
-  test('a value that is replaced in the sentence confirms its entry', () => {
-    const text = proseOf('5月举办棋赛。')
-    expect(questionsOf(text)).toMatchObject([{ kind: 'prose' }])
-    const after = written(text, { type: 'set', entry: entryWith(text, '棋赛'), changes: { due: '6月' } })
-    expect(linesIn(after)[1]).toBe('6月举办棋赛。')
-    expect(questionsOf(after)).toEqual([])
   })
 })
 

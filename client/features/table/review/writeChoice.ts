@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { readingDecision } from '#shared/plan/decisions/parts.ts'
 import { writeDecisions } from '#shared/text/decisions.ts'
-import { type EntryQuestion, fieldsOf } from '#shared/questions/choices.ts'
+import { type EntryQuestion, targetOfChoice } from '#shared/questions/choices.ts'
 import { type FieldValues, hasValues, type Reading } from '#shared/reading/reader/entries.ts'
 import { langFor } from '#shared/writing/fields/fieldWords.ts'
 import { applyToEditor } from '../../../editor/commands/write.ts'
@@ -18,7 +18,7 @@ import { saveEntries } from '../../fieldEditor/saveEntries.ts'
 function valuesOfChoices(question: EntryQuestion): FieldValues[] {
   if (question.kind === 'amount') return [{ amount: question.amount }]
   if (question.kind === 'months') return question.choices.map((months) => ({ months: [...months] }))
-  return question.choices.map((choice) => fieldsOf(choice, question.entry))
+  return question.choices.map((choice) => targetOfChoice(choice, question.entry))
 }
 
 /** Whether a choice only confirms what the text has already. */

@@ -14,7 +14,7 @@ export const isStartingPoint = ({ before, after }: FigureContext): boolean =>
     TO_FIGURE.test(after)) ||
   /(?<![评占])[比较](?![赛例武重])[^，]{0,8}[年期前底末]度?的?$/u.test(before)
 
-export const PRESENT = [
+const PRESENT = [
   words`current(?:ly)? now today presently baseline previously was were`,
   'at present',
   "last year(?:[’']s)?",

@@ -38,7 +38,7 @@ const FIGURE = withFlags(
 const OR_MORE = /^(?:\+| (?:or|and) (?:more|over|above|higher|better)\b)/iu
 const OR_LESS = /^ (?:or|and) (?:less|fewer|under|below|lower)\b/iu
 /** Set aside £2,500, a printer for £300, (£300): planned spending. */
-export const SPENDING = /\b(?:spend|budget|cost|allocat|set aside)|(?:^|\b(?:for|worth) )$/iu
+const SPENDING = /\b(?:spend|budget|cost|allocat|set aside)|(?:^|\b(?:for|worth) )$/iu
 /** Four newsletters, at £60 an issue; four newsletters (£60 each): the price of the work. */
 const PRICED_AT = /(?:^|\bat )(?:[a-z]+ly )?$/u
 const PER_UNIT = /^(?: (?:each|per|an?)\b|\/)/u

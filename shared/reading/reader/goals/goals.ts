@@ -60,7 +60,7 @@ const MAX_CONTEXT_LENGTH = 300
 const MAX_CLAUSES_AHEAD = 12
 
 /** The clauses of a sentence. Brackets that hold a figure count as a clause: 培训骨干（不少于30人）. */
-export function splitClauses(sentence: string): Span[] {
+function splitClauses(sentence: string): Span[] {
   if (!/[（()）]/u.test(sentence)) return clausesOf(sentence, 'comma')
   return clausesOf(
     sentence.replace(

@@ -281,7 +281,7 @@ function scheduleCells(grid: readonly CellsByColumn[]): Contexts {
   return new Map(cells.map((cell) => [cell, { ...NO_TASK, holds: 'tasks' }]))
 }
 
-export const namesMonths = (row: CellsByColumn): boolean =>
+const namesMonths = (row: CellsByColumn): boolean =>
   new Set(cellsOfRow(row).filter(({ text }) => monthsOfCell(text).length > 0)).size > 1
 
 /** The months of a cell that is only a month heading. */

@@ -31,10 +31,10 @@ export const isDateCell = memoize(
 export const hasText = ({ text }: Block): boolean => !EMPTY_CELL.test(text.trim())
 
 /** The share of a column's cells that pass a test. */
-export const shareOf = ({ cells }: Column, test: (text: string) => boolean): number =>
+const shareOf = ({ cells }: Column, test: (text: string) => boolean): number =>
   cells.length === 0 ? 0 : cells.filter(({ text }) => test(text)).length / cells.length
 
-export const meanLength = ({ cells }: Column): number =>
+const meanLength = ({ cells }: Column): number =>
   cells.reduce((sum, { text }) => sum + text.length, 0) / Math.max(1, cells.length)
 
 /** 3.8, 4.15, 6.1: days, unlike the outline numbers 1.1, 1.2, 2.1. */
@@ -44,7 +44,7 @@ const holdsDays = ({ name, cells }: Column): boolean =>
   cells.some(({ text }) => /\.\d\d/u.test(text))
 
 /** When somebody was born or joined, which dates no work. */
-export const isPersonalDate = (name: string): boolean =>
+const isPersonalDate = (name: string): boolean =>
   /出生|生日|入[会职党]|参加工作|退休时间/u.test(toSimplified(name))
 
 /** 04/05/2027, 25/04: two numbers of which either may be the month. */
@@ -121,7 +121,7 @@ const NAME = /(?:活动|会议|课程)名称$/u
 const CATEGORY = /^(?:工作|活动|重点|本月|月)?(?:项目|主题|类别|重点|板块)$/u
 
 /** 文体活动 | 1.棋赛 2.春游: whether a column only names the group that the tasks of a later one belong to. */
-export const isGroupOf = (group: Column, detail: Column): boolean =>
+const isGroupOf = (group: Column, detail: Column): boolean =>
   CATEGORY.test(toSimplified(group.name)) ||
   (group.cells.length < detail.cells.length && group.cells.some(({ cell }) => (cell?.rows ?? 1) > 1)) ||
   (meanLength(group) <= MAX_LABEL &&
@@ -136,12 +136,6 @@ const holdsOwnersOrTicks = (column: Column): boolean =>
 const isField = (column: Column): boolean =>
   /^(?!主要|具体|重点|本月)\p{Script=Han}{2,4}(?:工作|活动)$/u.test(toSimplified(column.name)) ||
   (BODY_SUFFIX.test(column.name) && !isDetailColumn(column.name) && !holdsOwnersOrTicks(column))
-
-/** Whether neither its header nor its words show that a column holds tasks. */
-export const isGuess = (column: Column): boolean =>
-  columnOf(column.name) !== 'task' &&
-  !holdsWork(column) &&
-  !(describes(column) && shareOf(column, isPhrase) > 0.5)
 
 /** The column that is likeliest to hold tasks by its shape alone: long texts that are not people, owners or places. */
 function textColumn(open: readonly Column[]): Column[] {

@@ -73,7 +73,7 @@ export function monthRowCell(row: CellsByColumn): Block | undefined {
 const SAMPLE_ROWS = 40
 
 /** Each column's header and first cells. A cell that is merged across columns says nothing about one of them. */
-export function columnsOfTable({
+function columnsOfTable({
   grid,
   header,
   firstDataRow,

@@ -22,7 +22,7 @@ import { columnOf, EMPTY_CELL, isTimeAfterTask, isTotalRow } from '../phrases/co
 export type RowTime = When & { day: string | null; words: string }
 export const NO_TIME: RowTime = { months: [], part: null, recurrence: null, day: null, words: '' }
 
-export type ScheduleRow = {
+type ScheduleRow = {
   index: number
   cells: readonly Block[]
   /** The row's cells in the columns that have a role, each once. */

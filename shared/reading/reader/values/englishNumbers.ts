@@ -21,7 +21,7 @@ export const NUMBER_WORD = pattern`${[TENS, TEENS, ONES, LARGE, 'hundred', 'doze
 const BELOW_100 = pattern`${[pattern`${TENS}(?:[- ]${ONES})?`, TEENS, ONES]}\b`
 const BELOW_1000 = pattern`(?:${BELOW_100}|a)[- ]hundred(?:(?: and)? ${BELOW_100})?|${BELOW_100}`
 const GROUP = pattern`(?:${BELOW_1000}|(?:half )?a)(?: and a half)? ${[LARGE, 'dozen']}\b`
-export const NUMBER_IN_WORDS = pattern`
+const NUMBER_IN_WORDS = pattern`
   \b(?:${GROUP}(?:(?: and)? ${GROUP}){0,2}(?:(?: and)? ${BELOW_1000})?|${BELOW_1000}(?: and a half)?)\b`
 
 const DIGITS = /(?<![\d.,:])(?:\d{1,3}(?:[,\u00A0\u202F]\d{3}| 000)+(?!\d)|\d+)(?:\.\d+)?/u

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { questionsOf } from '#shared/reading/reader/questions.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { fixOf } from '../../../harness/correcting.ts'
@@ -84,10 +84,10 @@ describe('[R5] a number that could be either', () => {
     ])
   })
   test('asks about each item until a member corrects it', () => {
-    const questions = questionsOf({ plan: readPlan(front, blocks), blocks })
+    const questions = openQuestions({ plan: readPlan(front, blocks), blocks })
     expect(questions).toMatchObject([
-      { kind: 'months', quote: '春游', choices: [[3, 4], [4]] },
-      { kind: 'months', quote: '评比', choices: [[3, 4], [4]] },
+      { kind: 'doubt', quote: '春游', choices: { kind: 'months', choices: [[3, 4], [4]] } },
+      { kind: 'doubt', quote: '评比', choices: { kind: 'months', choices: [[3, 4], [4]] } },
     ])
     const corrected = blocks.map((block) => {
       const items = readPlan(front, blocks).monthly.filter((item) => item.block === block.id)
@@ -99,7 +99,7 @@ describe('[R5] a number that could be either', () => {
       ['3,4', false],
       ['5', true],
     ])
-    expect(questionsOf({ plan, blocks: corrected })).toHaveLength(1)
+    expect(openQuestions({ plan, blocks: corrected })).toHaveLength(1)
   })
 })
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Amount, MonthlyItem } from '#shared/plan/plan.ts'
-import { questionsOf } from '#shared/reading/reader/questions.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { parseMoney, withTotal } from '#shared/reading/reader/values/money.ts'
@@ -22,7 +22,7 @@ const tableWith = (task: string, budget: string) =>
 
 function questionKinds(text: string): string[] {
   const { front, blocks } = readSource(text, testId)
-  return questionsOf({ plan: readPlan(front, blocks), blocks }).map(({ kind }) => kind)
+  return openQuestions({ plan: readPlan(front, blocks), blocks }).map(({ kind }) => kind)
 }
 
 test.each([
@@ -122,7 +122,7 @@ describe('in prose', () => {
     '春游，100元×40人，共5000元',
     '春游，每人200元，另租车1000元',
     '春游，100元×约40人',
-  ])('%s is asked about', (text) => expect(questionKinds(MARCH + text)).toEqual(['amount']))
+  ])('%s is asked about', (text) => expect([...new Set(questionKinds(MARCH + text))]).toEqual(['sum']))
 })
 
 describe('in a cell under 经费（万元）', () => {
@@ -136,7 +136,7 @@ describe('in a cell under 经费（万元）', () => {
     const read = await tableWith(task, budget)
     const item = read.plan.monthly.at(-1)
     expect([show(item?.amount), item?.words?.budget, item?.doubt]).toEqual([expected, budget, null])
-    expect(questionsOf(read)).toEqual([])
+    expect(openQuestions(read)).toEqual([])
   })
   test('another sum in the task is a doubt', async () =>
     expect((await tableWith('春游，车费300元', '0.8')).plan.monthly.at(-1)?.doubt).toEqual({
@@ -146,9 +146,9 @@ describe('in a cell under 经费（万元）', () => {
 })
 
 test.each(['经费3000元加运费500元', '经费600010000元'])(
-  'a goal with %s is asked about, and no answer changes its target',
+  'a goal with %s is asked about its budget, and not its target',
   async (budget) => {
     const read = await importOf(`工会2027年工作计划\n一、工作目标\n1.建成母婴室2间，${budget}。`)
-    expect(questionsOf(read)).toContainEqual(expect.objectContaining({ kind: 'doubt', choices: [] }))
+    expect([...new Set(openQuestions(read).map(({ kind }) => kind))]).toEqual(['sum'])
   },
 )
