@@ -45,6 +45,8 @@ const UPGRADE_ENTRIES = [
   // Baselines
   'server/plugins/year/progress/baselines.ts',
   'client/sync/storage/baselineCache.ts',
+  // Set-aside work
+  'client/sync/merge/setAsideEdits.ts',
 ]
 
 /** Each plugin, and those that it may import. The core imports only the files directly in a `plugins` folder. */

@@ -4,14 +4,7 @@ import { blockOf, type Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
-import {
-  changedKeys,
-  createNode,
-  deriveId,
-  idsOf,
-  type Node,
-  withoutSource,
-} from '#shared/text/merge/node.ts'
+import { changedKeys, createNode, deriveId, idsOf } from '#shared/text/merge/node.ts'
 import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { listChanges } from '#shared/writing/merge/pending.ts'
 import { splitTokens } from '#shared/text/merge/tokens.ts'
@@ -19,6 +12,7 @@ import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { carryPositions, commentedText, keepingPositions } from '#shared/text/carryPositions.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { NODES } from '#shared/text/schema.ts'
+import { hasAppliedStrayText, wholeTextOf } from '#shared/upgrade/setAside/lostBlocks.ts'
 import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
 import { strayText } from '../yjs/structStore.ts'
 import { docOf } from '../yjs/updates.ts'
@@ -31,49 +25,9 @@ export type SetAsideEdit = Conflict & { key: string; place: string }
 
 function readOurs({ id, done }: SetAsideRecord, doc: Y.Doc): Tree {
   const [tree, text] = [readTree(doc), strayText(doc)]
-  // The first release marked stray text as done under this name.
-  if (text.trim() === '' || done.includes('stray')) return tree
+  if (text.trim() === '' || hasAppliedStrayText(done)) return tree
   const stray = { ...createNode(NODES.paragraph, { id: deriveId(id) }), runs: [{ text, marks: '' }] }
   return { ...tree, body: [...tree.body, stray] }
-}
-
-/** The first release kept a lost cell as a paragraph with the cell's id. Puts it into its table, if that still exists. */
-function restoreCells(kept: Tree, current: Tree): Tree {
-  const byId = new Map(kept.body.map((node) => [node.attrs['id'], node]))
-  const placed = new Set<Node>()
-  const fill = (node: Node): Node => {
-    const lost = byId.get(node.attrs['id'])
-    if (lost === undefined) return { ...node, children: node.children.map(fill) }
-    placed.add(lost)
-    const [first] = node.children
-    return first === undefined
-      ? { ...node, runs: lost.runs }
-      : { ...node, children: [{ ...first, runs: lost.runs }] }
-  }
-  const tables = current.body
-    .filter(({ type }) => type === NODES.table)
-    .map(withoutSource)
-    .map(fill)
-  return { ...kept, body: [...kept.body.filter((node) => !placed.has(node)), ...tables] }
-}
-
-/** The first release put an empty paragraph with the previous block's id before a lost block, to mark its place. */
-const isPlaceholder = ({ type, attrs, runs }: Node): boolean =>
-  type === NODES.paragraph && runs.length === 0 && Object.keys(attrs).length === 1
-
-/**
- * Such a record holds only the lost blocks and their placeholders. The rest is taken from the current text, or the
- * merge would read a neighbour as the lost block's replacement.
- */
-function addOtherBlocks(kept: Tree, ours: Tree, current: Tree): Tree {
-  const blocks = current.body.filter(({ type }) => type !== NODES.table).map(withoutSource)
-  const placeholders = new Set(ours.body.filter(isPlaceholder).flatMap(idsOf))
-  const neighbours = new Map(
-    blocks.flatMap((node) => idsOf(node).flatMap((id) => (placeholders.has(id) ? [[id, node]] : []))),
-  )
-  const body = kept.body.map((node) => neighbours.get(String(node.attrs['id'])) ?? node)
-  const ids = new Set(body.flatMap(idsOf))
-  return { ...kept, body: [...body, ...blocks.filter((node) => !idsOf(node).some((id) => ids.has(id)))] }
 }
 
 /** `doc` has the record's deleted content. `edits` are its changes to its base, once they have been needed. */
@@ -96,7 +50,7 @@ function parse(record: SetAsideRecord): Parsed {
 function versionsOf(record: SetAsideRecord, current: Y.Doc, now: Tree): { base: Tree; ours: Tree } {
   const { doc, base, ours } = parse(record)
   const restore = (tree: Tree): Tree =>
-    record.reason === 'merged-away' ? addOtherBlocks(restoreCells(tree, now), ours, now) : tree
+    record.reason === 'merged-away' ? wholeTextOf(tree, ours, now) : tree
   return { base: restore(base ?? commonAncestor(doc, current)), ours: restore(ours) }
 }
 
