@@ -36,6 +36,12 @@ const UPGRADE_ENTRIES = [
   'shared/text/writersEntries.ts',
   'shared/reading/inputs/planJson.ts',
   'shared/reading/reader/followDecisions.ts',
+  // A block's corrections: their attributes, and where they meet its words
+  'shared/text/schema.ts',
+  'shared/text/validateNodes.ts',
+  'shared/reading/reader/corrections.ts',
+  'shared/plan/check/check.ts',
+  'shared/documents/export/standingCorrections.ts',
   // Events
   'shared/record/events.ts',
   // Frozen plans
