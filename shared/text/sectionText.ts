@@ -5,7 +5,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { wordsAfter } from './anchors.ts'
 import { type Anchor, MAX_OTHERS, OTHER_SIDE_LENGTH } from './anchorSchema.ts'
 import { blocksOfDoc } from './fromDoc.ts'
-import { firstUnits, passagesOfDoc } from './passages.ts'
+import { firstUnits, type Passage, passagesOfDoc } from './passages.ts'
 
 /** What a comment on a block as a whole is about: a heading's section, the block itself, or for the first, everything. */
 export function sectionText(blocks: readonly Block[], id: BlockId): string {
@@ -20,10 +20,17 @@ export function sectionText(blocks: readonly Block[], id: BlockId): string {
     .join('\n')
 }
 
+export type SectionSource = { passages: readonly Passage[]; blocks: readonly Block[] }
+
+export const sectionSourceOf = (doc: Y.Doc): SectionSource => ({
+  passages: passagesOfDoc(doc).passages,
+  blocks: blocksOfDoc(doc).blocks,
+})
+
 /** An anchor on a whole section, with what tells later whether the section has changed, and where it has moved. */
-export function withDigest(anchor: Anchor, doc: Y.Doc): Anchor {
+export function withDigest(anchor: Anchor, doc: Y.Doc, source?: SectionSource): Anchor {
   if (anchor.from !== null) return anchor
-  const { passages } = passagesOfDoc(doc)
+  const { passages, blocks } = source ?? sectionSourceOf(doc)
   const heading = passages.findIndex(({ block }) => block === anchor.block)
   const others = passages.flatMap(({ block, text }, index) =>
     text !== '' && text === anchor.quote && block !== anchor.block
@@ -34,6 +41,6 @@ export function withDigest(anchor: Anchor, doc: Y.Doc): Anchor {
     ...anchor,
     ...(others.length > 0 && { others: others.slice(0, MAX_OTHERS) }),
     after: heading < 0 ? '' : wordsAfter(passages, heading),
-    digest: digestOf(sectionText(blocksOfDoc(doc).blocks, anchor.block)),
+    digest: digestOf(sectionText(blocks, anchor.block)),
   }
 }

@@ -5,7 +5,7 @@ import type { Fault } from '#shared/plan/validation/refusals.ts'
 import { anchorOnSection } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { type Based, withBase } from '#shared/text/merge/applying/wording.ts'
-import { withDigest } from '#shared/text/sectionText.ts'
+import { type SectionSource, sectionSourceOf, withDigest } from '#shared/text/sectionText.ts'
 import type { QuotedComment } from '#shared/wire/routes/operations.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
 import { withoutEdgeSpaces } from './edgeSpaces.ts'
@@ -16,7 +16,7 @@ const wrong = (field: string, reason: string): { fault: Fault } => ({
   fault: { field: `body.anchor.${field}`, reason },
 })
 
-type Decoded = { text: EncodedText; doc: Y.Doc; current: CurrentText }
+type Decoded = { text: EncodedText; doc: Y.Doc; current: CurrentText; sections?: SectionSource }
 
 /** A program comments with one request after another, so the last text is kept for this long. */
 const KEEP_MS = 10_000
@@ -40,13 +40,16 @@ export function place({
   body,
 }: Input): { anchor: Anchor } | (Based & { suggestion: string }) | { fault: Fault } {
   const { block, quote, before = '', after = '' } = body.anchor
-  const { doc, current } = decoded(text)
+  const kept = decoded(text)
+  const { doc, current } = kept
   const lines = [...current.leaves.entries()].filter(([, { id }]) => id === block)
   const [, first] = lines[0] ?? []
   if (first === undefined) return wrong('block', 'The text has no block with this id')
   const isWording = body.suggestion !== undefined
-  if (!isWording && quote === undefined)
-    return { anchor: withDigest(anchorOnSection({ block, text: first.text }), doc) }
+  if (!isWording && quote === undefined) {
+    kept.sections ??= sectionSourceOf(doc)
+    return { anchor: withDigest(anchorOnSection({ block, text: first.text }), doc, kept.sections) }
+  }
   if (!quote) return wrong('quote', 'Needs the words that are meant')
   const words = before + quote + after
   const [hit, other] = lines.flatMap(([passage, leaf]) => {

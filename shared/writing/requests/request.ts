@@ -7,7 +7,7 @@ import { parseMoney } from '#shared/reading/reader/values.ts'
 import type { Change, Text } from '../change/change.ts'
 import { sumsOfBlock } from '../costs/sums.ts'
 import { entryIn } from '../fields/entry.ts'
-import type { Changes } from '../fields/rewrite.ts'
+import { type Changes, rewriteEntry } from '../fields/rewrite.ts'
 import { affectingNeighbours } from './neighbours.ts'
 import type { EntryRef, Operation, Passage, Refusal, RowRef, SumRef } from '../operations.ts'
 import type { OperationRequest, Row, Words } from './operationSchema.ts'
@@ -176,6 +176,14 @@ function changesFor(kind: Row['kind'], changes: Changes): Changes {
   return changes
 }
 
+/** Only a mark keeps a row of prose under a name that the rules do not read as one, and a suggestion carries no marks. */
+function losesRowInWords(text: ReadText, operation: Operation): boolean {
+  if (operation.type !== 'set' || operation.entry.kind === 'cost' || operation.entry.span) return false
+  const { what } = operation.changes
+  const entry = what === undefined ? null : entryIn(text, operation.entry)
+  return entry !== null && rewriteEntry(entry, { what }, text.plan.lang).entry.span !== undefined
+}
+
 /** The change that does all the operations, or else the wrong ones, in their order. `isWordsOnly` is for suggestions. */
 export function writeRequests(
   text: Text,
@@ -197,6 +205,8 @@ export function writeRequests(
   })
   if (faults.length > 0) return { faults }
   const { change, refused } = write(read, operations, newId)
+  for (const [index, operation] of operations.entries())
+    if (isWordsOnly && losesRowInWords(read, operation)) refused.set(index, 'notSuggestible')
   if (refused.size === 0) {
     const affecting = affectingNeighbours(read, operations, change)
     return affecting.length > 0 ? { faults: affecting } : { change }
