@@ -2,16 +2,15 @@ import { strFromU8, unzipSync } from 'fflate'
 import * as Y from 'yjs'
 import { type ExportedFile, exportPlan } from '#shared/documents/export/exportPlan.ts'
 import type { ExportFormat, ExportOptions } from '#shared/documents/export/formats.ts'
-import { textOfFile } from '#shared/reading/inputs/readFile.ts'
-import { textOfString } from '#shared/reading/inputs/textToBlocks.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { importPlan } from '#shared/writing/import/importPlan.ts'
+import { fileText } from './fileText.ts'
 import { testId } from './ids.ts'
 import { testSealing } from './stamping.ts'
 
 /** The document that importing a text or a file gives. */
 export function importDoc(source: string | Uint8Array): Y.Doc {
-  const read = typeof source === 'string' ? textOfString(source) : textOfFile(source, TextDecoder)
+  const read = fileText(source)
   if (!read.ok) throw new Error(read.why)
   const { front, blocks, nodes } = importPlan(read.document, testId)
   const doc = new Y.Doc()
