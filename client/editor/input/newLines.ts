@@ -5,7 +5,7 @@ import type { Transaction } from '@tiptap/pm/state'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { NewLine } from '#shared/reading/typing/parts.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
-import { changedIds } from '../paste/cutLines.ts'
+import { changedIds } from '../schema/ids.ts'
 import { isParagraph, SUPPLIES_NUMBERS } from '../commands/listLines.ts'
 
 /**

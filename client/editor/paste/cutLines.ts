@@ -12,7 +12,7 @@ import { namesItsText } from '#shared/text/passages.ts'
 import type * as Y from 'yjs'
 import { textMarker } from '../commands/listLines.ts'
 import { inlineText, KEEPS_IDS } from '../commands/replaceText.ts'
-import { newBlockId } from '../schema/ids.ts'
+import { CHANGES_IDS, newBlockId } from '../schema/ids.ts'
 import { bindingOf, isLocalEdit } from '../yjs/binding.ts'
 
 /** A block. `from` and `to` are those of its words. */
@@ -22,12 +22,6 @@ type Line = { id: unknown; position: number; from: number; to: number; words: st
 type CutLine = Pick<Line, 'id' | 'words' | 'isCell'> & { isVacated: boolean }
 
 type Move = [line: Line, id: unknown]
-
-const CHANGES_IDS = 'changesIds'
-
-/** The ids that a transaction gives to blocks, by their former ones. */
-export const changedIds = (transaction: Transaction): ReadonlyMap<unknown, unknown> =>
-  (transaction.getMeta(CHANGES_IDS) as Map<unknown, unknown> | undefined) ?? new Map()
 
 /** The lines on the clipboard, by their words. Each plan has its own, so a paste into another plan finds none. */
 const cutIn = memoizeWeak((_doc: Y.Doc) => ({ lines: new Map<string, CutLine[]>() }))

@@ -1,5 +1,10 @@
 /** Reads the corrections that releases up to 0.9 stored in a goal's or an item's attributes (RULES R9). */
-import { CORRECTED_KEYS, type CorrectedValues, type Correction } from '#shared/plan/decisions/correction.ts'
+import {
+  CORRECTED_KEYS,
+  type CorrectedValues,
+  type Correction,
+  isCorrected,
+} from '#shared/plan/decisions/correction.ts'
 import type { FieldName } from '#shared/plan/fields/fields.ts'
 import type { Amount, Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { isFixAttribute } from '#shared/text/roots.ts'
@@ -76,9 +81,10 @@ export function readCorrections(attributes: Attributes, said: readonly Said[]): 
 const hasFigure = (goal: Said, figure: Figure): boolean =>
   Object.entries(figureValues(figure)).every(([key, value]) => goal[key as keyof Said] === value)
 
+const hasOwn = (goal: Goal): boolean => isCorrected(goal, 'target')
+
 /** Each has the goal that it fits best, among those without a corrected figure. */
 function lapsedFigures(attributes: Attributes, goals: readonly Goal[]): Correction[] {
-  const hasOwn = ({ fixed }: Goal): boolean => CORRECTED_KEYS.target.some((key) => fixed.includes(key))
   const standing = goals.filter(hasOwn)
   const free = goals.flatMap((goal, at) => (hasOwn(goal) ? [] : at))
   return storedFigures(attributes).flatMap(({ attribute, figure }): Correction | [] => {
