@@ -48,6 +48,7 @@ const UPGRADE_ENTRIES = [
   'shared/record/adoption/freeze.ts',
   'shared/reading/table/shortTitle.ts',
   'shared/reading/budget/kept.ts',
+  'shared/reading/table/table.ts',
   // Baselines
   'server/plugins/year/progress/baselines.ts',
   'client/sync/storage/baselineCache.ts',

@@ -191,8 +191,8 @@ const isDateline = (block: Block, index: number, blocks: readonly Block[]): bool
   (isPeriodLine(block.text) || (!/[:：]/u.test(block.text) && englishDate(block.text) !== null))
 
 /**
- * The heading is the item, so the line that dates it is none. Below a subheading earlier releases listed that line,
- * so there it keeps its row if a member gave it a field.
+ * The heading is the item, so the line that dates it is none. Below a subheading, that line is a row
+ * if a member gave it a field.
  */
 function datesHeading({ datedLevel, isHeadingDated }: ReaderState, { kind, text }: Block): boolean {
   if (datedLevel === 0 || kind !== 'paragraph' || labelledTime(text) === null) return false

@@ -5,7 +5,7 @@ import { type Amount, ceilingOf, type Plan, type Section, type Sum } from '#shar
 import { sum } from '#shared/plan/lib/sum.ts'
 import { type TermMonth, termOf } from '#shared/plan/calendar/term.ts'
 import type { CostedPlan } from '../budget/kept.ts'
-import { type BudgetLine, statedTotal } from '../reader/sums.ts'
+import { statedInText } from '#shared/upgrade/budgets/statedInText.ts'
 import type { Combination } from '../budget/schema.ts'
 import { type Entry, type LeftOut, totalBudget, wrongTotals } from '../budget/total.ts'
 import { currencyKey, isAllYear } from '../reader/values.ts'
@@ -79,12 +79,8 @@ function cachedCells(entry: Entry, lang: Plan['lang'], text: string | undefined)
   return cells
 }
 
-const isSameRow = (a: TableBlock | undefined, { cell }: TableBlock): boolean =>
-  cell !== undefined && a?.cell?.table === cell.table && a.cell.row === cell.row
-
-/** A plan that 0.6 or earlier froze has no `budget`, so its text is searched as those releases did. */
-const statedOf = ({ budget, period }: Plan, lines: readonly BudgetLine[]): Amount | null =>
-  budget ? (budget.stated?.amount ?? null) : statedTotal(lines, period)
+const statedOf = (plan: Plan, blocks: readonly TableBlock[]): Amount | null =>
+  plan.budget ? (plan.budget.stated?.amount ?? null) : statedInText(plan, blocks.filter(listedOnce(plan)))
 
 /** The sums that are left out without the author's word, and the totals that their costs do not add up to. */
 export const undecidedSums = (plan: Plan): Sum[] => [
@@ -133,21 +129,12 @@ export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): Ta
   const rowsOf = rowsByBlock(plan)
   const isFirst = listedOnce(plan)
   const rows: TaskRow[] = []
-  const lines: BudgetLine[] = []
-  let [nearest, section]: (Section | null)[] = [null, null]
-  for (const [at, block] of blocks.entries()) {
-    const { id, text } = block
-    nearest = sections.get(id) ?? nearest
-    if (nearest && nearest.level <= Math.max(2, section?.level ?? Infinity)) section = nearest
+  let section: Section | undefined
+  for (const block of blocks) {
+    const { id } = block
+    const opened = sections.get(id)
+    if (opened && opened.level <= Math.max(2, section?.level ?? Infinity)) section = opened
     if (!isFirst(block)) continue
-    const line = isSameRow(blocks[at - 1], block) ? lines.at(-1) : undefined
-    if (line) line.text += ` ${text}`
-    else
-      lines.push({
-        text,
-        isItem: block.kind === 'monthlyItem',
-        isInBudgetSection: nearest?.kind === 'budget',
-      })
     for (const row of rowsOf(block))
       rows.push({
         key: `${id} ${row.kind} ${row.index}`,
@@ -164,7 +151,7 @@ export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): Ta
     term,
     rows,
     totals: sums.map(({ total }) => total),
-    stated: plan.keptTotal === undefined ? statedOf(plan, lines) : plan.keptTotal,
+    stated: plan.keptTotal === undefined ? statedOf(plan, blocks) : plan.keptTotal,
     costs: plan.costs ?? [],
     combination,
     undecided: countUndecided(plan, combination),

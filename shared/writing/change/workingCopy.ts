@@ -81,6 +81,7 @@ export class WorkingCopy {
   /** The owners that an entry had, and no longer has. */
   readonly formerOwners: string[] = []
   private readonly rows: [BlockId, CellContext][] = []
+  private rowsByCell: Map<BlockId, CellContext> | undefined
   /** Where each block was last found. One operation looks for its block many times. */
   private readonly indexes = new Map<BlockId, number>()
   private lastRead: ReadText
@@ -105,6 +106,8 @@ export class WorkingCopy {
     }))
     if (write()) return true
     this.blocks = blocks
+    if (lists.some(({ list, count }) => list === this.rows && list.length > count))
+      this.rowsByCell = undefined
     for (const { list, count } of lists) list.length = count
     return false
   }
@@ -126,12 +129,13 @@ export class WorkingCopy {
   /** Records what a task's row says now, so that placing other rows needs no new reading of the table. */
   noteRow(block: BlockId, row: CellContext): void {
     this.rows.push([block, row])
+    this.rowsByCell?.set(block, row)
   }
 
   /** What each cell's row says, by the caller's reading and `noteRow`. */
   rowsNow(): (block: BlockId) => CellContext | undefined {
-    const [noted, first] = [new Map(this.rows), rowsById(this.first)]
-    return (block) => noted.get(block) ?? first.get(block)
+    const rows = (this.rowsByCell ??= new Map([...rowsById(this.first), ...this.rows]))
+    return (block) => rows.get(block)
   }
 
   indexOf(id: BlockId): number {

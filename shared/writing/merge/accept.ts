@@ -100,7 +100,7 @@ export function readChange(
 ): { change: Change; isCertain: boolean } | null {
   const { anchor, suggestion, base, patch, fromDraft } = stored
   if (patch !== undefined) {
-    // An earlier release placed new blocks only by the block above them.
+    // Without `places`, only the block above says where new blocks go.
     const [above] = kindOf(patch) === 'insertion' && patch.places === undefined ? patch.after : []
     return {
       change: patch,

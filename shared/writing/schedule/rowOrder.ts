@@ -118,8 +118,8 @@ function copyToMonth(
   months: readonly number[],
 ): BlockId {
   const id = copy.newId()
-  const old = cellsOf(copy.blocks, own.cell.table).filter(({ cell }) => cell.row === own.cell.row)
-  const serial = serialColumn(cellsOf(copy.blocks, own.cell.table))
+  const cells = cellsOf(copy.blocks, own.cell.table)
+  const [old, serial] = [cells.filter(({ cell }) => cell.row === own.cell.row), serialColumn(cells)]
   for (const added of addRow(copy, tasks, months, { id, text: '' })) {
     const source = old.find(({ cell }) => cell.column === added.cell?.column && cell.column !== serial)
     if (source?.text && source.id !== own.row.timeCell)
